@@ -85,12 +85,23 @@ void answerReaders(std::span<const Finding> findings, ThreeAnswers& answers)
 
 } // namespace
 
+bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark)
+{
+    return truncatesBelowHighWatermark || std::ranges::any_of(findings, [](const Finding& finding) {
+               const std::string& id = finding.id;
+               return finding.severity == Severity::Loss && !finding.harmless &&
+                      (id == "ck-hw-beyond-leo" || id == "seg-missing" || id == "seg-gap" || id == "batch-offset-gap" ||
+                       id == "kraft-log-behind-hw");
+           });
+}
+
 ThreeAnswers answersOf(std::span<const Finding> findings, const StartOutlook& outlook)
 {
     ThreeAnswers answers;
     answerStart(findings, outlook, answers);
     answerLoss(findings, outlook, answers);
     answerReaders(findings, answers);
+    answers.fetchFirst = mustFetchFirst(findings, outlook.belowHighWatermark);
     return answers;
 }
 

@@ -248,6 +248,9 @@ std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding
     }
     if (const StartAction* const empty = find(StartOp::StartEmpty);
         empty != nullptr && (finding.segment || finding.id == "log-start-beyond-leo")) {
+        if (start_.result && start_.result->fromSnapshot) {
+            return Deed{loss(), empty->reason};
+        }
         return Deed{loss(),
                     {{CORE_TEXT("core", "The next start deletes all segments, %2 intact records with them, and "
                                         "goes on empty at offset %1.")},
@@ -399,6 +402,14 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
 
 } // namespace
 
+bool truncatesBelow(const PartitionStart& start, std::optional<Offset> highWatermark)
+{
+    // The checkpoint line belongs to the live partition, not to a -delete, -stray or -future dir of the same name.
+    const std::optional<PartitionDirName> name = parsePartitionDirName(start.dir);
+    return name && name->state == PartitionDirState::Live && start.result && !start.lost.empty() &&
+           start.result->logEnd < highWatermark;
+}
+
 void StartOutlook::add(const StartOutlook& other)
 {
     clean = other.known ? (!known || clean) && other.clean : clean;
@@ -407,6 +418,7 @@ void StartOutlook::add(const StartOutlook& other)
     if (graver) {
         failure = other.failure;
     }
+    belowHighWatermark = belowHighWatermark || other.belowHighWatermark;
     lostOffsets += other.lostOffsets;
     intactRecords += other.intactRecords;
     lostPartitions += other.lostPartitions;
@@ -473,6 +485,7 @@ Result<StartOutlook> agreeOnPartition(std::vector<Finding>& findings, const Part
         return outlook;
     }
     outlook.failure = start->failure;
+    outlook.belowHighWatermark = truncatesBelow(*start, partition.highWatermark);
     for (const LostRange& range : start->lost) {
         if (range.to > range.from) {
             const Result<std::uint64_t> intact = intactRecords(partition, range, context);

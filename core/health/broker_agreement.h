@@ -22,6 +22,7 @@ struct StartOutlook {
     std::uint64_t lostOffsets = 0;   // at most so many records
     std::uint64_t intactRecords = 0; // of them, whole on disk
     std::uint64_t lostPartitions = 0;
+    bool belowHighWatermark = false; // see truncatesBelow()
 
     void add(const StartOutlook& other);
 };
@@ -42,5 +43,8 @@ void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& predicti
 /// Findings of one partition. Reads what a start would drop, to count what of it is whole.
 Result<StartOutlook> agreeOnPartition(std::vector<Finding>& findings, const PartitionDir& partition,
                                       const StartPrediction& prediction, const RunContext& context);
+
+/// The startup drops acknowledged records from the end of the log.
+bool truncatesBelow(const PartitionStart& start, std::optional<Offset> highWatermark);
 
 } // namespace core

@@ -13,6 +13,7 @@
 #include "core/health/time_index_glance.h"
 #include "core/health/txn_index_glance.h"
 #include "core/health/walk_check.h"
+#include "core/payload/transaction_log.h"
 
 namespace core {
 
@@ -132,7 +133,7 @@ private:
         for (const SequencedBatch& each : run) {
             const BatchHeader& header = each.batch->header;
             if (each.batch->crcValid()) {
-                context_.sawTimestamp(header.maxTimestamp);
+                context_.sawRecordTimestamp(header.maxTimestamp);
                 scanned_.wrappers += std::uint64_t{isWrapper(header)};
                 const bool thinned = !header.isLegacy() && header.count >= 0 && header.lastOffsetDelta >= header.count;
                 if (thinned || header.hasDeleteHorizon()) {
@@ -189,6 +190,10 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
 {
     CheckOptions effective = options;
     effective.depth = std::min(options.depth, deepest(options.only));
+    if (effective.transactionLog == nullptr) {
+        effective.transactionLog =
+            std::make_shared<TransactionLog>(std::vector{partition.directory}, options.cluster.get(), runContext);
+    }
     CheckContext context(partition, effective, sink);
     const bool recordsOnly = effective.depth == Depth::Decode && options.recordsOnly;
     if (!recordsOnly) {

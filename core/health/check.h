@@ -19,6 +19,7 @@
 namespace core {
 
 struct ClusterState;
+class TransactionLog;
 
 enum class Depth : std::uint8_t { Glance, Walk, Decode };
 
@@ -40,6 +41,8 @@ struct CheckOptions {
     /// What the cluster's metadata says (payload/cluster_state.h), for what is checked and predicted across partitions;
     /// null: not known. The settings above are those of the partition already, where one alone is checked.
     std::shared_ptr<const ClusterState> cluster = {};
+    /// Shared by the partitions of one run; null: read from the log dir of the partition.
+    std::shared_ptr<TransactionLog> transactionLog = {};
     std::set<std::string> only = {};     // ids; empty: all
     std::optional<bool> cleanStart = {}; // overrides what the marker says
     /// Who runs the broker, for permissions; nothing: the owner of the log dir, where it is on disk.

@@ -89,6 +89,20 @@ public:
     }
     std::int64_t wallClockMs() const { return wallClock_; }
 
+    void sawRecordTimestamp(TimestampMs timestamp)
+    {
+        sawTimestamp(timestamp);
+        if (timestamp <= now_) {
+            newestRecord_ = std::max(newestRecord_, timestamp);
+        }
+    }
+    /// File times count only while a broker holds the lock, because copying and repairing change them too.
+    TimestampMs brokerRanUntil() const
+    {
+        return options_.now || partition_.root->lock == LockState::Held ? now_ : newestRecord_;
+    }
+    TransactionLog& transactionLog() const { return *options_.transactionLog; }
+
     /// What a check of the walk tells those behind it about the batches of a run and the last one before it, in one
     /// segment: a header is damaged where no checksum covers it, or where its records begin.
     void startSegment();
@@ -130,6 +144,7 @@ private:
     std::optional<std::uint32_t> brokerUid_;
     std::int64_t wallClock_ = 0;
     TimestampMs now_ = {-1};
+    TimestampMs newestRecord_ = {0};
     std::vector<FilePos> damagedHeaders_;
     std::vector<std::pair<FilePos, Offset>> firstOffsets_;
     std::set<std::pair<std::string, std::string>> reported_;

@@ -2,6 +2,7 @@
 
 #include "core/health/root_check.h"
 #include "core/payload/cluster_settings.h"
+#include "core/payload/transaction_log.h"
 
 namespace core {
 
@@ -16,6 +17,12 @@ public:
         , context_(context)
         , events_(events)
     {
+        std::vector<std::shared_ptr<const Directory>> directories;
+        for (const LogDirToCheck& target : targets_) {
+            directories.push_back(target.directory);
+        }
+        options_.transactionLog =
+            std::make_shared<TransactionLog>(std::move(directories), options.cluster.get(), context);
     }
 
     LogDirsChecked run()
@@ -206,7 +213,7 @@ private:
     }
 
     std::span<const LogDirToCheck> targets_;
-    const CheckOptions& options_;
+    CheckOptions options_;
     const RunContext& context_;
     const LogDirEvents& events_;
     std::vector<LogDirFacts> logDirs_;

@@ -7,6 +7,7 @@
 #include "core/health/dir_glance.h"
 #include "core/health/index_findings.h"
 #include "core/health/walk_check.h"
+#include "core/recovery/start_metadata.h"
 
 namespace core {
 
@@ -244,29 +245,41 @@ bool applies(const CheckContext& context)
            (partition.name->state == PartitionDirState::Live || partition.name->state == PartitionDirState::Future);
 }
 
+/// File names or leader epochs show that the log once went beyond `offset`.
+bool onceWentBeyond(const PartitionDir& partition, Offset offset)
+{
+    return std::ranges::any_of(
+               partition.files,
+               [&](const NamedFile& file) { return file.name.state == FileState::Live && file.name.base > offset; }) ||
+           (partition.leaderEpochs &&
+            std::ranges::any_of(partition.leaderEpochs->entries,
+                                [&](const EpochEntry& entry) { return entry.startOffset > offset; }));
+}
+
 /// A metadata log that ends before one of its snapshots.
 void compareSnapshots(CheckContext& context, Offset end)
 {
     const NamedFile* newest = nullptr;
     for (const NamedFile& file : context.partition().files) {
-        if (file.name.kind == FileKind::KraftSnapshot && file.name.state == FileState::Live && file.name.base &&
-            file.name.epoch && (newest == nullptr || *file.name.base > *newest->name.base)) {
+        if (isNewerSnapshot(file.name, newest != nullptr ? newest->name : FileName{})) {
             newest = &file;
         }
     }
     if (newest == nullptr || *newest->name.base <= end) {
         return;
     }
-    Finding finding = context.make("kraft-log-behind-hw", Severity::Fatal, nullptr, newest->entry.name);
+    // A follower that crashes after downloading a snapshot has lost nothing.
+    const bool lost = context.partition().segments.empty() || onceWentBeyond(context.partition(), *newest->name.base);
+    Finding finding =
+        context.make("kraft-log-behind-hw", lost ? Severity::Loss : Severity::Info, nullptr, newest->entry.name);
     finding.sentence = sentence(
         CORE_TEXT("core", "The metadata log ends at offset %1, but its snapshot %2 holds what "
                           "was committed up to offset %3."),
         {arg::offset(end.value), arg::name(escapeName(newest->entry.name)), arg::offset(newest->name.base->value)});
     addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end.value));
     addEvidence(finding, CORE_TEXT("core", "Snapshot offset"), "snapshotOffset", arg::offset(newest->name.base->value));
-    finding.effect = BrokerEffect::WillNotStart;
-    finding.broker = sentence(CORE_TEXT("core", "The node fails when the leader tells it a high watermark beyond its "
-                                                "log."));
+    finding.effect = BrokerEffect::Repairs;
+    finding.broker = sentence(kSnapshotAheadReason, {arg::offset(newest->name.base->value)});
     context.report(std::move(finding));
 }
 
@@ -324,6 +337,9 @@ private:
 
 void glanceCheckpoints(CheckContext& context)
 {
+    if (context.isMetadataLog() && context.partition().segments.empty()) {
+        compareSnapshots(context, Offset{0});
+    }
     if (context.depth() != Depth::Glance) {
         return;
     }

@@ -1,17 +1,12 @@
 #include "core/health/producer_batches.h"
 
 #include <algorithm>
-#include <charconv>
 
-#include "core/base/escape.h"
 #include "core/health/index_findings.h"
 
 namespace core {
 
 namespace {
-
-constexpr std::int64_t kMaxTransactionMs = 900'000; // transaction.max.timeout.ms
-constexpr std::int64_t kCoordinatorMs = 300'000;
 
 bool isTopic(const CheckContext& context, std::string_view topic)
 {
@@ -19,21 +14,6 @@ bool isTopic(const CheckContext& context, std::string_view topic)
 }
 
 } // namespace
-
-std::int64_t longestTransaction(const CheckContext& context)
-{
-    std::int64_t most = kMaxTransactionMs;
-    const auto given = context.settings().given.find("transaction.max.timeout.ms");
-    if (given != context.settings().given.end()) {
-        const std::string& text = given->second;
-        std::int64_t value = 0;
-        const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
-        if (fault == std::errc() && end == text.data() + text.size() && value > 0 && value < INT64_MAX / 2) {
-            most = value;
-        }
-    }
-    return most + kCoordinatorMs;
-}
 
 ProducerBatches::ProducerBatches(CheckContext& context, const ProducerReplay& replay)
     : context_(context)
@@ -352,85 +332,6 @@ void ProducerBatches::end()
     reportShapes();
     reportOverLimit();
     faults_ = {};
-}
-
-void ProducerBatches::endPartition(std::optional<Offset> end)
-{
-    const auto& open = replay_.state().openTransactions();
-    if (open.empty() || context_.isMarkedDelete() || context_.now().value < 0) {
-        return;
-    }
-    const std::int64_t most = longestTransaction(context_);
-    const Offset logStart = context_.partition().logStart().value_or(Offset{0});
-    const Segment* segment = nullptr; // whose transactions are gathered
-    std::vector<std::int64_t> hanging;
-    for (const auto& [first, producerId] : open) {
-        const ProducerState::Producer* const producer = replay_.state().find(producerId);
-        // One that only a snapshot knows is the snapshot's matter once its data is gone.
-        if (producer == nullptr || producer->entry.currentTxnFirstOffset != first || first < logStart ||
-            producer->entry.timestamp.value < 0 || context_.now() - producer->entry.timestamp <= most) {
-            continue;
-        }
-        const Segment* const holder = context_.partition().segmentOf(first);
-        if (holder != segment && !hanging.empty()) {
-            reportHanging(*segment, hanging, open.begin()->first, end);
-            hanging.clear();
-        }
-        segment = holder;
-        hanging.push_back(producerId);
-    }
-    if (!hanging.empty() && segment != nullptr) {
-        reportHanging(*segment, hanging, open.begin()->first, end);
-    }
-}
-
-void ProducerBatches::reportHanging(const Segment& segment, const std::vector<std::int64_t>& producerIds, Offset stable,
-                                    std::optional<Offset> end)
-{
-    const ProducerState::Producer& producer = *replay_.state().find(producerIds.front());
-    const ProducerEntry& entry = producer.entry;
-    const ProducerTrace& trace = replay_.trace(producer);
-    const TimestampMs since = trace.openTimestamp.value >= 0 ? trace.openTimestamp : entry.timestamp;
-    const TextArg first = arg::offset(entry.currentTxnFirstOffset.value);
-    Finding finding = context_.make("txn-open-hanging", Severity::Degraded, &segment, segment.log.name);
-    PlaceList places;
-    for (const std::int64_t producerId : producerIds) {
-        const ProducerState::Producer& other = *replay_.state().find(producerId);
-        const ProducerTrace& at = replay_.trace(other);
-        places.add({at.openBytes == 0 ? 0 : at.openPos, at.openBytes, other.entry.currentTxnFirstOffset});
-    }
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n producers left transactions open, the first is producer %1 (epoch %2), for %3; "
-                             "read_committed consumers stop at offset %4."),
-         "Producer %1 (epoch %2) left a transaction open for %3; read_committed consumers stop at offset %4."},
-        {arg::number(entry.producerId), arg::number(entry.producerEpoch), arg::duration(context_.now() - since),
-         arg::offset(stable.value)},
-        static_cast<std::int64_t>(places.count)};
-    addPlaces(finding, std::move(places));
-    addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", arg::number(entry.producerId));
-    addEvidence(finding, CORE_TEXT("core", "Producer epoch"), "producerEpoch", arg::number(entry.producerEpoch));
-    addEvidence(finding, CORE_TEXT("core", "First offset of the transaction"), "firstOffset", first);
-    addEvidence(finding, CORE_TEXT("core", "Last offset of the transaction"), "lastOffset",
-                arg::offset(entry.lastOffset.value));
-    addEvidence(finding, CORE_TEXT("core", "Begun at"), "begun", arg::time(since.value));
-    addEvidence(finding, CORE_TEXT("core", "Last batch at"), "lastBatch", arg::time(entry.timestamp.value));
-    addEvidence(finding, CORE_TEXT("core", "Reference time"), "now", arg::time(context_.now().value));
-    addEvidence(finding, CORE_TEXT("core", "Last stable offset"), "lastStableOffset", arg::offset(stable.value));
-    if (end) {
-        addEvidence(finding, CORE_TEXT("core", "Offsets that wait behind it"), "waitingOffsets",
-                    arg::count(*end - stable));
-    }
-    if (context_.partition().name) {
-        addEvidence(finding, CORE_TEXT("core", "Command"), "command",
-                    arg::words("kafka-transactions.sh --bootstrap-server HOST:PORT abort --topic " +
-                               escapeName(context_.partition().name->topic) + " --partition " +
-                               std::to_string(context_.partition().name->partition) + " --start-offset " +
-                               std::to_string(entry.currentTxnFirstOffset.value)));
-    }
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "The broker waits for an end marker that nobody sends any more; it "
-                                                "takes the transaction over at every start."));
-    context_.report(std::move(finding));
 }
 
 } // namespace core

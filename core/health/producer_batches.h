@@ -25,8 +25,6 @@ public:
     /// What it was.
     void after(const BatchHeader& header, const ReplayStep& step, bool wasExact);
     void end();
-    /// Transactions that nothing ended. `end`: the log end.
-    void endPartition(std::optional<Offset> end);
 
 private:
     enum Kind : std::uint8_t { // of fault
@@ -64,8 +62,6 @@ private:
     void reportInside();
     void reportMarkers();
     void reportShapes();
-    void reportHanging(const Segment& segment, const std::vector<std::int64_t>& producerIds, Offset stable,
-                       std::optional<Offset> end);
     void reportOverLimit();
 
     CheckContext& context_;
@@ -76,8 +72,5 @@ private:
     std::array<Fault, kKinds> faults_;
     std::optional<Offset> overLimitFrom_;
 };
-
-/// A transaction may stay open so long: transaction.max.timeout.ms, and five minutes for the coordinator to act.
-std::int64_t longestTransaction(const CheckContext& context);
 
 } // namespace core

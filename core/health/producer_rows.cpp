@@ -62,15 +62,15 @@ const CheckRow kRows[] = {
      false,
      CORE_TEXT("core", "Fetch the partition again from a healthy replica; without one, cut out the batch."),
      CORE_TEXT("core", "The records of the batch.")},
-    {{"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Hanging transaction"),
-      CORE_TEXT("core", "A transaction was begun and never ended, though its time is up. Consumers that read only "
-                        "committed records wait at its first offset, and compaction does not get past it."),
+    {{"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
+      CORE_TEXT("core", "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "
+                        "at its first offset. It hangs only if the coordinator no longer tracks it."),
       kSection},
      CORE_TEXT("core", "A lost end marker, or a batch that arrived after its transaction had ended."),
      RepairVerb::Propose,
      false,
-     CORE_TEXT("core", "Abort it with kafka-transactions.sh on the running cluster. An end marker cannot be made "
-                       "offline.")},
+     CORE_TEXT("core", "Abort it only if kafka-transactions.sh find-hanging lists it on the running cluster. Aborting "
+                       "discards its records, even if the producer committed them.")},
     {{"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "End marker without a transaction"),
       CORE_TEXT("core", "An end marker was written though its producer has no open transaction here. It has no effect: "
                         "coordinators send markers again, and transactions may write nothing to a partition."),

@@ -1,5 +1,6 @@
 // Producers, transactions, transaction indexes and producer snapshots: one replay of producer state feeds all checks.
 
+#include "core/health/open_transactions.h"
 #include "core/health/producer_batches.h"
 #include "core/health/snapshot_walk.h"
 #include "core/health/txn_index_walk.h"
@@ -75,7 +76,7 @@ public:
     void endPartition() override
     {
         snapshots_.endPartition(expected_);
-        batches_.endPartition(expected_);
+        reportOpenTransactions(context_, replay_, expected_);
     }
 
 private:

@@ -65,13 +65,15 @@ const CheckRow kRows[] = {
      false,
      CORE_TEXT("core", "Set the line to the log end, but only if this is the one replica.")},
     {{"kraft-log-behind-hw", Depth::Glance, CORE_TEXT("core", "Metadata log ends before its own snapshot"),
-      CORE_TEXT("core", "A snapshot holds committed records alone. A metadata log that ends before one has lost what "
-                        "the quorum agreed on; the node fails when the leader tells it of its high watermark."),
+      CORE_TEXT("core", "The node starts from the snapshot. Metadata committed after the snapshot is missing on this "
+                        "node until it fetches it from the quorum; on a single controller it is lost."),
       kSection},
-     CORE_TEXT("core", "The log was cut by a recovery, or restored from an old copy."),
+     CORE_TEXT("core", "A crash after a snapshot download, or log segments that were truncated, deleted or restored "
+                       "from an old copy."),
      RepairVerb::Propose,
      false,
-     CORE_TEXT("core", "Rebuild this node empty and let it fetch. Never put a copy of a minority over a majority.")},
+     CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. Start the other controllers "
+                       "first; if there are none, restore the missing segments from a backup if you have one.")},
     {{"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner offset outside the log"),
       CORE_TEXT("core", "The cleaner goes on where this line says. Outside of the log it warns and cleans everything "
                         "again from the log start; some releases before 2.5 loop for ever."),

@@ -23,7 +23,17 @@ struct ThreeAnswers {
 
     std::uint64_t misleading = 0; // findings that give readers wrong answers
     Text readersSentence;
+
+    bool fetchFirst = false; // see mustFetchFirst()
 };
+
+inline constexpr const char* kFetchFirstAdvice =
+    CORE_TEXT("core", "Fetch from a replica first, if there is one: acknowledged records are missing or corrupt here. "
+                      "Do not let this replica become leader until then.");
+
+/// Acknowledged records are missing, or will be after the next startup. No local repair brings them back, so fetching
+/// them from another replica takes precedence over all other advice.
+bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark);
 
 /// `outlook`: what agreeing with predicted starts has told.
 ThreeAnswers answersOf(std::span<const Finding> findings, const StartOutlook& outlook);

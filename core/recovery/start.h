@@ -120,6 +120,7 @@ struct PartitionStart {
         std::vector<Size> segments = {};
         std::vector<EpochEntry> leaderEpochs = {};
         std::vector<Offset> snapshots = {};
+        bool fromSnapshot = false; // a KRaft snapshot replaced the log, so nothing below logStart is lost
     };
     std::optional<Result> result; // nothing when it could not be loaded
     std::vector<LostRange> lost;

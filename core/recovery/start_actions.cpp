@@ -145,6 +145,8 @@ private:
         for (const auto& [name, size] : before_) {
             if (isGone(name) && !isTemporary(name) && !after_.contains(name + ".deleted")) {
                 add(name.ends_with(".snapshot") ? StartOp::SnapshotUnlink : StartOp::Unlink, name);
+            } else if (isGone(name) && name.ends_with(".checkpoint")) {
+                add(StartOp::Rename, name).to = name + ".deleted";
             }
         }
     }

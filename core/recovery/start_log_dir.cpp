@@ -308,6 +308,7 @@ private:
             start.result = loading.run();
             if (metadataLog) {
                 cleanUpMetadataSnapshots(model, start.result->logStart);
+                truncateToLatestSnapshot(model, *start.result);
             }
         } catch (const BrokerFailure& failure) {
             start.failure = failure.failure;
@@ -462,6 +463,12 @@ private:
         if (lost.empty() && end && start.result && start.result->logEnd < *end && model.splits().empty() &&
             parsePartitionDirName(dir)->state != PartitionDirState::Delete) {
             lost.push_back({start.result->logEnd, *end, 0});
+        }
+        if (start.result && start.result->fromSnapshot) {
+            std::erase_if(lost, [&](const LostRange& range) { return range.to <= start.result->logStart; });
+            for (LostRange& range : lost) {
+                range.from = std::max(range.from, start.result->logStart);
+            }
         }
         std::ranges::sort(lost, {}, &LostRange::from);
         return lost;

@@ -50,19 +50,29 @@ std::optional<StartLoss::Part> cutBy(const StartAction& action)
     return part;
 }
 
-Status measure(const FileContent& log, StartLoss::Part& part, const RunContext& context)
+/// Records below `snapshotEnd` survive in a KRaft snapshot.
+Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offset> snapshotEnd,
+               const RunContext& context)
 {
     part.to = std::max(part.from, log.size());
     WalkOptions options;
     options.from = part.from;
-    const auto walked = walkLog(log, options, context, [&part](const WalkBlock& block) {
+    const auto walked = walkLog(log, options, context, [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
+            if (snapshotEnd && batch.header.nextOffset() <= *snapshotEnd) {
+                part.from = batch.header.end();
+                part.firstOffset = batch.header.nextOffset();
+                continue;
+            }
             const std::uint64_t records = recordsOf(batch.header);
             part.records += records;
             part.intact += batch.crcValid() ? records : 0;
             part.endOffset = std::max(part.endOffset, batch.header.nextOffset());
         }
         for (const DamagedRange& range : block.damage) {
+            if (snapshotEnd && range.nextGood <= snapshotEnd) {
+                continue;
+            }
             if (range.expected && range.nextGood && *range.nextGood > *range.expected) {
                 part.records += static_cast<std::uint64_t>(range.nextGood->value) -
                                 static_cast<std::uint64_t>(range.expected->value);
@@ -105,6 +115,10 @@ std::uint64_t StartLoss::bytes() const
 Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start, const RunContext& context)
 {
     StartLoss loss;
+    std::optional<Offset> snapshotEnd;
+    if (start.result && start.result->fromSnapshot) {
+        snapshotEnd = start.result->logStart;
+    }
     for (const StartAction& action : start.actions) {
         std::optional<StartLoss::Part> part = cutBy(action);
         if (!part) {
@@ -112,12 +126,14 @@ Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start
         }
         part->to = std::max(part->from, action.fromBytes.value_or(part->from));
         if (const auto log = before.open(joinPath(start.dir, part->file))) {
-            const Status measured = measure(log.value(), *part, context);
+            const Status measured = measure(log.value(), *part, snapshotEnd, context);
             if (!measured) {
                 return measured.error();
             }
         }
-        loss.parts.push_back(std::move(*part));
+        if (!snapshotEnd || part->records > 0) {
+            loss.parts.push_back(std::move(*part));
+        }
     }
     std::ranges::stable_sort(loss.parts, {}, &StartLoss::Part::segment);
     return loss;

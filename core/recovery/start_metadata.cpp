@@ -1,6 +1,6 @@
 #include "core/recovery/start_metadata.h"
 
-#include "core/format/file_name.h"
+#include "core/recovery/start_segment.h"
 
 namespace core {
 
@@ -35,6 +35,49 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
                     {arg::offset(logStart.value)}},
                    kSection);
     }
+}
+
+bool isNewerSnapshot(const FileName& name, const FileName& other)
+{
+    return name.kind == FileKind::KraftSnapshot && name.state == FileState::Live && name.base && name.epoch &&
+           std::pair(name.epoch, name.base) > std::pair(other.epoch, other.base);
+}
+
+void truncateToLatestSnapshot(StartModel& model, PartitionStart::Result& log)
+{
+    FileName newest;
+    for (const DirEntry& entry : model.files()) {
+        if (const FileName name = parseFileName(entry.name); isNewerSnapshot(name, newest)) {
+            newest = name;
+        }
+    }
+    const std::int32_t logEpoch = log.leaderEpochs.empty() ? 0 : log.leaderEpochs.back().epoch;
+    if (!newest.base || std::pair(*newest.epoch, *newest.base) <= std::pair(logEpoch, log.logEnd)) {
+        return;
+    }
+    const Offset offset = *newest.base;
+    if (log.logStart == offset && log.logEnd == offset) {
+        return; // already empty at that offset
+    }
+    const Note note{{{kSnapshotAheadReason}, {arg::offset(offset.value)}}, kSection};
+    for (const auto& segment : log.segments) {
+        model.renameToDeleted(segment.base, note);
+    }
+    for (const DirEntry& entry : model.files()) {
+        const FileName name = parseFileName(entry.name);
+        if (isNewerSnapshot(name, {}) && isNewerSnapshot(newest, name)) {
+            model.rename(entry.name, entry.name + ".deleted", note);
+        } else if (entry.name.ends_with(".snapshot")) {
+            model.unlink(entry.name, note);
+        }
+    }
+    model.replace("leader-epoch-checkpoint", writeLeaderEpochCheckpoint({}), note);
+    model.create(StartSegment(model, offset).logFile(), 0, note);
+    log = {.logStart = offset,
+           .logEnd = offset,
+           .recoveryPoint = log.recoveryPoint,
+           .segments = {{offset, 0}},
+           .fromSnapshot = true};
 }
 
 } // namespace core

@@ -176,7 +176,11 @@ std::vector<std::string> answerLines(const ThreeAnswers& answers)
     if (!answers.startReason.empty()) {
         start += " " + english(answers.startReason);
     }
-    return {start, english(answers.lossSentence), english(answers.readersSentence)};
+    std::vector<std::string> lines{start, english(answers.lossSentence), english(answers.readersSentence)};
+    if (answers.fetchFirst) {
+        lines.emplace_back(kFetchFirstAdvice);
+    }
+    return lines;
 }
 
 void writeScanned(JsonWriter& json, const CheckScanned& scanned, double seconds)

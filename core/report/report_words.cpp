@@ -277,6 +277,9 @@ std::vector<Text> answerSentences(const Report& report, const ReportLanguage& la
     }
     sentences.push_back(report.answers.lossSentence);
     sentences.push_back(report.answers.readersSentence);
+    if (report.answers.fetchFirst) {
+        sentences.push_back(plain(kFetchFirstAdvice));
+    }
     return sentences;
 }
 

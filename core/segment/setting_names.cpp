@@ -72,6 +72,7 @@ constexpr std::string_view kNames[] = {
     "segment.index.bytes",
     "segment.jitter.ms",
     "segment.ms",
+    "transaction.max.timeout.ms",
     "unclean.leader.election.enable",
 };
 

@@ -63,6 +63,7 @@ constexpr KeptNumber kKeptNumbers[] = {
     {"retention.bytes", -1, kMostLong},
     {"log.retention.bytes", -1, kMostLong},
     {"segment.ms", 1, kMostLong},
+    {"transaction.max.timeout.ms", 1, kMostInt},
     {"log.roll.ms", 1, kMostLong},
     {"log.roll.hours", 1, kMostInt},
     {"max.compaction.lag.ms", 1, kMostLong},

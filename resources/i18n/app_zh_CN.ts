@@ -3468,10 +3468,6 @@
         <translation>快照位移</translation>
     </message>
     <message>
-        <source>The node fails when the leader tells it a high watermark beyond its log.</source>
-        <translation>当 leader 告知的高水位超出其日志时，节点会失败。</translation>
-    </message>
-    <message>
         <source>The batch at byte %1 says leader epoch %2, but its neighbour says %3.</source>
         <translation>第 %1 字节处的批次的 leader 纪元是 %2，而相邻批次是 %3。</translation>
     </message>
@@ -4582,10 +4578,6 @@
         <translation>命令</translation>
     </message>
     <message>
-        <source>The broker waits for an end marker that nobody sends any more; it takes the transaction over at every start.</source>
-        <translation>broker 等待一个不会再有人发送的结束标记；每次启动都会沿用该事务。</translation>
-    </message>
-    <message>
         <source>Sequence numbers of a producer don&apos;t go on</source>
         <translation>生产者的序号不连续</translation>
     </message>
@@ -4670,20 +4662,80 @@
         <translation>从完好的副本重新拉取该分区；没有副本时，切除该批次。</translation>
     </message>
     <message>
-        <source>Hanging transaction</source>
-        <translation>悬挂事务</translation>
+        <source>The transaction is Ongoing in __transaction_state. A running coordinator aborts it by itself once it has timed out, also after a restart.</source>
+        <translation>该事务在 __transaction_state 中为 Ongoing。超时后，运行中的协调器会自行中止它，重启后也是如此。</translation>
     </message>
     <message>
-        <source>A transaction was begun and never ended, though its time is up. Consumers that read only committed records wait at its first offset, and compaction does not get past it.</source>
-        <translation>事务已开始但一直没有结束，而时限已过。只读取已提交记录的消费者会在其起始位移处等待，整理也无法越过它。</translation>
+        <source>This is a two-phase commit, which never times out. Its external transaction manager commits or aborts it; do not abort it by hand.</source>
+        <translation>这是两阶段提交，永不超时。由其外部事务管理器提交或中止；请勿手动中止。</translation>
+    </message>
+    <message>
+        <source>The transaction is PrepareCommit in __transaction_state. The coordinator writes the COMMIT marker once the partition is online; do not abort it.</source>
+        <translation>该事务在 __transaction_state 中为 PrepareCommit。分区上线后协调器会写入 COMMIT 标记；请勿中止它。</translation>
+    </message>
+    <message>
+        <source>The transaction is PrepareAbort in __transaction_state. The coordinator writes the ABORT marker once the partition is online.</source>
+        <translation>该事务在 __transaction_state 中为 PrepareAbort。分区上线后协调器会写入 ABORT 标记。</translation>
+    </message>
+    <message>
+        <source>__transaction_state on this broker has no open transaction of this producer for this partition, so the coordinator will not send a marker.</source>
+        <translation>此 broker 上的 __transaction_state 中没有该生产者涉及此分区的未结束事务，因此协调器不会发送事务标记。</translation>
+    </message>
+    <message>
+        <source>It is not known whether the coordinator will end this transaction: its current state could not be read from __transaction_state here.</source>
+        <translation>无法确定协调器是否会结束该事务：此处无法从 __transaction_state 读取其当前状态。</translation>
+    </message>
+    <message>
+        <source>Abort it only if it is also open on the running leader and __transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting discards its records, even if the producer committed them.</source>
+        <translation>仅当它在运行中的 leader 上同样未结束、且 __transaction_state 不再跟踪它时才中止。请使用 Kafka 3.0 或更高版本的 kafka-transactions.sh。中止会丢弃其记录，即使生产者已提交。</translation>
+    </message>
+    <message>
+        <source>The transaction was in progress when the broker stopped or the files were read.</source>
+        <translation>broker 停止或读取文件时，该事务正在进行。</translation>
+    </message>
+    <message>
+        <source>Do not abort it yet: nothing shows that a broker ran past its timeout. Check again with the cluster running.</source>
+        <translation>暂勿中止：没有迹象表明 broker 在其超时后仍在运行。请在集群运行时再次检查。</translation>
+    </message>
+    <message>
+        <source>Producer %1 (epoch %2) has an open transaction from offset %3; read_committed consumers wait until it ends.</source>
+        <translation>生产者 %1（epoch %2）有一个从偏移量 %3 开始的未结束事务；read_committed 消费者会等待其结束。</translation>
+    </message>
+    <message>
+        <source>Abort it only if kafka-transactions.sh find-hanging lists it on the running cluster. Aborting discards its records, even if the producer committed them.</source>
+        <translation>仅当 kafka-transactions.sh find-hanging 在运行中的集群上列出它时才中止。中止会丢弃其记录，即使生产者已提交。</translation>
+    </message>
+    <message>
+        <source>Open or hanging transaction</source>
+        <translation>未结束或悬挂的事务</translation>
+    </message>
+    <message>
+        <source>A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop at its first offset. It hangs only if the coordinator no longer tracks it.</source>
+        <translation>事务没有 COMMIT 或 ABORT 标记。read_committed 消费者和日志压实会停在其第一个偏移量。只有协调器不再跟踪它时，它才是悬挂事务。</translation>
+    </message>
+    <message>
+        <source>The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and continues with an empty log at offset %1.</source>
+        <translation>元数据日志落后于其最新快照。节点保留快照中的内容，并从偏移量 %1 以空日志继续。</translation>
+    </message>
+    <message>
+        <source>The node starts from the snapshot. Metadata committed after the snapshot is missing on this node until it fetches it from the quorum; on a single controller it is lost.</source>
+        <translation>节点从快照启动。快照之后提交的元数据在此节点上缺失，直到从仲裁中拉取；若只有一个控制器，这些元数据即告丢失。</translation>
+    </message>
+    <message>
+        <source>A crash after a snapshot download, or log segments that were truncated, deleted or restored from an old copy.</source>
+        <translation>下载快照后崩溃，或日志段被截断、删除或从旧副本恢复。</translation>
+    </message>
+    <message>
+        <source>Keep the snapshot: never empty or reformat a single controller. Start the other controllers first; if there are none, restore the missing segments from a backup if you have one.</source>
+        <translation>请保留快照：切勿清空或重新格式化唯一的控制器。先启动其他控制器；若没有其他控制器且有备份，请从备份恢复缺失的日志段。</translation>
+    </message>
+    <message>
+        <source>Fetch from a replica first, if there is one: acknowledged records are missing or corrupt here. Do not let this replica become leader until then.</source>
+        <translation>如有其他副本，请先从副本拉取：此处已确认的记录缺失或损坏。在此之前不要让此副本成为 leader。</translation>
     </message>
     <message>
         <source>A lost end marker, or a batch that arrived after its transaction had ended.</source>
         <translation>结束标记丢失，或批次在事务结束之后才到达。</translation>
-    </message>
-    <message>
-        <source>Abort it with kafka-transactions.sh on the running cluster. An end marker cannot be made offline.</source>
-        <translation>在运行中的集群上用 kafka-transactions.sh 中止它。离线时无法生成结束标记。</translation>
     </message>
     <message>
         <source>End marker without a transaction</source>
@@ -5058,18 +5110,6 @@
     <message>
         <source>Metadata log ends before its own snapshot</source>
         <translation>元数据日志在自己的快照之前结束</translation>
-    </message>
-    <message>
-        <source>A snapshot holds committed records alone. A metadata log that ends before one has lost what the quorum agreed on; the node fails when the leader tells it of its high watermark.</source>
-        <translation>快照只含已提交的记录。元数据日志若在快照之前结束，就丢失了 quorum 已达成一致的内容；leader 告知其高水位时，该节点会失败。</translation>
-    </message>
-    <message>
-        <source>The log was cut by a recovery, or restored from an old copy.</source>
-        <translation>日志被恢复截断，或从旧拷贝还原。</translation>
-    </message>
-    <message>
-        <source>Rebuild this node empty and let it fetch. Never put a copy of a minority over a majority.</source>
-        <translation>以空目录重建该节点，让它重新拉取。绝不要用少数派的拷贝覆盖多数派。</translation>
     </message>
     <message>
         <source>Cleaner offset outside the log</source>
@@ -12530,6 +12570,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Repair before the broker starts</source>
         <translation>在 broker 启动之前修复</translation>
+    </message>
+    <message>
+        <source>Fetch from a replica first</source>
+        <translation>先从其他副本拉取</translation>
     </message>
     <message>
         <source>Let the broker do it</source>

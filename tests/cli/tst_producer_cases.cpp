@@ -73,6 +73,9 @@ void TestProducerCases::hangingTransaction()
     QCOMPARE(finding["evidence"]["command"],
              Json("kafka-transactions.sh --bootstrap-server HOST:PORT abort --topic orders --partition 0 "
                   "--start-offset 0"));
+    const test::CliRun patient = test::runCli({"check", written(test::hangingTransaction()), "--only",
+                                               "txn-open-hanging", "--config", "transaction.max.timeout.ms=86400000"});
+    QCOMPARE(patient.exitCode, 0);
 }
 
 void TestProducerCases::transactionOfDeletedRecords()

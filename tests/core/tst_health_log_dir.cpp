@@ -411,7 +411,7 @@ void TestHealthLogDir::aMetadataLogBehindItsSnapshot()
     files[builder.dir() + "/00000000000000000010-0000000001.checkpoint"] = ofText("snapshot");
     QVERIFY(!checkedBroker(files).has("kraft-log-behind-hw"));
     files[builder.dir() + "/00000000000000000011-0000000001.checkpoint"] = ofText("snapshot");
-    QCOMPARE(checkedBroker(files).only("kraft-log-behind-hw").severity, core::Severity::Fatal);
+    QCOMPARE(checkedBroker(files).only("kraft-log-behind-hw").severity, core::Severity::Info);
 }
 
 void TestHealthLogDir::everyRowIsRegisteredOnce()

@@ -126,7 +126,7 @@ void TestShellWindow::openingShowsTheVerdict()
     QVERIFY(window().verdictBar()->primaryButton()->isVisible());
     QVERIFY(window().statusLine()->depthText().startsWith(u"All records read"_s));
     QCOMPARE(bench_->workspace().page(), u"health"_s);
-    QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"2"_s)); // that, and a transaction left open
+    QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"1"_s)); // the open transaction is normal
     key(Qt::Key_2, Qt::ControlModifier);
     QTRY_COMPARE(bench_->workspace().page(), u"log"_s);
     QVERIFY(window().verdictBar()->isCompact());

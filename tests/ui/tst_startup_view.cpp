@@ -104,6 +104,7 @@ private Q_SLOTS:
     void saysWhatTheBrokerDid_data();
     void saysWhatTheBrokerDid();
     void tornTailIsTheBrokersWork();
+    void acknowledgedRecordsAreFetchedFirst();
     void refusalShowsTheStartAfterIt();
     void offline();
     void cleanStartDoesNotNotice();
@@ -160,9 +161,18 @@ void TestStartupView::saysWhatTheBrokerDid()
     QCOMPARE(bench.view->actions().actions(), static_cast<int>(bench.json["actions"].size()));
 }
 
+void TestStartupView::acknowledgedRecordsAreFetchedFirst()
+{
+    const Bench bench("torn-30-unclean"); // its high watermark, 181, covers the incomplete batch
+    QVERIFY(bench.spoken().contains(u"Fetch from a replica first"_s));
+}
+
 void TestStartupView::tornTailIsTheBrokersWork()
 {
-    const Bench bench("torn-30-unclean");
+    // With this high watermark the incomplete batch was never acknowledged.
+    Bench bench("torn-30-unclean");
+    std::ofstream(bench.logDir().toStdString() + "/replication-offset-checkpoint") << "0\n1\ntorn-30-unclean 0 147\n";
+    bench.open();
     const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
     QCOMPARE(words.headline, u"Starts"_s);
     QCOMPARE(words.look, Look::Ok);

@@ -340,6 +340,7 @@ void MainWindow::refreshVerdict()
     facts.notAsFound = starts.isChanged();
     facts.start = starts.current();
     facts.startFailure = starts.failure();
+    facts.highWatermark = facts.hasStarts ? document.partition()->highWatermark : std::nullopt;
     VerdictWords words = wordVerdict(facts);
     if (plan != nullptr) {
         words.filesToRebuild = 0; // the plan is what is looked at

@@ -364,6 +364,10 @@ VerdictWords PartitionsView::words() const
     words.adviceText = live || !words.hasFinding ? adviceText(words.advice)
                        : isLogDirWorse()         ? tr("See to the log directory first")
                                                  : tr("Open the worst partition first");
+    if (!live && answers_ && answers_->fetchFirst) {
+        words.advice = Advice::FetchFirst;
+        words.adviceText = adviceText(words.advice);
+    }
     const Starts& starts = context_.document.starts();
     const auto several = static_cast<int>(dirsToPlan().size());
     words.planFirst = loaded_ && several > 0 && !live && !context_.document.isPrediction();

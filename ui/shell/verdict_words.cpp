@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/health/verdict.h"
 #include "ui/shell/repair_request.h"
 #include "ui/shell/words.h"
 #include "ui/views/health_words.h"
@@ -113,6 +114,8 @@ QString adviceText(Advice advice, qsizetype files)
     switch (advice) {
     case Advice::LookOnly:
         return Say::tr("A broker is running here: look, don't touch");
+    case Advice::FetchFirst:
+        return Say::tr("Fetch from a replica first");
     case Advice::RepairFirst:
         return Say::tr("Repair before the broker starts");
     case Advice::LetTheBroker:
@@ -182,6 +185,13 @@ VerdictWords wordVerdict(const VerdictFacts& facts)
         (std::ranges::any_of(facts.findings, canPlan) || (facts.start != nullptr && facts.start->loss.bytes() > 0));
     words.previewFirst = facts.start != nullptr && words.filesToRebuild == 0 && !words.planFirst &&
                          (words.advice == Advice::LetTheBroker || words.advice == Advice::RepairFirst);
+    // The buttons stay: they are what is left when there is no other replica.
+    const core::PartitionStart* const start = facts.start != nullptr ? facts.start->partition() : nullptr;
+    if (!facts.live &&
+        core::mustFetchFirst(facts.findings, start != nullptr && core::truncatesBelow(*start, facts.highWatermark))) {
+        words.advice = Advice::FetchFirst;
+        words.adviceText = adviceText(words.advice);
+    }
     return words;
 }
 

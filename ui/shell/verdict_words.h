@@ -28,9 +28,20 @@ struct VerdictFacts {
     bool notAsFound = false;   // ... which is not what the files say
     StartHandle start = {};    // null: not known yet, or
     QString startFailure = {}; // why there is none
+    std::optional<core::Offset> highWatermark = {};
 };
 
-enum class Advice { LookOnly, RepairFirst, LetTheBroker, Rebuild, NothingUrgent, NothingToDo, CheckAgain, Wait };
+enum class Advice {
+    LookOnly,
+    FetchFirst,
+    RepairFirst,
+    LetTheBroker,
+    Rebuild,
+    NothingUrgent,
+    NothingToDo,
+    CheckAgain,
+    Wait
+};
 
 struct VerdictWords {
     Look look = Look::Info;

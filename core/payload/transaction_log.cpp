@@ -1,0 +1,165 @@
+#include "core/payload/transaction_log.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "core/payload/cluster_state.h"
+#include "core/payload/internal_record.h"
+#include "core/segment/decode.h"
+#include "core/segment/walk.h"
+
+namespace core {
+
+namespace {
+
+constexpr const char* kTransactionTopic = "__transaction_state";
+/// Bounds memory. A partition whose current records exceed it counts as unread.
+constexpr std::size_t kMaxTransactionBytes = std::size_t{16} << 20;
+
+TransactionFate fateByStatus(const PayloadValue& value)
+{
+    enum State : std::uint8_t { Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, Dead };
+    switch (value.at("TransactionStatus").number) {
+    case Ongoing:
+        return value.at("TransactionTimeoutMs").number == std::numeric_limits<std::int32_t>::max()
+                   ? TransactionFate::TwoPhase
+                   : TransactionFate::TimesOut;
+    case PrepareCommit:
+        return TransactionFate::Commits;
+    case PrepareAbort:
+        return TransactionFate::Aborts;
+    case Empty:
+    case CompleteCommit:
+    case CompleteAbort:
+    case Dead:
+        return TransactionFate::Untracked;
+    default:
+        return TransactionFate::Unknown;
+    }
+}
+
+} // namespace
+
+TransactionLog::TransactionLog(std::vector<std::shared_ptr<const Directory>> logDirs, const ClusterState* cluster,
+                               const RunContext& context)
+    : unreadDirs_(std::move(logDirs))
+    , context_(context)
+{
+    context_.progress = {}; // the caller's progress counts its own partition
+    if (const ClusterTopic* const topic = cluster != nullptr ? cluster->topicNamed(kTransactionTopic) : nullptr) {
+        for (const auto& [number, partition] : topic->partitions) {
+            missingPartitions_.insert(number);
+        }
+        partitionCountKnown_ = !missingPartitions_.empty() && cluster->skippedCount == 0;
+    }
+}
+
+TransactionFate TransactionLog::fateOf(const ProducerEntry& producer, const PartitionDirName& partition)
+{
+    read();
+    const auto found = byProducer_.find(producer.producerId);
+    if (found == byProducer_.end()) {
+        return partitionCountKnown_ && missingPartitions_.empty() ? TransactionFate::Untracked
+                                                                  : TransactionFate::Unknown;
+    }
+    // A higher epoch is normal: fencing and transaction version 2 bump it before the markers are sent.
+    const Transaction& transaction = found->second;
+    if (transaction.epoch < producer.producerEpoch || transaction.fate == TransactionFate::Unknown) {
+        return TransactionFate::Unknown;
+    }
+    const auto topic = transaction.partitions.find(partition.topic);
+    const bool included = topic != transaction.partitions.end() && topic->second.contains(partition.partition);
+    return included ? transaction.fate : TransactionFate::Untracked;
+}
+
+void TransactionLog::read()
+{
+    for (const std::shared_ptr<const Directory>& logDir : std::exchange(unreadDirs_, {})) {
+        const Result<std::vector<DirEntry>> entries = logDir->list("");
+        const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
+        if (!entries || !root) {
+            continue;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
+            if (!name || name->topic != kTransactionTopic || name->state != PartitionDirState::Live) {
+                continue;
+            }
+            const Result<PartitionDir> partition = glancePartition(logDir, entry.name, root.value());
+            if (partition && readPartition(partition.value())) {
+                missingPartitions_.erase(name->partition);
+            }
+        }
+    }
+}
+
+// All or nothing, because any unreadable record may be the latest state of a transaction.
+bool TransactionLog::readPartition(const PartitionDir& partition)
+{
+    ById transactions;
+    BatchDecoder decoder;
+    Offset end{-1};
+    for (const Segment& segment : partition.segments) {
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        if (!log) {
+            return false;
+        }
+        bool intact = true;
+        const auto readRecord = [&](const Record& record) { return intact = apply(record, transactions); };
+        const auto readBatch = [&](const WalkedBatch& batch) {
+            return batch.crcValid() &&
+                   decoder.decode(log.value().bytes(), batch.header, readRecord).state == DecodeOutcome::State::Whole &&
+                   intact;
+        };
+        const Result<WalkSummary> walked = walkLog(log.value(), {}, context_, [&](const WalkBlock& block) {
+            return intact = block.damage.empty() && std::ranges::all_of(block.batches, readBatch);
+        });
+        if (!walked || !intact) {
+            return false;
+        }
+        end = walked.value().nextOffset.value_or(segment.base);
+    }
+    if (end < partition.highWatermark.value_or(Offset{0})) {
+        return false;
+    }
+    for (auto& [id, transaction] : transactions) {
+        const std::int64_t producerId = transaction.producerId;
+        byProducer_[producerId] = std::move(transaction);
+    }
+    return true;
+}
+
+bool TransactionLog::apply(const Record& record, ById& transactions)
+{
+    const InternalRecord decoded = readInternalRecord(InternalTopic::Transactions, record.key, record.value);
+    if (!decoded.key || (!decoded.value && !decoded.tombstone)) {
+        return false;
+    }
+    const std::string id(decoded.key->root.at("TransactionalId").text());
+    if (const auto previous = transactions.extract(id)) {
+        keptBytes_ -= previous.mapped().recordBytes;
+    }
+    if (decoded.tombstone) {
+        return true;
+    }
+    const std::size_t recordBytes = id.size() + record.value->size();
+    if (keptBytes_ + recordBytes > kMaxTransactionBytes) {
+        return false;
+    }
+    keptBytes_ += recordBytes;
+    const PayloadValue& value = decoded.value->root;
+    Transaction& transaction = transactions[id];
+    transaction = {
+        value.at("ProducerId").number, value.at("ProducerEpoch").number, fateByStatus(value), {}, recordBytes};
+    for (const PayloadValue& topic : value.at("TransactionPartitions").of) {
+        std::set<std::int64_t>& partitions = transaction.partitions[std::string(topic.at("Topic").text())];
+        const PayloadValue& numbers = topic.at("PartitionIds");
+        for (std::size_t i = 0; i < numbers.count; ++i) {
+            partitions.insert(numbers.numberAt(i));
+        }
+    }
+    return true;
+}
+
+} // namespace core

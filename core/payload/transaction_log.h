@@ -1,0 +1,59 @@
+#pragma once
+// What the transaction coordinator will do about a transaction that is open in a partition, according to the replicas
+// of __transaction_state in a broker's log dirs.
+
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/format/producer_snapshot.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+struct ClusterState;
+struct Record;
+
+enum class TransactionFate : std::uint8_t {
+    Unknown,  // the coordinator's partition is elsewhere, corrupt or behind
+    TimesOut, // Ongoing
+    TwoPhase, // Ongoing without a timeout (KIP-939)
+    Commits,  // PrepareCommit
+    Aborts,   // PrepareAbort
+    Untracked // no marker will be sent to this partition
+};
+
+/// Reads the topic once, on first use. Not thread-safe.
+class TransactionLog {
+public:
+    /// `cluster` may be null. It has the topic's partition count, without which a missing producer proves nothing.
+    TransactionLog(std::vector<std::shared_ptr<const Directory>> logDirs, const ClusterState* cluster,
+                   const RunContext& context);
+
+    TransactionFate fateOf(const ProducerEntry& producer, const PartitionDirName& partition);
+
+private:
+    struct Transaction {
+        std::int64_t producerId = -1;
+        std::int64_t epoch = -1;
+        TransactionFate fate = TransactionFate::Untracked;
+        std::map<std::string, std::set<std::int64_t>> partitions = {}; // by topic
+        std::size_t recordBytes = 0;
+    };
+    using ById = std::map<std::string, Transaction>;
+
+    void read();
+    bool readPartition(const PartitionDir& partition);
+    bool apply(const Record& record, ById& transactions);
+
+    std::vector<std::shared_ptr<const Directory>> unreadDirs_;
+    RunContext context_;
+    std::set<std::int32_t> missingPartitions_;
+    bool partitionCountKnown_ = false;
+    std::map<std::int64_t, Transaction> byProducer_;
+    std::size_t keptBytes_ = 0;
+};
+
+} // namespace core
