@@ -75,6 +75,9 @@ public:
                 facts_.newestEpoch = std::max(facts_.newestEpoch.value_or(entry.epoch), entry.epoch);
             }
         }
+        if (partition.name && partition.root->known) {
+            facts_.partition = partition.name->partition;
+        }
         if (partition.metadata && !partition.metadata->fault) {
             facts_.topicId = partition.metadata->topicId;
         }
@@ -178,7 +181,8 @@ public:
             const CompareInput& other = copy(otherOf(side)).input();
             const std::optional<Offset> end = result_.copy(side).logEnd;
             if (end && !missing_[numberOf(side)].empty()) {
-                Result<MissingRecords> explained = missing_[numberOf(side)].explain(other, *end, inner_);
+                Result<MissingRecords> explained =
+                    missing_[numberOf(side)].explain({other, copy(side).input()}, *end, inner_);
                 if (!explained) {
                     return explained.error();
                 }

@@ -1,8 +1,8 @@
 #pragma once
 // Two copies of one log, held against each other by their batches: where they part, and which one a broker would
 // follow (lifecycle 8, start-up 3.7). Segment boundaries, indexes and file times are no difference; damage is passed
-// over and told. Both are read once, side by side, in flat memory; where compaction may have removed records, the copy
-// that still has them is read again.
+// over and told. Both are read once, side by side, in flat memory; where compaction may have removed records, they
+// are read again.
 
 #include <array>
 #include <cstdint>
@@ -83,6 +83,7 @@ struct ComparedCopy {
     std::vector<EpochEntry> fileEpochs = {}; // leader-epoch-checkpoint
     std::optional<std::int32_t> newestEpoch = {};
     std::string topicId = {};
+    std::optional<std::int32_t> partition = {}; // only inside a log dir: a copy can have any name
 };
 
 /// Records inside a copy's log that only the other one has.

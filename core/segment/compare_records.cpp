@@ -108,7 +108,7 @@ void MissingLedger::add(const RecordMark& mark)
     }
 }
 
-Result<MissingRecords> MissingLedger::explain(const CompareInput& copy, Offset end, const RunContext& context)
+Status MissingLedger::dropSuperseded(const CompareInput& copy, Offset end, const RunContext& context)
 {
     std::unordered_map<std::uint64_t, Offset> newest; // of the keys that matter
     for (const Open& each : open_) {
@@ -147,11 +147,21 @@ Result<MissingRecords> MissingLedger::explain(const CompareInput& copy, Offset e
             return Error{Errc::Cancelled, "stopped"};
         }
     }
-    for (const Open& each : open_) {
-        if (!each.hasKey || newest.at(each.keyHash) <= each.offset) {
-            ++found_.unexplained;
-            found_.firstUnexplained = found_.firstUnexplained.value_or(each.offset);
+    std::erase_if(open_, [&](const Open& each) { return each.hasKey && newest.at(each.keyHash) > each.offset; });
+    return Done{};
+}
+
+Result<MissingRecords> MissingLedger::explain(const std::array<CompareInput, 2>& copies, Offset end,
+                                              const RunContext& context)
+{
+    for (const CompareInput& copy : copies) {
+        if (const Status done = dropSuperseded(copy, end, context); !done) {
+            return done.error();
         }
+    }
+    found_.unexplained = open_.size();
+    if (!open_.empty()) {
+        found_.firstUnexplained = open_.front().offset;
     }
     return found_;
 }

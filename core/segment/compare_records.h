@@ -54,13 +54,14 @@ private:
 };
 
 /// Why records are missing in one copy: what compaction does to them, or not (lifecycle 5). Fed while both are read;
-/// then the copy that has them is read again.
+/// then they are read again.
 class MissingLedger {
 public:
     void add(const RecordMark& mark);
     bool empty() const { return found_.records == 0; }
-    /// Reads `copy`, which has the records, up to `end`, where the other one ends.
-    Result<MissingRecords> explain(const CompareInput& copy, Offset end, const RunContext& context);
+    /// Looks for newer records with the same keys below `end`, the log end offset of the copy that lacks the records.
+    /// Both copies are searched: one may lag behind the newer record, the other may have compacted it away too.
+    Result<MissingRecords> explain(const std::array<CompareInput, 2>& copies, Offset end, const RunContext& context);
 
 private:
     struct Open {
@@ -68,6 +69,8 @@ private:
         std::uint64_t keyHash;
         bool hasKey;
     };
+    Status dropSuperseded(const CompareInput& copy, Offset end, const RunContext& context);
+
     MissingRecords found_;
     std::vector<Open> open_; // not explained by themselves, by offset
 };

@@ -49,6 +49,7 @@ public:
         } else {
             judgeSame();
         }
+        rejectUnrelated();
         addNotes();
     }
 
@@ -187,12 +188,19 @@ private:
         }
         const CopySide poorer = lost[0].unexplained > 0 ? CopySide::A : CopySide::B;
         const MissingRecords& missing = lost[numberOf(poorer)];
-        of_.keep = otherOf(poorer);
         of_.sentence = {{CORE_TEXT_N("core", "%1 lacks %n records in the middle of its log that compaction would not "
                                              "remove, from offset %2 on."),
                          "%1 lacks a record in the middle of its log that compaction would not remove, at offset %2."},
                         {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
                         signedOf(missing.unexplained)};
+        if (goesFurther(poorer)) {
+            say({CORE_TEXT(
+                    "core",
+                    "Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.")},
+                {nameOf(otherOf(poorer)), nameOf(poorer), endOf(otherOf(poorer))});
+            return;
+        }
+        of_.keep = otherOf(poorer);
         say({CORE_TEXT("core",
                        "Keep %1: it has these records, and no newer ones with their keys. Aborted records would "
                        "be removed too; they are not told apart here.")},
@@ -245,7 +253,8 @@ private:
                             {nameOf(good), endOf(good), nameOf(bad)},
                             {}};
         }
-        if (goesOn || of_.missing[numberOf(good)].unexplained > 0) {
+        const bool beforeStart = from < of_.copy(good).logStart && hasRange(bad, RangePlace::BeforeStart);
+        if (goesOn || beforeStart || of_.missing[numberOf(good)].unexplained > 0) {
             say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: %1 is whole, but %2 has "
                                    "records that it lacks. A salvage of %2 keeps those.")},
                 {nameOf(good), nameOf(bad)});
@@ -372,14 +381,32 @@ private:
         }
     }
 
+    /// Neither of two unrelated logs can replace the other, however their records compare.
+    void rejectUnrelated()
+    {
+        const ComparedCopy& a = of_.copy(CopySide::A);
+        const ComparedCopy& b = of_.copy(CopySide::B);
+        if (!a.topicId.empty() && !b.topicId.empty() && a.topicId != b.topicId) {
+            of_.sentence = {
+                {CORE_TEXT("core", "The topic ids differ, %1 and %2: these are not replicas of one partition.")},
+                {arg::words(a.topicId), arg::words(b.topicId)}};
+        } else if (a.partition && b.partition && a.partition != b.partition) {
+            of_.sentence = {
+                {CORE_TEXT("core",
+                           "The partition numbers differ, %1 and %2: these are not replicas of one partition.")},
+                {arg::number(*a.partition), arg::number(*b.partition)}};
+        } else {
+            return;
+        }
+        of_.keep.reset();
+        of_.eitherWillDo = false;
+        of_.reasons.clear();
+        say({CORE_TEXT("core", "Do not replace one with the other.")}, {});
+    }
+
     /// What stands beside the verdict.
     void addNotes()
     {
-        if (of_.copies[0].topicId != of_.copies[1].topicId && !of_.copies[0].topicId.empty() &&
-            !of_.copies[1].topicId.empty()) {
-            say({CORE_TEXT("core", "The topic ids differ, %1 and %2: these are not replicas of one partition.")},
-                {arg::words(of_.copies[0].topicId), arg::words(of_.copies[1].topicId)});
-        }
         for (const CopySide side : {CopySide::A, CopySide::B}) {
             const ComparedCopy& copy = of_.copy(side);
             if (copy.damagedBytes + copy.unsound + copy.outOfOrder > 0) {

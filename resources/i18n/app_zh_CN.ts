@@ -8053,6 +8053,42 @@
         <source>Keep %1: it has all that %2 has but records that compaction removes, and more.</source>
         <translation>保留 %1：它拥有 %2 的全部内容（整理会移除的记录除外），而且更多。</translation>
     </message>
+    <message>
+        <source>Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.</source>
+        <translation>两个副本都不要丢弃：只有 %1 有这些记录，只有 %2 有从偏移量 %3 起的记录。</translation>
+    </message>
+    <message>
+        <source>The partition numbers differ, %1 and %2: these are not replicas of one partition.</source>
+        <translation>分区号不同（%1 和 %2）：它们不是同一分区的副本。</translation>
+    </message>
+    <message>
+        <source>Do not replace one with the other.</source>
+        <translation>不要用其中一个替换另一个。</translation>
+    </message>
+    <message>
+        <source>%1 contains a log directory or partitions, which were not checked.</source>
+        <translation>%1 中包含日志目录或分区，它们未被检查。</translation>
+    </message>
+    <message>
+        <source>The opened path is above the log directory, or contains a backup.</source>
+        <translation>打开的路径位于日志目录的上层，或其中包含备份。</translation>
+    </message>
+    <message>
+        <source>Open %1 to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
+        <translation>打开 %1 进行检查。如果它是 broker 的日志目录，请保留原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
+    </message>
+    <message>
+        <source>A broker loads only the partitions directly in its log directory. It treats any directory named TOPIC-PARTITION there as a partition, and may rename or delete it.</source>
+        <translation>broker 只加载直接位于其日志目录中的分区。其中任何名为 TOPIC-PARTITION 的目录都会被当作分区，并可能被重命名或删除。</translation>
+    </message>
+    <message>
+        <source>Do not delete this directory: %1 contains other partitions. Copy them to a safe place before the broker starts.</source>
+        <translation>不要删除此目录：%1 中包含其他分区。请在 broker 启动前将它们复制到安全位置。</translation>
+    </message>
+    <message>
+        <source>%1 is not inside a log directory, so it is left in place.</source>
+        <translation>%1 不在日志目录中，因此保留原位。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

@@ -54,6 +54,8 @@ private Q_SLOTS:
     void anEpochAlteredInTheMiddle();
     void compactionIsNoLoss();
     void lostRecordsAreNoCompaction();
+    void aLaggingCopyIsNeverPreferred();
+    void unrelatedLogsGetNoAdvice();
     void eachLacksSomething();
     void theSameRecordsInOtherBatches();
     void compactedWrappersOfOldMessages();
@@ -222,9 +224,7 @@ void TestCompare::whatWasCommittedIsTold()
 {
     PartitionBuilder old = parted(1, 30, 4);
     old.highWatermark(25);
-    old.topicId("AAECAwQFBgcICQoLDA0ODw");
     const std::string words = wordsOf(compared(parted(2, 20, 2), old));
-    QVERIFY(words.find("these are not replicas of one partition") != std::string::npos);
     QVERIFY2(words.find("The high watermark of B is 25: offsets 10 to 24 were committed there and go all the same") !=
                  std::string::npos,
              words.c_str());
@@ -307,6 +307,48 @@ void TestCompare::lostRecordsAreNoCompaction()
     // a, c and the one without a key; b is a tombstone.
     QCOMPARE(result.missing[0].unexplained, std::uint64_t{3});
     QCOMPARE(result.missing[0].firstUnexplained->value, 5);
+}
+
+void TestCompare::aLaggingCopyIsNeverPreferred()
+{
+    // One batch for each key; the batch of offset 1 is removed from the copy that is ahead.
+    const auto logOf = [](const std::string& keys, bool ahead) {
+        PartitionBuilder partition;
+        SegmentBuilder& segment = partition.segment();
+        for (const char key : keys) {
+            segment.batch({.records = {{std::string(1, key), "v"}}});
+        }
+        FileMap files = partition.files();
+        if (ahead) {
+            test::removeRange(firstLog(files), batchAt(partition, 1), batchAt(partition, 2) - batchAt(partition, 1));
+        }
+        return files;
+    };
+    const FileMap lagging = logOf("abcd", false);
+    const Comparison compacted = compared(lagging, logOf("abcdbe", true));
+    QCOMPARE(compacted.outcome, Outcome::Behind);
+    QVERIFY(compacted.keep == CopySide::B);
+    QVERIFY(compared(logOf("abcdbe", true), lagging).keep == CopySide::A);
+
+    const Comparison lost = compared(lagging, logOf("abcdef", true));
+    QCOMPARE(lost.outcome, Outcome::Lost);
+    QVERIFY(!lost.keep && !lost.eitherWillDo);
+    QVERIFY(wordsOf(lost).ends_with("only A has these records, and only B has those from offset 4 on."));
+}
+
+void TestCompare::unrelatedLogsGetNoAdvice()
+{
+    PartitionBuilder recreated = tenBatches();
+    recreated.topicId("AAECAwQFBgcICQoLDA0ODw");
+    PartitionBuilder sibling("orders", 1);
+    sibling.segment().records(5);
+    for (const Comparison& result : {compared(tenBatches(), recreated), compared(parted(2, 20, 2), recreated),
+                                     test::comparedDirs(test::glanced(tenBatches().files(), "orders-0"),
+                                                        test::glanced(sibling.files(), "orders-1"))}) {
+        QVERIFY(!result.keep && !result.eitherWillDo);
+        QVERIFY(
+            wordsOf(result).ends_with("these are not replicas of one partition.\nDo not replace one with the other."));
+    }
 }
 
 void TestCompare::eachLacksSomething()
