@@ -1,25 +1,14 @@
 #include "core/payload/privacy.h"
 
-#include <algorithm>
-#include <array>
-
 namespace core {
 
-bool isSecretSetting(std::string_view name)
-{
-    static constexpr std::array<std::string_view, 8> kParts = {"password",
-                                                               "secret",
-                                                               "jaas",
-                                                               "credential",
-                                                               "master.key",
-                                                               "keystore.key",
-                                                               "keystore.certificate",
-                                                               "truststore.certificates"};
-    std::string lower(name);
-    std::ranges::transform(lower, lower.begin(),
-                           [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
-    return std::ranges::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; });
-}
+namespace {
+
+// The controller accepts only its own setting names for these resource types, and none of them is a password.
+constexpr std::int64_t kClientMetricsResource = 16;
+constexpr std::int64_t kGroupResource = 32;
+
+} // namespace
 
 bool isPrivate(const PayloadValue& of, const PayloadValue& part)
 {
@@ -34,6 +23,10 @@ bool isPrivate(const PayloadValue& of, const PayloadValue& part)
         return !part.bytes.empty();
     case Privacy::SecretByName:
         break;
+    }
+    const PayloadValue* const type = of.find("ResourceType");
+    if (type != nullptr && (type->number == kClientMetricsResource || type->number == kGroupResource)) {
+        return false;
     }
     const PayloadValue* const name = of.find("Name");
     return name == nullptr || isSecretSetting(name->text());

@@ -7,7 +7,7 @@
 
 namespace core {
 
-/// Whether a setting of that name holds a credential: a password, a secret, a key, or credentials of JAAS.
+/// Whether a broker or topic setting may hold a credential: it is a password, or Kafka does not know its name.
 bool isSecretSetting(std::string_view name);
 
 /// Whether `part`, a field of `of`, holds bytes that are private. Bytes that were read as a message are not, their

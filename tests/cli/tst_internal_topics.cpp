@@ -50,6 +50,7 @@ private Q_SLOTS:
     void earlyLayoutsAreNamed();
     void tombstonesAndUnknownTypes();
     void secretsAreHidden();
+    void sensitiveSettingsAreHidden();
     void aGroupIsFoundByItsName();
     void aRenamedDirectoryIsKnownByItsBytes();
     void payloadsAreShownAsTheyAre();
@@ -195,6 +196,57 @@ void TestInternalTopics::secretsAreHidden()
     }
     QVERIFY(credentials >= 2);
     QVERIFY(runCli({"records", dir}).out.find("salt") == std::string::npos);
+}
+
+void TestInternalTopics::sensitiveSettingsAreHidden()
+{
+    const std::vector<std::pair<std::string, std::string>> settings = {
+        {"my.plugin.apikey", "SECRET"},
+        {"sasl.oauthbearer.assertion.private.key.passphrase", "SECRET"},
+        {"listener.name.plaintext.oauthbearer.sasl.oauthbearer.assertion.private.key.passphrase", "SECRET"},
+        {"listener.name.a.plain.sasl.jaas.config", "SECRET"},
+        {"listener.name.a.ssl.keystore.key", "SECRET"},
+        {"my.plugin.log.retention.ms", "SECRET"},
+        {"listener.name.a.ssl.keystore.type", "PEM"},
+        {"listener.name.a.plain.sasl.login.class", "Login"},
+        {"leader.replication.throttled.rate", "1000"},
+        {"num.io.threads", "9"}};
+    const auto compact = [](const std::string& text) { return static_cast<char>(text.size() + 1) + text; };
+    const std::string ofBroker("\1\4\0\4", 4); // frame 1, ConfigRecord, version 0, resource type 4
+    test::PartitionBuilder partition("__cluster_metadata", 0);
+    test::SegmentBuilder& segment = partition.segment();
+    for (const auto& [name, value] : settings) {
+        segment.batch({.records = {{std::nullopt, ofBroker + compact("") + compact(name) + compact(value) + '\0'}}});
+    }
+    const QTemporaryDir temporary;
+    test::writeFiles(temporary.path().toStdString(), partition.files());
+    const std::string dir = temporary.path().toStdString() + "/__cluster_metadata-0";
+    const auto rows = recordsOf(dir);
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        const std::string& value = settings[i].second;
+        QCOMPARE(rows.at(i)["decoded"]["value"]["value"],
+                 value == "SECRET" ? Json::object({{"hidden", 6}}) : Json(value));
+    }
+    const std::vector<std::vector<std::string>> commands = {{"records", dir},
+                                                            {"find", dir, "--offset", "0"},
+                                                            {"info", dir},
+                                                            {"stats", dir},
+                                                            {"check", dir},
+                                                            {"preview", dir},
+                                                            {"fields", dir + "/00000000000000000000.log"}};
+    for (std::vector<std::string> command : commands) {
+        std::string out = runCli(command).out;
+        command.emplace_back("--json");
+        out += runCli(command).out;
+        QVERIFY2(!out.empty() && out.find("SECRET") == std::string::npos, command.front().c_str());
+    }
+    for (const char* const format : {".html", ".md", ".json"}) {
+        const QTemporaryDir output;
+        const std::string report = output.path().toStdString() + "/report" + format;
+        QCOMPARE(runCli({"report", dir, "--output", report}).exitCode, 0);
+        QVERIFY(test::asText(test::readFile(report)).find("SECRET") == std::string::npos);
+    }
+    QVERIFY(runCli({"records", dir, "--json", "--payload=text"}).out.find("SECRET") != std::string::npos);
 }
 
 void TestInternalTopics::aGroupIsFoundByItsName()
