@@ -8,6 +8,25 @@ namespace core {
 
 namespace {
 
+/// Replaces advice to remove a partition directory where that would take more than a broker's spare replica.
+void protectData(const LogDirFacts& facts, Finding& finding)
+{
+    if (finding.id != "dir-delete" && finding.id != "dir-stray" && finding.id != "dir-duplicate-partition" &&
+        finding.id != "dir-copied-partition") {
+        return;
+    }
+    if (const auto nested = facts.nestedLogDirs.find(finding.dir); nested != facts.nestedLogDirs.end()) {
+        finding.repair = {RepairVerb::Propose,
+                          false,
+                          sentence(CORE_TEXT("core", "Do not delete this directory: %1 contains other partitions. Copy "
+                                                     "them to a safe place before the broker starts."),
+                                   {arg::name(nested->second)}),
+                          {}};
+    } else if (finding.id == "dir-delete" && !facts.root->known) {
+        finding.repair = {RepairVerb::None, false, sentence(CORE_TEXT("core", "Nothing to do.")), {}};
+    }
+}
+
 class LogDirCheck {
 public:
     LogDirCheck(std::span<const LogDirToCheck> logDirs, const CheckOptions& options, const RunContext& context,
@@ -82,6 +101,7 @@ private:
     {
         std::vector<std::vector<Finding>> found(logDirs_.size());
         const RootSink sink = [&](std::size_t logDir, Finding finding) {
+            protectData(logDirs_[logDir], finding);
             tellEarly(logDir, finding);
             found[logDir].push_back(std::move(finding));
         };
@@ -158,6 +178,7 @@ private:
             if (finding.id == "pmeta-missing" || finding.id == "pmeta-empty") {
                 propose(partition.value(), finding);
             }
+            protectData(logDirs_[logDir], finding);
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         });

@@ -57,9 +57,7 @@ public:
             lock();
             rootDir();
         }
-        if (root_.known || !facts_.partitions.empty()) { // else it is some directory
-            foreignDirs();
-        }
+        foreignDirs();
         if (facts_.whole) {
             diskRoom();
             liveCopy();
@@ -218,13 +216,43 @@ private:
     void foreignDirs()
     {
         for (const std::string& dir : facts_.foreignDirs) {
+            const auto nested = facts_.nestedLogDirs.find(dir);
+            if (!root_.known && nested == facts_.nestedLogDirs.end()) {
+                continue; // no broker loads this folder, so names in it do not matter
+            }
             Finding finding = makeRootFinding("dir-foreign-name", Severity::Fatal, {}, dir);
             finding.sentence =
                 sentence(CORE_TEXT("core", "The directory %1 is no partition dir: its name is not TOPIC-NUMBER."),
                          {arg::name(escapeName(dir))});
             finding.effect = BrokerEffect::WillNotStart;
             finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start, and loads nothing."));
+            if (nested != facts_.nestedLogDirs.end()) {
+                describeContainer(finding, nested->second);
+            }
             sink_(std::move(finding));
+        }
+    }
+
+    void describeContainer(Finding& finding, const std::string& logDir) const
+    {
+        finding.sentence =
+            sentence(CORE_TEXT("core", "%1 contains a log directory or partitions, which were not checked."),
+                     {arg::name(escapeName(finding.file))});
+        finding.cause =
+            sentence(CORE_TEXT("core", "The opened path is above the log directory, or contains a backup."));
+        finding.repair = {
+            RepairVerb::Propose,
+            false,
+            sentence(CORE_TEXT("core", "Open %1 to check it. If that is the broker's log directory, leave it in place "
+                                       "and point log.dirs to it: one log directory must not contain another."),
+                     {arg::name(logDir)}),
+            {}};
+        if (!root_.known || parsePartitionDirName(finding.file)) {
+            finding.severity = root_.known ? Severity::Loss : Severity::Degraded;
+            finding.effect = root_.known ? BrokerEffect::MakesWorse : BrokerEffect::DoesNotNotice;
+            finding.broker = sentence(CORE_TEXT(
+                "core", "A broker loads only the partitions directly in its log directory. It treats any directory "
+                        "named TOPIC-PARTITION there as a partition, and may rename or delete it."));
         }
     }
 

@@ -32,8 +32,9 @@ struct LogDirFacts {
     std::shared_ptr<const RootState> root;
     std::vector<std::string> dirs; // to check
     std::vector<std::string> foreignDirs = {};
-    std::vector<PartitionFacts> partitions = {}; // all of the log dir
-    bool whole = true;                           // all of it is checked
+    std::map<std::string, std::string> nestedLogDirs = {}; // directory -> the log dir at or below it, as shown
+    std::vector<PartitionFacts> partitions = {};           // all of the log dir
+    bool whole = true;                                     // all of it is checked
     std::optional<std::uint32_t> brokerUid = {};
     std::string shownPath() const; // escaped; empty in memory
 };

@@ -3,6 +3,7 @@
 #include "core/base/escape.h"
 #include "core/health/root_check.h"
 #include "core/io/path_status.h"
+#include "core/segment/nested_data.h"
 
 namespace core {
 
@@ -87,6 +88,7 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
     facts.whole = !onlyDirs;
     facts.foreignDirs = listing.value().foreignDirs;
     facts.dirs = onlyDirs ? *onlyDirs : listing.value().partitionDirs;
+    std::vector<std::string> toSearch = facts.foreignDirs;
     for (const std::string& dir : listing.value().partitionDirs) {
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "check stopped"};
@@ -94,6 +96,17 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
         const Result<PartitionDir> partition = glancePartition(directory, dir, facts.root);
         if (partition) { // the check of the partition tells of one that cannot be listed
             facts.partitions.push_back(factsOfPartition(partition.value(), options.settings));
+            if (!partition.value().oddEntries.empty()) {
+                toSearch.push_back(dir);
+            }
+        }
+    }
+    for (const std::string& dir : toSearch) {
+        if (context.stopRequested()) {
+            return Error{Errc::Cancelled, "check stopped"};
+        }
+        if (const auto nested = findNestedLogDir(*directory, dir); nested && nested.value()) {
+            facts.nestedLogDirs[dir] = escapeName(directory->displayPath(*nested.value()));
         }
     }
     return facts;

@@ -36,7 +36,7 @@ struct DirEntry {
 class Directory {
 public:
     virtual ~Directory() = default;
-    /// Entries sorted by name (bytes). `dir` is "" for the root or the name of a partition dir. Links are followed.
+    /// Entries sorted by name (bytes). `dir` is "" for the root or the path of a directory in it. Links are followed.
     virtual Result<std::vector<DirEntry>> list(const std::string& dir) const = 0;
     /// `path` is "file" or "dir/file". Only regular files (links are followed) can be opened.
     virtual Result<FileContent> open(const std::string& path) const = 0;

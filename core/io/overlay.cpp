@@ -193,11 +193,12 @@ Result<std::vector<DirEntry>> Overlay::list(const std::string& dir) const
     if (!root.read) {
         return base_->list(dir);
     }
-    const auto at = root.nodes.find(dir);
+    const std::string top = root.nodes.contains(dir) ? dir : dir.substr(0, dir.find('/'));
+    const auto at = root.nodes.find(top);
     if (at == root.nodes.end() || at->second.entry.kind != EntryKind::Directory || !at->second.origin.basePath) {
         return ioError("list", dir, ENOENT);
     }
-    return base_->list(*at->second.origin.basePath);
+    return base_->list(*at->second.origin.basePath + dir.substr(top.size()));
 }
 
 Result<FileContent> Overlay::contentOf(const Node& node) const

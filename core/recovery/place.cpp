@@ -9,6 +9,7 @@
 #include "core/recovery/handover.h"
 #include "core/recovery/plan_changes.h"
 #include "core/recovery/plan_words.h"
+#include "core/segment/nested_data.h"
 #include "core/segment/open.h"
 
 namespace core {
@@ -48,6 +49,24 @@ bool liesIn(const std::string& path, const std::string& dir)
     return path == dir || path.starts_with(dir + "/");
 }
 
+/// The original goes into the backup as a whole, so it must not take along a log dir that the copy does not replace.
+Status checkNestedLogDirs(const Place& copy, const Place& original)
+{
+    const auto from = diskDirectory(copy.path, false);
+    const auto to = diskDirectory(original.path, false);
+    const Result<std::vector<DirEntry>> entries = to->list("");
+    if (!entries) {
+        return entries.error();
+    }
+    for (const DirEntry& entry : entries.value()) {
+        if (entry.kind == EntryKind::Directory && isLogDirContainer(*to, entry.name) &&
+            !isLogDirContainer(*from, entry.name)) {
+            return requireNoNestedData(*to, entry.name);
+        }
+    }
+    return Done{};
+}
+
 Status mayTakePlace(const Place& copy, const Place& original)
 {
     if (liesIn(copy.path, original.path) || liesIn(original.path, copy.path)) {
@@ -68,7 +87,7 @@ Status mayTakePlace(const Place& copy, const Place& original)
     if (probeLock(logDir) == LockState::Held) {
         return refuse("a broker holds " + escapeName(joinPath(logDir, ".lock")));
     }
-    return Done{};
+    return checkNestedLogDirs(copy, original);
 }
 
 /// The first segment of the copy, and that nothing of an unfinished copy stands in it.

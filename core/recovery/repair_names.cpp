@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "core/recovery/repair_steps.h"
+#include "core/segment/nested_data.h"
 
 namespace core {
 
@@ -96,6 +97,11 @@ void moveOutStep(RepairWork& work, const std::string& dir, const Text& why)
         refuse({{CORE_TEXT("core", "lost+found belongs to the file system and stays. Make a directory below this one "
                                    "the log dir.")}});
     }
+    if (!work.overlay()->hasRootFiles()) {
+        refuse({{CORE_TEXT("core", "%1 is not inside a log directory, so it is left in place.")},
+                {arg::name(escapeName(dir))}});
+    }
+    orThrow(requireNoNestedData(*work.overlay(), dir));
     work.removeDirectory(dir, {kMoveOut}, why);
 }
 

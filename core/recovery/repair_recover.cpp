@@ -5,6 +5,7 @@
 #include "core/recovery/preflight.h"
 #include "core/recovery/repair_verbs.h"
 #include "core/recovery/repair_work.h"
+#include "core/segment/nested_data.h"
 
 namespace core {
 
@@ -101,6 +102,19 @@ RepairOutcome outcomeOf(const StartPrediction& prediction)
     return outcome;
 }
 
+/// A broker would write segments into a log dir called kafka-logs-1 and rename it to -stray. A repair must not.
+Status checkNestedData(const Directory& logDir, const StartPrediction& prediction)
+{
+    for (const PartitionStart& partition : prediction.partitions) {
+        if (partition.dirAfter != partition.dir || isLogDirContainer(logDir, partition.dir)) {
+            if (Status allowed = requireNoNestedData(logDir, partition.dir); !allowed) {
+                return allowed;
+            }
+        }
+    }
+    return Done{};
+}
+
 /// A clean start uses the marker up, so the one after it is unclean and may do more.
 void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, const RunContext& context)
 {
@@ -132,6 +146,9 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
     if (!first) {
         return first.error();
     }
+    if (const Status allowed = checkNestedData(*logDir, first.value()); !allowed) {
+        return allowed.error();
+    }
     if (first.value().outcome == StartPrediction::Outcome::Started) {
         RepairOutcome outcome = outcomeOf(first.value());
         if (first.value().clean) {
@@ -146,6 +163,9 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
         const Result<StartPrediction> second = predictStart(logDir, unclean, context);
         if (!second) {
             return second.error();
+        }
+        if (const Status allowed = checkNestedData(*logDir, second.value()); !allowed) {
+            return allowed.error();
         }
         if (second.value().outcome == StartPrediction::Outcome::Started) {
             RepairOutcome outcome = outcomeOf(second.value());

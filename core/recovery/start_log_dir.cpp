@@ -11,6 +11,8 @@
 #include "core/recovery/start_load.h"
 #include "core/recovery/start_metadata.h"
 #include "core/recovery/start_strays.h"
+#include "core/segment/nested_data.h"
+#include "core/segment/open.h"
 #include "core/segment/partition.h"
 
 namespace core {
@@ -24,6 +26,12 @@ constexpr const char* kMetaProperties = "meta.properties";
 constexpr const char* kLock = ".lock";
 constexpr const char* kMetadataTopic = "__cluster_metadata";
 constexpr const char* kRemoteIndexCache = "remote-log-index-cache";
+
+/// A copied partition can have any name; it is loaded as a live partition of an unknown topic.
+PartitionDirName loadedName(const std::string& dir)
+{
+    return parsePartitionDirName(dir).value_or(PartitionDirName{});
+}
 
 class LogDirStart {
 public:
@@ -221,6 +229,14 @@ private:
             if (name && name->topic == kMetadataTopic && !identity_.zookeeper) {
                 continue; // loaded before
             }
+            const bool wanted = !context_.options.onlyDir || *context_.options.onlyDir == entry.name;
+            if (!name && !overlay_->hasRootFiles() && !isLogDirContainer(*overlay_, entry.name)) {
+                const auto files = overlay_->list(entry.name);
+                if (wanted && files && evidenceOf(files.value()).segmentFiles) {
+                    dirs.push_back(entry.name);
+                }
+                continue;
+            }
             if (!name) {
                 fail({StartFailure::Effect::AbortStart,
                       {{CORE_TEXT("core", "%1 is no name of a partition dir, and a broker loads every directory.")},
@@ -238,7 +254,7 @@ private:
                       "2.2"});
                 continue;
             }
-            if (!context_.options.onlyDir || *context_.options.onlyDir == entry.name) {
+            if (wanted) {
                 dirs.push_back(entry.name);
             }
         }
@@ -250,7 +266,7 @@ private:
     {
         std::uint64_t bytes = 0;
         for (const std::string& dir : dirs) {
-            const PartitionDirName name = *parsePartitionDirName(dir);
+            const PartitionDirName name = loadedName(dir);
             const bool metadataLog = name.topic == kMetadataTopic;
             if (context_.clean && !metadataLog) {
                 continue;
@@ -289,7 +305,7 @@ private:
 
     void load(const std::string& dir)
     {
-        const PartitionDirName name = *parsePartitionDirName(dir);
+        const PartitionDirName name = loadedName(dir);
         const bool metadataLog = name.topic == kMetadataTopic;
         StartContext own = context_;
         own.clean = context_.clean && !metadataLog; // 2.7
@@ -323,7 +339,7 @@ private:
         context_.walked = own.walked;
         context_.freeBytes = own.freeBytes;
         std::optional<StartAction> renamed;
-        if (start.result && !metadataLog) {
+        if (start.result && !metadataLog && parsePartitionDirName(dir)) {
             renamed = classify(model, name);
         }
         start.dirAfter = model.dir();
@@ -461,7 +477,7 @@ private:
             lost.push_back(range);
         }
         if (lost.empty() && end && start.result && start.result->logEnd < *end && model.splits().empty() &&
-            parsePartitionDirName(dir)->state != PartitionDirState::Delete) {
+            loadedName(dir).state != PartitionDirState::Delete) {
             lost.push_back({start.result->logEnd, *end, 0});
         }
         if (start.result && start.result->fromSnapshot) {

@@ -10,6 +10,7 @@
 #include "core/io/archive_signature.h"
 #include "core/io/disk_file.h"
 #include "core/io/syscalls.h"
+#include "core/segment/nested_data.h"
 #include "core/segment/open_archive.h"
 
 namespace core {
@@ -91,29 +92,13 @@ bool holdsRootFiles(const std::string& dir)
     return entries && evidenceOf(entries.value()).rootFiles;
 }
 
-bool holdsPartitionDirs(const std::string& dir, const std::vector<DirEntry>& entries)
-{
-    return std::ranges::any_of(entries, [&](const DirEntry& entry) {
-        if (entry.kind != EntryKind::Directory || !entry.readable) {
-            return false;
-        }
-        const Result<std::vector<DirEntry>> inner = listDir(joinPath(dir, entry.name));
-        return inner && evidenceOf(inner.value()).segmentFiles;
-    });
-}
-
 /// Is the directory a partition dir (else a log dir)?
 bool isPartitionDir(const Place& place, const std::vector<DirEntry>& entries)
 {
     const DirEvidence evidence = evidenceOf(entries);
-    if (evidence.segmentFiles) {
-        return true;
-    }
-    if (evidence.rootFiles) {
-        return false;
-    }
-    return evidence.partitionFiles ||
-           (parsePartitionDirName(place.name).has_value() && !holdsPartitionDirs(place.path(), entries));
+    const bool looksLikeOne = evidence.segmentFiles ||
+                              (!evidence.rootFiles && (evidence.partitionFiles || parsePartitionDirName(place.name)));
+    return looksLikeOne && !isLogDirContainer(*diskDirectory(place.parent, false), place.name);
 }
 
 Opened openPartitionDir(const Place& place)

@@ -4,6 +4,8 @@
 #include <array>
 #include <map>
 
+#include "core/segment/nested_data.h"
+
 namespace core {
 
 namespace {
@@ -323,10 +325,12 @@ Result<LogDirListing> listLogDir(const Directory& directory)
             continue;
         }
         const bool parses = parsePartitionDirName(entry.name).has_value();
-        if (parses || holdsSegments(directory, entry.name)) {
+        const bool isPartition =
+            (parses || holdsSegments(directory, entry.name)) && !isLogDirContainer(directory, entry.name);
+        if (isPartition) {
             listing.partitionDirs.push_back(entry.name);
         }
-        if (!parses) {
+        if (!isPartition || (!parses && directory.hasRootFiles())) {
             listing.foreignDirs.push_back(entry.name);
         }
     }

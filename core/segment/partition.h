@@ -96,7 +96,8 @@ SegmentGlance glanceSegment(const PartitionDir& partition, const Segment& segmen
 std::optional<Offset> glanceLogEnd(const PartitionDir& partition);
 
 /// Names of the partition dirs of a log dir, by name: entries that parse as such, and other directories that hold
-/// segment files. `foreign` gets the directories a broker would refuse to start over.
+/// segment files. `foreignDirs` gets all other directories, those that contain a log dir included, and partitions
+/// with an invalid name. Without root files a partition is a copy, and may have any name.
 struct LogDirListing {
     std::vector<std::string> partitionDirs;
     std::vector<std::string> foreignDirs;

@@ -157,6 +157,76 @@ private Q_SLOTS:
         QVERIFY(filesIn(logDir_) == was);
     }
 
+    void aCopiedPartitionIsRepairedInPlace()
+    {
+        const std::string folder = temporary_->path().toStdString() + "/case";
+        fs::create_directories(folder + "/notes");
+        for (const char* const name : {"/case-4711-broker3", "/orders-0.12de1c9de7b04e8e8d82daa73b8169ab-delete"}) {
+            const std::string copy = folder + name;
+            fs::copy(path("orders-0"), copy);
+            fs::remove(copy + "/00000000000000000024.index");
+            QVERIFY(findings(copy).dump().find("dir-foreign-name") == std::string::npos);
+            for (const std::string& opened : {copy, folder}) {
+                QCOMPARE(run({"repair", opened, "--yes"}).exitCode, 0);
+                QVERIFY(fs::exists(copy) && fs::exists(folder + "/notes"));
+                QVERIFY(fs::exists(folder + "/case-4711-broker3/00000000000000000024.index"));
+            }
+        }
+        const std::string copy = folder + "/case-4711-broker3";
+        QCOMPARE(run({"undo", copy, "--yes"}).exitCode, 0);
+        QVERIFY(!fs::exists(copy + "/00000000000000000024.index"));
+        QCOMPARE(run({"recover", copy, "--yes"}).exitCode, 0);
+        QVERIFY(fs::exists(copy + "/00000000000000000024.index"));
+    }
+
+    void aDirectoryWithPartitionsIsLeftAlone_data()
+    {
+        QTest::addColumn<QString>("nested");
+        QTest::addColumn<bool>("rootFiles"); // a broker was once started on the volume
+        for (const char* const nested : {"kafka-log0", "kafka-logs-1", "data-0/kafka-log0", "a/b/c/d/e",
+                                         "data-0.12de1c9de7b04e8e8d82daa73b8169ab-delete/kafka-log0"}) {
+            QTest::addRow("%s", nested) << nested << false;
+            QTest::addRow("%s beside root files", nested) << nested << true;
+        }
+    }
+
+    void aDirectoryWithPartitionsIsLeftAlone()
+    {
+        QFETCH(QString, nested);
+        QFETCH(bool, rootFiles);
+        const std::string volume = temporary_->path().toStdString() + "/volume-0";
+        const std::string inner = volume + "/" + nested.toStdString();
+        fs::create_directories(inner);
+        fs::copy(logDir_, inner, fs::copy_options::recursive);
+        if (rootFiles) {
+            fs::copy(path("meta.properties"), volume);
+        }
+        const Json found = findings(volume);
+        QCOMPARE(found.size(), std::size_t{1});
+        QCOMPARE(found[0]["repair"]["verb"], Json("propose"));
+        QVERIFY(found[0]["repair"].dump().find("Open " + inner + " to check") != std::string::npos);
+        const Files was = filesIn(volume);
+        run({"repair", volume, "--yes"});
+        QCOMPARE(run({"repair", volume, "--yes", "--finding", "dir-foreign-name"}).exitCode, 4);
+        QCOMPARE(run({"recover", volume, "--yes"}).exitCode, 4);
+        QCOMPARE(run({"place", logDir_, volume, "--yes"}).exitCode, 4);
+        QVERIFY(filesIn(volume) == was);
+    }
+
+    void aPartitionThatContainsOthersIsNotMoved()
+    {
+        for (const char* const name : {"data-0", "disk-1.12de1c9de7b04e8e8d82daa73b8169ab-delete"}) {
+            const std::string inner = path(name) + "/kafka-log0/orders-0";
+            fs::create_directories(inner);
+            fs::copy(path("orders-0"), inner);
+            test::writeFile(path(name) + "/00000000000000000000.log", test::ByteVector());
+            QCOMPARE(run({"recover", logDir_, "--yes"}).exitCode, 4); // data-0 would become a stray
+            run({"repair", logDir_, "--yes"});
+            QVERIFY(fs::exists(inner));
+        }
+        QVERIFY(findings(logDir_).dump().find("Do not delete this directory") != std::string::npos);
+    }
+
     void aDirectoryThatIsALinkStays()
     {
         fs::rename(path("orders-0"), temporary_->path().toStdString() + "/elsewhere");
