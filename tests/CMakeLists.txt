@@ -5,14 +5,14 @@ find_package(nlohmann_json REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 
-file(GLOB SUPPORT_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/support/*.h)
+file(GLOB_RECURSE SUPPORT_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/support/*.h)
 add_library(seglens_test_support STATIC ${SUPPORT_SOURCES})
 target_link_libraries(seglens_test_support PUBLIC seglens_core Qt6::Core Qt6::Test fmt::fmt nlohmann_json::nlohmann_json PRIVATE PkgConfig::ARCHIVE)
 target_compile_definitions(seglens_test_support PUBLIC SEGLENS_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data" SEGLENS_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   SEGLENS_FIXTURE_DIR="${PROJECT_BINARY_DIR}/tests/fixtures")
 
 function(seglens_tests area)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${area}/tst_*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${area}/tst_*.cpp)
   foreach(source IN LISTS sources)
     get_filename_component(name ${source} NAME_WE)
     string(REGEX REPLACE "^tst_" "" name ${name})

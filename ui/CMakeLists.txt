@@ -3,7 +3,7 @@ qt_add_library(seglens_ui STATIC ${SEGLENS_UI_SOURCES} ${PROJECT_SOURCE_DIR}/res
 set_target_properties(seglens_ui PROPERTIES AUTOMOC ON AUTORCC ON)
 target_link_libraries(seglens_ui PUBLIC seglens_core Qt6::Widgets Qt6::Concurrent Qt6::Charts Qt6::Svg Qt6::PrintSupport)
 # Where the demo partition is when the program runs from its build tree.
-set_source_files_properties(shell/demo.cpp PROPERTIES COMPILE_DEFINITIONS
+set_source_files_properties(document/demo.cpp PROPERTIES COMPILE_DEFINITIONS
   SEGLENS_DEMO_SOURCE="${PROJECT_SOURCE_DIR}/resources/demo")
 # Qt's keyword "slots" would clash with the slots of an index in core's headers. The compiler alone is told: moc loses
 # all signals when it is.

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "core/health/check_context.h"
+#include "core/health/frame/check_context.h"
 #include "core/health/verdict.h"
 
 namespace core {

@@ -6,7 +6,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
-#include "core/health/check_context.h"
+#include "core/health/frame/check_context.h"
 #include "core/io/path_status.h"
 #include "core/segment/walk.h"
 

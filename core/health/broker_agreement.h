@@ -10,7 +10,7 @@
 
 #include "core/base/run_context.h"
 #include "core/health/check.h"
-#include "core/recovery/start.h"
+#include "core/start/start.h"
 
 namespace core {
 

@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-#include "core/health/batch_places.h"
-#include "core/health/dir_glance.h"
-#include "core/health/leader_epoch_glance.h"
-#include "core/health/log_glance.h"
-#include "core/health/offset_index_glance.h"
-#include "core/health/segment_set_glance.h"
-#include "core/health/sequence.h"
-#include "core/health/snapshot_glance.h"
-#include "core/health/time_index_glance.h"
-#include "core/health/txn_index_glance.h"
-#include "core/health/walk_check.h"
+#include "core/health/dirs/dir_glance.h"
+#include "core/health/frame/batch_places.h"
+#include "core/health/frame/sequence.h"
+#include "core/health/frame/walk_check.h"
+#include "core/health/indexes/offset_index_glance.h"
+#include "core/health/indexes/time_index_glance.h"
+#include "core/health/log/leader_epoch_glance.h"
+#include "core/health/log/log_glance.h"
+#include "core/health/log/segment_set_glance.h"
+#include "core/health/producers/snapshot_glance.h"
+#include "core/health/producers/txn_index_glance.h"
 #include "core/payload/transaction_log.h"
 
 namespace core {

@@ -1,6 +1,6 @@
 #include "core/health/check_log_dir.h"
 
-#include "core/health/root_check.h"
+#include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_settings.h"
 #include "core/payload/transaction_log.h"
 

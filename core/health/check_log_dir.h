@@ -13,7 +13,7 @@
 #include "core/health/broker_agreement.h"
 #include "core/health/check.h"
 #include "core/io/directory.h"
-#include "core/recovery/start.h"
+#include "core/start/start.h"
 
 namespace core {
 

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/health/check.h"
-#include "core/recovery/rebuild.h"
-#include "core/recovery/start.h"
 #include "core/segment/open.h"
+#include "core/start/rebuild.h"
+#include "core/start/start.h"
 #include "tests/bench/broker.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"

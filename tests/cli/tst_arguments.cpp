@@ -8,7 +8,7 @@
 #include <fstream>
 #include <limits>
 
-#include "app/cli_options.h"
+#include "app/cli/frame/cli_options.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/fixtures.h"
 

@@ -4,8 +4,8 @@
 #include <QStandardPaths>
 #include <QtTest>
 
-#include "app/cli_docs.h"
-#include "app/cli_options.h"
+#include "app/cli/cli_docs.h"
+#include "app/cli/frame/cli_options.h"
 #include "tests/support/bytes.h"
 
 namespace {

@@ -9,8 +9,8 @@
 
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/support/cases/internal_topics.h"
 #include "tests/support/fixtures.h"
-#include "tests/support/internal_topics.h"
 
 using test::CliRun;
 using test::Json;

@@ -10,8 +10,8 @@
 
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/support/cases/golden_dump.h"
 #include "tests/support/fixtures.h"
-#include "tests/support/golden_dump.h"
 
 using test::Json;
 using test::runCli;

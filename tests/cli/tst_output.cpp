@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <set>
 
-#include "app/cli_progress.h"
+#include "app/cli/frame/cli_progress.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"

@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "tests/cli/cli_run.h"
-#include "tests/support/producer_cases.h"
+#include "tests/support/cases/producer_cases.h"
 
 using test::CliRun;
 using test::Json;

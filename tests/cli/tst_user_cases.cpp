@@ -10,11 +10,11 @@
 
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
-#include "tests/support/internal_topics.h"
+#include "tests/support/cases/internal_topics.h"
+#include "tests/support/cases/producer_cases.h"
+#include "tests/support/cases/question_cases.h"
+#include "tests/support/cases/user_cases.h"
 #include "tests/support/log_dirs.h"
-#include "tests/support/producer_cases.h"
-#include "tests/support/question_cases.h"
-#include "tests/support/user_cases.h"
 
 using test::CliRun;
 using test::FileMap;
@@ -56,7 +56,7 @@ FileMap sound()
     return test::threeSegments().files();
 }
 
-/// One of tests/support/user_cases.h.
+/// One of tests/support/cases/user_cases.h.
 Question known(std::vector<int> numbers, const std::string& name)
 {
     for (const test::UserCase& one : test::userCases()) {

@@ -7,10 +7,10 @@
 #include <set>
 
 #include "core/health/check.h"
-#include "core/recovery/rebuild.h"
 #include "core/segment/lookup.h"
 #include "core/segment/open.h"
 #include "core/segment/walk.h"
+#include "core/start/rebuild.h"
 #include "tests/support/bytes.h"
 
 using core::Offset;

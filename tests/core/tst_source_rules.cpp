@@ -89,18 +89,23 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     };
     row("Qt in core", "core/base/a.cpp", including("<QString>"));
     row("Qt with blanks", "core/base/a.cpp", QStringLiteral("#  include <QtCore/qstring.h>\n"));
-    row("terminal in core", "core/report/a.cpp", including("<iostream>"));
-    row("locale in core", "core/report/a.cpp", including("<locale>"));
+    row("terminal in core", "core/report/text/a.cpp", including("<iostream>"));
+    row("locale in core", "core/report/text/a.cpp", including("<locale>"));
     row("threads outside base/parallel", "core/segment/a.cpp", including("<thread>"));
-    row("core above ui", "core/report/a.cpp", including("\"ui/b.h\""));
-    row("ui above app", "ui/shell/a.cpp", including("\"app/b.h\""));
-    row("Qt on the command line", "app/cli_batches.cpp", including("<QString>"));
-    row("Qt Charts in a table", "ui/views/table.cpp", including("<QChartView>"));
+    row("core above ui", "core/report/text/a.cpp", including("\"ui/window/b.h\""));
+    row("ui above app", "ui/window/a.cpp", including("\"app/gui/b.h\""));
+    row("Qt on the command line", "app/cli/commands/cli_batches.cpp", including("<QString>"));
+    row("Qt Charts in a table", "ui/log/table.cpp", including("<QChartView>"));
     row("base above format", "core/base/a.cpp", including("\"core/format/b.h\""));
     row("format above codec", "core/format/a.cpp", including("\"core/codec/b.h\""));
     row("format reads directories", "core/format/a.cpp", including("\"core/io/b.h\""));
     row("segment above health", "core/segment/a.cpp", including("\"core/health/b.h\""));
-    row("health above report", "core/health/a.cpp", including("\"core/report/b.h\""));
+    row("health above report", "core/health/a.cpp", including("\"core/report/text/b.h\""));
+    row("catalogue includes the runner", "core/health/catalogue/a.cpp", including("\"core/health/b.h\""));
+    row("startup includes health", "core/start/a.cpp", including("\"core/health/b.h\""));
+    row("document includes a page", "ui/document/a.cpp", including("\"ui/log/b.h\""));
+    row("page includes the window", "ui/log/a.cpp", including("\"ui/window/b.h\""));
+    row("system clock", "core/health/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
     row("a module that isn't one", "core/misc/a.cpp", including("\"core/base/b.h\""));
     row("product code uses test code", "core/base/a.cpp", including("\"tests/support/b.h\""));
     row("include beside the file", "core/base/a.cpp", including("\"id.h\""));
@@ -113,16 +118,13 @@ void TestSourceRules::aBrokenRuleIsSeen()
 {
     QFETCH(QString, path);
     QFETCH(QString, text);
-    const std::vector<SourceFile> files = {{path.toStdString(), text.toStdString()},
-                                           {"ui/b.h", "#pragma once\n"},
-                                           {"app/b.h", "#pragma once\n"},
-                                           {"core/format/b.h", "#pragma once\n"},
-                                           {"core/codec/b.h", "#pragma once\n"},
-                                           {"core/io/b.h", "#pragma once\n"},
-                                           {"core/health/b.h", "#pragma once\n"},
-                                           {"core/report/b.h", "#pragma once\n"},
-                                           {"core/base/b.h", "#pragma once\n"},
-                                           {"tests/support/b.h", "#pragma once\n"}};
+    const std::vector<SourceFile> files = {
+        {path.toStdString(), text.toStdString()},   {"ui/window/b.h", "#pragma once\n"},
+        {"ui/log/b.h", "#pragma once\n"},           {"app/gui/b.h", "#pragma once\n"},
+        {"core/format/b.h", "#pragma once\n"},      {"core/codec/b.h", "#pragma once\n"},
+        {"core/io/b.h", "#pragma once\n"},          {"core/health/b.h", "#pragma once\n"},
+        {"core/report/text/b.h", "#pragma once\n"}, {"core/base/b.h", "#pragma once\n"},
+        {"tests/support/b.h", "#pragma once\n"}};
     QCOMPARE(brokenRules(files).size(), std::size_t{1});
 }
 
@@ -133,9 +135,9 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
         {"core/health/b.h", "#pragma once\n"},
         withInclude("core/base/parallel.cpp", "<thread>"),
         withInclude("core/segment/a.cpp", "\"core/base/b.h\""),
-        withInclude("core/recovery/a.cpp", "\"core/health/b.h\""),
-        withInclude("ui/views/chart_density.cpp", "<QChartView>"),
-        withInclude("ui/views/a.cpp", "\"core/base/b.h\""),
+        withInclude("core/repair/a.cpp", "\"core/health/b.h\""),
+        withInclude("ui/chart/chart_density.cpp", "<QChartView>"),
+        withInclude("ui/log/a.cpp", "\"core/base/b.h\""),
         withInclude("tests/core/tst_a.cpp", "\"tst_a.moc\""),
         {"core/base/a.cpp",
          std::string(600, '\n') + "// #include <QString> in a comment, \"#include <QString>\" in text"},
@@ -147,9 +149,9 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
 void TestSourceRules::aCircleIsSeen()
 {
     const std::vector<SourceFile> files = {
-        withInclude("core/health/a.cpp", "\"core/recovery/b.h\""), withInclude("core/recovery/b.h", "\"core/lab/c.h\""),
+        withInclude("core/health/a.cpp", "\"core/repair/b.h\""), withInclude("core/repair/b.h", "\"core/lab/c.h\""),
         withInclude("core/lab/c.h", "\"core/health/d.h\""), withInclude("core/health/d.h", "\"core/base/id.h\"")};
-    const std::vector<std::string> expected = {"health", "recovery", "lab", "health"};
+    const std::vector<std::string> expected = {"core/health", "core/repair", "core/lab", "core/health"};
     QVERIFY(test::moduleCircle(files) == expected);
     QVERIFY(test::moduleCircle({files.front(), files[1]}).empty());
 }

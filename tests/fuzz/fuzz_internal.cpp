@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "core/payload/record_sentence.h"
-#include "core/report/decoded_json.h"
-#include "core/report/dump_decoded.h"
+#include "core/report/dump/dump_decoded.h"
+#include "core/report/text/decoded_json.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -1,6 +1,6 @@
 // The journal of a repair, which another program may have written over.
 
-#include "core/recovery/journal.h"
+#include "core/change/journal.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

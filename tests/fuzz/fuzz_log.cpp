@@ -1,8 +1,8 @@
 // A .log: framing, walk, resynchronization, decoding of every batch, rebuilding of its indexes.
 
-#include "core/recovery/rebuild.h"
 #include "core/segment/decode.h"
 #include "core/segment/walk.h"
+#include "core/start/rebuild.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -2,7 +2,7 @@
 // check at every depth, look-up by offset and time, and the dump.
 
 #include "core/health/check.h"
-#include "core/report/dump.h"
+#include "core/report/dump/dump.h"
 #include "core/segment/lookup.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -20,7 +20,7 @@
 #include <set>
 
 #include "core/format/text_files.h"
-#include "core/recovery/start.h"
+#include "core/start/start.h"
 #include "tests/cli/cli_run.h"
 #include "tests/living/living_broker.h"
 #include "tests/living/living_damage.h"

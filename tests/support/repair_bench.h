@@ -10,8 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/change/plan.h"
 #include "core/io/atomic_file.h"
-#include "core/recovery/plan.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

@@ -9,10 +9,10 @@
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
-#include "ui/shell/main_window.h"
-#include "ui/shell/preferences.h"
-#include "ui/shell/recent.h"
-#include "ui/shell/shell_style.h"
+#include "ui/document/preferences.h"
+#include "ui/document/recent.h"
+#include "ui/look/shell_style.h"
+#include "ui/window/main_window.h"
 
 namespace test {
 

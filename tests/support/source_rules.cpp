@@ -17,11 +17,45 @@ namespace {
 
 constexpr std::size_t kMaxLines = 600;
 
-// A module may include those of its own height (in one direction: moduleCircle) and lower ones.
-const std::map<std::string, int, std::less<>> kHeights = {
-    {"base", 0},   {"io", 1},  {"format", 2},   {"codec", 3},   {"payload", 4}, {"segment", 4},
-    {"health", 5}, {"lab", 5}, {"recovery", 5}, {"insight", 5}, {"report", 6},
+constexpr std::size_t kMaxFilesInFolder = 48;
+
+// Every folder of the product is a module. It may include modules of lower rows, and those of its own row in one
+// direction (moduleCircle). The folders of ui that are not listed are its pages.
+const std::vector<std::vector<std::string_view>> kLayers = {
+    {"core/base"},
+    {"core/io"},
+    {"core/format"},
+    {"core/codec"},
+    {"core/segment"},
+    {"core/payload", "core/compare"},
+    {"core/start"},
+    {"core/insight", "core/change"},
+    {"core/health/catalogue"},
+    {"core/health/frame"},
+    {"core/health/dirs", "core/health/indexes", "core/health/log", "core/health/producers"},
+    {"core/health"},
+    {"core/repair"},
+    {"core/report/text"},
+    {"core/report/dump", "core/report/tables"},
+    {"core/report/ticket"},
+    {"ui/jobs", "ui/look"},
+    {"ui/chart", "ui/document"},
+    {"ui/*"},
+    {"ui/window"},
+    {"app/cli/frame"},
+    {"app/cli/commands"},
+    {"app/cli", "app/gui"},
 };
+
+std::optional<std::size_t> layerOf(std::string_view module)
+{
+    for (std::size_t layer = 0; layer < kLayers.size(); ++layer) {
+        if (std::ranges::count(kLayers[layer], module) > 0) {
+            return layer;
+        }
+    }
+    return module.starts_with("ui/") ? layerOf("ui/*") : std::nullopt;
+}
 
 struct Ban {
     std::string_view where;   // files whose path begins so
@@ -40,14 +74,11 @@ constexpr auto kBans = std::to_array<Ban>({
     {"core/", "core/base/", "<future>", "core's only threads are those of base/parallel"},
     {"core/", "core/base/", "<pthread.h>", "core's only threads are those of base/parallel"},
     {"core/", "", "<CLI/", "arguments are parsed in app"},
-    {"core/", "", "\"ui/", "the layers are app, ui, core"},
-    {"core/", "", "\"app/", "the layers are app, ui, core"},
     {"core/format/", "", "\"core/io/", "a format knows nothing of directories"},
     {"core/codec/", "", "\"core/io/", "a codec knows nothing of directories"},
-    {"ui/", "", "\"app/", "the layers are app, ui, core"},
     {"ui/", "", "<CLI/", "arguments are parsed in app"},
-    {"ui/", "ui/views/chart_", "<QChart", "Qt Charts is known to ui/views/chart_* only"},
-    {"ui/", "ui/views/chart_", "<QtCharts", "Qt Charts is known to ui/views/chart_* only"},
+    {"ui/", "ui/chart/", "<QChart", "Qt Charts is known to ui/chart only"},
+    {"ui/", "ui/chart/", "<QtCharts", "Qt Charts is known to ui/chart only"},
     {"app/cli", "", "<Q", "the command line runs without Qt"},
     {"app/cli", "", "\"ui/", "the command line runs without Qt"},
     {"app/", "", "\"tests/", "what is shipped knows no tests"},
@@ -78,15 +109,16 @@ std::vector<std::string> includesOf(const SourceFile& file)
     return out;
 }
 
-/// The module of core that a path such as "core/base/id.h" lies in.
+std::string folderOf(std::string_view path)
+{
+    return fs::path(path).parent_path().string();
+}
+
+/// The module of a path such as "core/base/id.h"; nothing outside the product.
 std::optional<std::string> moduleOf(std::string_view path)
 {
-    constexpr std::string_view core = "core/";
-    if (!path.starts_with(core)) {
-        return {};
-    }
-    path.remove_prefix(core.size());
-    return std::string(path.substr(0, path.find('/')));
+    const bool product = path.starts_with("core/") || path.starts_with("ui/") || path.starts_with("app/");
+    return product ? std::optional(folderOf(path)) : std::nullopt;
 }
 
 std::string_view unquoted(std::string_view include)
@@ -98,8 +130,12 @@ class Rules {
 public:
     explicit Rules(const std::vector<SourceFile>& files)
     {
+        std::map<std::string, std::size_t> sizes;
         for (const SourceFile& file : files) {
             paths_.insert(file.path);
+            if (++sizes[folderOf(file.path)] == kMaxFilesInFolder + 1) {
+                broken.push_back(fmt::format("{} has more than {} files", folderOf(file.path), kMaxFilesInFolder));
+            }
         }
         std::ranges::for_each(files, [this](const SourceFile& file) { check(file); });
     }
@@ -115,6 +151,10 @@ private:
         }
         if (file.path.ends_with(".h") && !file.text.starts_with("#pragma once")) {
             broken.push_back(fmt::format("{} does not begin with #pragma once", file.path));
+        }
+        if (moduleOf(file.path) && file.path != "core/base/clock.cpp" &&
+            file.text.find("system_clock::now") != std::string::npos) {
+            broken.push_back(fmt::format("{} reads the system clock: use RunContext::clock", file.path));
         }
         for (const std::string& include : includesOf(file)) {
             checkForm(file, include);
@@ -150,11 +190,9 @@ private:
         if (!from || !to) {
             return;
         }
-        const auto fromHeight = kHeights.find(*from);
-        const auto toHeight = kHeights.find(*to);
-        if (fromHeight == kHeights.end() || toHeight == kHeights.end()) {
-            broken.push_back(fmt::format("{} or {} is no module of core", *from, *to));
-        } else if (toHeight->second > fromHeight->second) {
+        if (!layerOf(*from) || !layerOf(*to)) {
+            broken.push_back(fmt::format("{} or {} is not in the table of layers", *from, *to));
+        } else if (layerOf(*to) > layerOf(*from)) {
             broken.push_back(fmt::format("{} includes {}, which lies above it", file.path, include));
         }
     }

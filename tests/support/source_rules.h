@@ -17,11 +17,11 @@ struct SourceFile {
 /// All .h and .cpp files below app, core, ui and tests, sorted by path.
 std::vector<SourceFile> sourceFiles(const std::string& root);
 
-/// One sentence for each broken rule: layers, modules of core, headers that a layer must not know, length, form of
+/// One sentence for each broken rule: layers, folder sizes, headers that a layer must not know, length, form of
 /// includes.
 std::vector<std::string> brokenRules(const std::vector<SourceFile>& files);
 
-/// A circle among the modules of core, such as {"health", "recovery", "health"}; empty when there is none.
+/// A circle among the modules such as {"ui/log", "ui/plan", "ui/log"}; empty when there is none.
 std::vector<std::string> moduleCircle(const std::vector<SourceFile>& files);
 
 } // namespace test

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/recovery/start.h"
+#include "core/start/start.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 

@@ -7,11 +7,11 @@
 #include <memory>
 
 #include "tests/support/partition_builder.h"
-#include "ui/shell/actions.h"
-#include "ui/shell/document.h"
-#include "ui/shell/preferences.h"
-#include "ui/shell/selection.h"
-#include "ui/shell/view.h"
+#include "ui/document/actions.h"
+#include "ui/document/document.h"
+#include "ui/document/preferences.h"
+#include "ui/document/selection.h"
+#include "ui/document/view.h"
 
 namespace test {
 

@@ -12,11 +12,11 @@
 
 #include "core/io/syscalls.h"
 #include "tests/support/shown_window.h"
-#include "ui/views/health_list.h"
-#include "ui/views/health_model.h"
-#include "ui/views/health_view.h"
-#include "ui/views/plan_checks.h"
-#include "ui/views/plan_view.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_model.h"
+#include "ui/health/health_view.h"
+#include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_view.h"
 
 namespace test {
 

@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "tests/ui/opened_partition.h"
-#include "ui/views/bytes_panel.h"
+#include "ui/bytes/bytes_panel.h"
 
 namespace test {
 

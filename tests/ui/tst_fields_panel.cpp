@@ -7,13 +7,13 @@
 
 #include "core/format/batch_layout.h"
 #include "tests/support/bytes.h"
+#include "tests/support/cases/internal_topics.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
-#include "tests/support/internal_topics.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/models/field_text.h"
-#include "ui/views/bytes_panel.h"
-#include "ui/views/fields_panel.h"
+#include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/fields_panel.h"
+#include "ui/look/field_text.h"
 
 using namespace Qt::StringLiterals;
 using ui::FieldsPanel;

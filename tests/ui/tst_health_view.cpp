@@ -6,12 +6,12 @@
 #include <QTest>
 
 #include "tests/support/shown_window.h"
-#include "ui/shell/tints.h"
-#include "ui/views/health_detail.h"
-#include "ui/views/health_filter.h"
-#include "ui/views/health_list.h"
-#include "ui/views/health_strip.h"
-#include "ui/views/health_view.h"
+#include "ui/health/health_detail.h"
+#include "ui/health/health_filter.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_strip.h"
+#include "ui/health/health_view.h"
+#include "ui/look/tints.h"
 
 using namespace Qt::StringLiterals;
 using core::Finding;

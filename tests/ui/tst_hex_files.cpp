@@ -11,8 +11,8 @@
 #include "tests/support/fixtures.h"
 #include "tests/ui/opened_partition.h"
 #include "tests/ui/shown_bytes.h"
-#include "ui/views/byte_fetch.h"
-#include "ui/views/bytes_panel.h"
+#include "ui/bytes/byte_fetch.h"
+#include "ui/bytes/bytes_panel.h"
 
 using namespace Qt::StringLiterals;
 using ui::ByteSpan;

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "ui/views/hex_layout.h"
+#include "ui/bytes/hex_layout.h"
 
 using ui::HexGeometry;
 using ui::HexLayout;

@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "core/format/batch_layout.h"
-#include "ui/views/hex_view.h"
+#include "ui/bytes/hex_view.h"
 
 using namespace Qt::StringLiterals;
 using ui::BytePage;

@@ -15,13 +15,13 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/walked.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/views/answer_line.h"
-#include "ui/views/chart_frame.h"
-#include "ui/views/indexes_answer.h"
-#include "ui/views/indexes_charts.h"
-#include "ui/views/indexes_side.h"
-#include "ui/views/indexes_view.h"
-#include "ui/views/row_table.h"
+#include "ui/chart/chart_frame.h"
+#include "ui/indexes/indexes_answer.h"
+#include "ui/indexes/indexes_charts.h"
+#include "ui/indexes/indexes_side.h"
+#include "ui/indexes/indexes_view.h"
+#include "ui/look/answer_line.h"
+#include "ui/look/row_table.h"
 
 using namespace Qt::StringLiterals;
 using core::Finding;

@@ -3,14 +3,14 @@
 #include <QTest>
 
 #include "tests/support/bytes.h"
+#include "tests/support/cases/internal_topics.h"
 #include "tests/support/damage.h"
-#include "tests/support/internal_topics.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/models/batch_filtering.h"
-#include "ui/models/batch_table_model.h"
-#include "ui/models/payload_text.h"
-#include "ui/models/record_table_model.h"
-#include "ui/models/segment_answer.h"
+#include "ui/log/batch_filtering.h"
+#include "ui/log/batch_table_model.h"
+#include "ui/log/record_table_model.h"
+#include "ui/log/segment_answer.h"
+#include "ui/look/payload_text.h"
 
 using namespace Qt::StringLiterals;
 using ui::BatchIndex;

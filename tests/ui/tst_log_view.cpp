@@ -9,12 +9,12 @@
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/models/selected_unit.h"
-#include "ui/views/filter_field.h"
-#include "ui/views/log_batches.h"
-#include "ui/views/log_records.h"
-#include "ui/views/log_view.h"
-#include "ui/views/row_table.h"
+#include "ui/document/selected_unit.h"
+#include "ui/log/log_batches.h"
+#include "ui/log/log_records.h"
+#include "ui/log/log_view.h"
+#include "ui/look/filter_field.h"
+#include "ui/look/row_table.h"
 
 using namespace Qt::StringLiterals;
 using ui::BatchTableModel;

@@ -6,11 +6,11 @@
 #include <QTableView>
 
 #include "tests/ui/window_bench.h"
-#include "ui/shell/partitions_view.h"
-#include "ui/shell/verdict_bar.h"
-#include "ui/views/health_detail.h"
-#include "ui/views/health_list.h"
-#include "ui/views/log_dir_panel.h"
+#include "ui/health/health_detail.h"
+#include "ui/health/health_list.h"
+#include "ui/health/log_dir_panel.h"
+#include "ui/partitions/partitions_view.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using test::WindowBench;

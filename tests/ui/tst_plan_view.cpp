@@ -11,13 +11,13 @@
 
 #include "core/io/lock.h"
 #include "tests/support/shown_window.h"
-#include "ui/views/health_list.h"
-#include "ui/views/health_view.h"
-#include "ui/views/hex_view.h"
-#include "ui/views/plan_bytes.h"
-#include "ui/views/plan_checks.h"
-#include "ui/views/plan_steps_model.h"
-#include "ui/views/plan_view.h"
+#include "ui/bytes/hex_view.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_view.h"
+#include "ui/plan/plan_bytes.h"
+#include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_steps_model.h"
+#include "ui/plan/plan_view.h"
 
 using namespace Qt::StringLiterals;
 using test::PartitionCopy;

@@ -10,12 +10,12 @@
 
 #include "tests/support/step_faults.h"
 #include "tests/ui/repair_case.h"
-#include "ui/views/history_dialog.h"
-#include "ui/views/plan_checks.h"
-#include "ui/views/plan_decoded.h"
-#include "ui/views/plan_strips.h"
-#include "ui/views/plan_view.h"
-#include "ui/views/plan_ways.h"
+#include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_decoded.h"
+#include "ui/plan/plan_strips.h"
+#include "ui/plan/plan_view.h"
+#include "ui/plan/plan_ways.h"
 
 using namespace Qt::StringLiterals;
 using test::Case;

@@ -6,16 +6,16 @@
 #include <QTreeWidget>
 
 #include "core/health/check_log_dir.h"
-#include "core/health/repair_findings.h"
 #include "core/io/directory.h"
-#include "core/recovery/plan_changes.h"
-#include "core/recovery/repair_verbs.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/repair_findings.h"
+#include "core/repair/repair_verbs.h"
 #include "tests/support/step_faults.h"
 #include "tests/ui/repair_case.h"
-#include "ui/shell/banner.h"
-#include "ui/shell/verdict_bar.h"
-#include "ui/views/history_dialog.h"
-#include "ui/views/plan_topic_id.h"
+#include "ui/look/banner.h"
+#include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_topic_id.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using test::Case;

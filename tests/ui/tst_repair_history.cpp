@@ -8,14 +8,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/change/change_store.h"
 #include "core/io/lock.h"
-#include "core/recovery/change_store.h"
-#include "core/recovery/plan_changes.h"
-#include "core/recovery/repair_verbs.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/repair_verbs.h"
 #include "tests/support/repair_bench.h"
 #include "tests/ui/repair_case.h"
-#include "ui/shell/banner.h"
-#include "ui/views/history_dialog.h"
+#include "ui/look/banner.h"
+#include "ui/plan/history_dialog.h"
 
 using namespace Qt::StringLiterals;
 using test::Case;

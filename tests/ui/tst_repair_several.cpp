@@ -5,15 +5,15 @@
 #include <QTableView>
 #include <QTest>
 
-#include "core/health/repair_findings.h"
-#include "core/recovery/plan_changes.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/repair_findings.h"
 #include "tests/ui/repair_case.h"
-#include "ui/shell/partitions_model.h"
-#include "ui/shell/partitions_view.h"
-#include "ui/shell/verdict_bar.h"
-#include "ui/views/history_dialog.h"
-#include "ui/views/plan_partitions.h"
-#include "ui/views/plan_steps_model.h"
+#include "ui/partitions/partitions_model.h"
+#include "ui/partitions/partitions_view.h"
+#include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_partitions.h"
+#include "ui/plan/plan_steps_model.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using test::Files;

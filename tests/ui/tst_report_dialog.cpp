@@ -10,17 +10,17 @@
 #include <QRegularExpression>
 #include <QTableView>
 
-#include "core/report/finding_list.h"
+#include "core/report/ticket/finding_list.h"
 #include "tests/ui/window_bench.h"
-#include "ui/shell/banner.h"
-#include "ui/shell/language.h"
-#include "ui/shell/partitions_view.h"
-#include "ui/shell/report_dialog.h"
-#include "ui/shell/verdict_bar.h"
-#include "ui/shell/words.h"
-#include "ui/views/health_list.h"
-#include "ui/views/health_model.h"
-#include "ui/views/health_view.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_model.h"
+#include "ui/health/health_view.h"
+#include "ui/look/banner.h"
+#include "ui/look/language.h"
+#include "ui/look/words.h"
+#include "ui/partitions/partitions_view.h"
+#include "ui/report/report_dialog.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -7,9 +7,9 @@
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
 #include "tests/ui/window_bench.h"
-#include "ui/shell/banner.h"
-#include "ui/shell/recent.h"
-#include "ui/shell/status_line.h"
+#include "ui/document/recent.h"
+#include "ui/look/banner.h"
+#include "ui/window/status_line.h"
 
 using namespace Qt::Literals::StringLiterals;
 

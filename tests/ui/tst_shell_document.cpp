@@ -7,7 +7,7 @@
 #include "core/health/check_log_dir.h"
 #include "core/io/lock.h"
 #include "tests/support/fixtures.h"
-#include "ui/shell/document.h"
+#include "ui/document/document.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -2,7 +2,7 @@
 
 #include <QtTest>
 
-#include "ui/shell/go_parse.h"
+#include "ui/document/go_parse.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -3,8 +3,8 @@
 #include <QImage>
 #include <QtTest>
 
-#include "ui/shell/actions.h"
-#include "ui/shell/icons.h"
+#include "ui/document/actions.h"
+#include "ui/look/icons.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -4,11 +4,11 @@
 #include <QtTest>
 
 #include "tests/support/fixtures.h"
-#include "ui/shell/files_model.h"
-#include "ui/shell/jobs_panel.h"
-#include "ui/shell/partitions_model.h"
-#include "ui/shell/recent.h"
-#include "ui/shell/start_page.h"
+#include "ui/document/recent.h"
+#include "ui/partitions/partitions_model.h"
+#include "ui/window/files_model.h"
+#include "ui/window/jobs_panel.h"
+#include "ui/window/start_page.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -2,8 +2,8 @@
 
 #include <QtTest>
 
-#include "ui/shell/preferences.h"
-#include "ui/shell/recent.h"
+#include "ui/document/preferences.h"
+#include "ui/document/recent.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "tests/ui/window_bench.h"
-#include "ui/shell/screenshot.h"
+#include "ui/window/screenshot.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

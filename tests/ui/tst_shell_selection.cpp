@@ -2,7 +2,7 @@
 
 #include <QtTest>
 
-#include "ui/shell/selection.h"
+#include "ui/document/selection.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

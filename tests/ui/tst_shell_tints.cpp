@@ -5,7 +5,7 @@
 #include <array>
 #include <cmath>
 
-#include "ui/shell/tints.h"
+#include "ui/look/tints.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -2,8 +2,8 @@
 
 #include <QtTest>
 
-#include "ui/shell/language.h"
-#include "ui/shell/verdict_words.h"
+#include "ui/document/verdict_words.h"
+#include "ui/look/language.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -12,14 +12,14 @@
 #include <QtTest>
 
 #include "tests/ui/window_bench.h"
-#include "ui/shell/banner.h"
-#include "ui/shell/files_panel.h"
-#include "ui/shell/go_field.h"
-#include "ui/shell/language.h"
-#include "ui/shell/partitions_view.h"
-#include "ui/shell/start_page.h"
-#include "ui/shell/status_line.h"
-#include "ui/shell/verdict_bar.h"
+#include "ui/look/banner.h"
+#include "ui/look/language.h"
+#include "ui/partitions/partitions_view.h"
+#include "ui/window/files_panel.h"
+#include "ui/window/go_field.h"
+#include "ui/window/start_page.h"
+#include "ui/window/status_line.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

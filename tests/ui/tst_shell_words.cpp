@@ -4,8 +4,8 @@
 
 #include <limits>
 
-#include "ui/shell/language.h"
-#include "ui/shell/words.h"
+#include "ui/look/language.h"
+#include "ui/look/words.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;

@@ -12,18 +12,18 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/fixtures.h"
-#include "ui/shell/banner.h"
-#include "ui/shell/main_window.h"
-#include "ui/shell/program.h"
-#include "ui/shell/start_selectors.h"
-#include "ui/shell/state_page.h"
-#include "ui/shell/verdict_bar.h"
-#include "ui/views/row_table.h"
-#include "ui/views/startup_actions.h"
-#include "ui/views/startup_log.h"
-#include "ui/views/startup_side.h"
-#include "ui/views/startup_view.h"
-#include "ui/views/timeline_canvas.h"
+#include "ui/look/banner.h"
+#include "ui/look/row_table.h"
+#include "ui/look/state_page.h"
+#include "ui/startup/startup_actions.h"
+#include "ui/startup/startup_log.h"
+#include "ui/startup/startup_side.h"
+#include "ui/startup/startup_view.h"
+#include "ui/timeline/timeline_canvas.h"
+#include "ui/window/main_window.h"
+#include "ui/window/program.h"
+#include "ui/window/start_selectors.h"
+#include "ui/window/verdict_bar.h"
 
 namespace fs = std::filesystem;
 using namespace ui;

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "ui/views/timeline_layout.h"
+#include "ui/timeline/timeline_layout.h"
 
 using core::Finding;
 using core::Severity;

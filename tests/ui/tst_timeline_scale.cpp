@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "ui/views/timeline_scale.h"
+#include "ui/chart/timeline_scale.h"
 
 using ui::TimelineScale;
 using ui::ValueRange;

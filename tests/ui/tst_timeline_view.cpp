@@ -8,7 +8,7 @@
 
 #include "tests/support/fixtures.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/views/timeline_view.h"
+#include "ui/timeline/timeline_view.h"
 
 using namespace Qt::StringLiterals;
 using test::OpenedPartition;

@@ -4,8 +4,8 @@
 #include <QtTest>
 
 #include "tests/support/fixtures.h"
-#include "ui/shell/main_window.h"
-#include "ui/shell/program.h"
+#include "ui/window/main_window.h"
+#include "ui/window/program.h"
 
 namespace test {
 

@@ -1,0 +1,54 @@
+#pragma once
+// One row of the catalogue of health checks: what does not depend on the case at hand. A family of checks keeps its
+// rows in one table; check_registry.cpp joins the tables.
+
+#include <span>
+
+#include "core/health/catalogue/finding.h"
+
+namespace core {
+
+enum class Depth : std::uint8_t { Glance, Walk, Decode };
+
+struct CheckInfo {
+    const char* id = "";
+    Depth depth = Depth::Walk;
+    const char* title = "";   // CORE_TEXT: what it is about, a few words
+    const char* meaning = ""; // CORE_TEXT: why it matters, two or three sentences
+    const char* section = ""; // "health checks 1"
+};
+
+/// All checks, in catalogue order.
+std::span<const CheckInfo> allChecks();
+const CheckInfo* findCheck(std::string_view id);
+
+struct CheckRow {
+    CheckInfo info;
+    const char* cause = "";             // CORE_TEXT: likely causes
+    RepairVerb verb = RepairVerb::None; // the repair where nothing is said against it
+    bool automatic = false;
+    const char* how = "";   // CORE_TEXT
+    const char* loses = ""; // CORE_TEXT
+};
+
+std::span<const CheckRow> readingRows();
+std::span<const CheckRow> offsetIndexRows();
+std::span<const CheckRow> timeIndexRows();
+std::span<const CheckRow> txnIndexRows();
+std::span<const CheckRow> logRows();
+std::span<const CheckRow> recordRows();
+std::span<const CheckRow> partitionMetadataRows();
+std::span<const CheckRow> rootRows();
+std::span<const CheckRow> leftoverRows();
+std::span<const CheckRow> offsetRows();
+std::span<const CheckRow> batchShapeRows();
+std::span<const CheckRow> timestampRows();
+std::span<const CheckRow> segmentSetRows();
+std::span<const CheckRow> leaderEpochRows();
+std::span<const CheckRow> producerRows();
+std::span<const CheckRow> snapshotRows();
+
+/// The row of an id; the id must be registered.
+const CheckRow& checkRow(std::string_view id);
+
+} // namespace core

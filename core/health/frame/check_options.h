@@ -1,0 +1,41 @@
+#pragma once
+// The inputs of a check run, and where its findings go.
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "core/health/catalogue/check_row.h"
+#include "core/segment/settings.h"
+
+namespace core {
+
+struct ClusterState;
+class TransactionLog;
+
+struct CheckOptions {
+    Depth depth = Depth::Walk;
+    Settings settings = {};
+    /// What the cluster's metadata says (payload/cluster_state.h), for what is checked and predicted across partitions;
+    /// null: not known. The settings above are those of the partition already, where one alone is checked.
+    std::shared_ptr<const ClusterState> cluster = {};
+    /// Shared by the partitions of one run; null: read from the log dir of the partition.
+    std::shared_ptr<TransactionLog> transactionLog = {};
+    std::set<std::string> only = {};     // ids; empty: all
+    std::optional<bool> cleanStart = {}; // overrides what the marker says
+    /// Who runs the broker, for permissions; nothing: the owner of the log dir, where it is on disk.
+    std::optional<std::uint32_t> brokerUid = {};
+    /// Only the checks that read records: those of the walk have told what they found. Not for logs with wrappers
+    /// (CheckScanned), where checks of the walk know more at this depth.
+    bool recordsOnly = false;
+    std::optional<TimestampMs> now = {}; // reference time; nothing: the newest time that the files tell of
+};
+
+/// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole
+/// partition. Called by one thread at a time, not always the same.
+using FindingSink = std::function<void(Finding)>;
+
+} // namespace core

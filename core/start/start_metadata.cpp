@@ -1,0 +1,83 @@
+#include "core/start/start_metadata.h"
+
+#include "core/start/start_segment.h"
+
+namespace core {
+
+namespace {
+
+constexpr const char* kSection = "2.7";
+
+} // namespace
+
+void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
+{
+    bool covered = logStart <= Offset{0};
+    for (const DirEntry& entry : model.files()) {
+        const FileName name = parseFileName(entry.name);
+        if (name.kind != FileKind::KraftSnapshot || !name.base) {
+            continue;
+        }
+        if (name.state == FileState::Partial) {
+            model.unlink(entry.name, {{{CORE_TEXT("core", "A snapshot that was not written to its end.")}}, kSection});
+        } else if (name.state == FileState::Deleted) {
+            model.unlink(entry.name, {{{CORE_TEXT("core", "A leftover of a deletion.")}}, kSection});
+        } else if (name.state == FileState::Live && *name.base < logStart) {
+            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before the log start, %1.")},
+                                       {arg::offset(logStart.value)}},
+                                      kSection});
+        } else if (name.state == FileState::Live) {
+            covered = true;
+        }
+    }
+    if (!covered) {
+        abortStart({{CORE_TEXT("core", "The metadata log starts at %1 and no snapshot reaches that far.")},
+                    {arg::offset(logStart.value)}},
+                   kSection);
+    }
+}
+
+bool isNewerSnapshot(const FileName& name, const FileName& other)
+{
+    return name.kind == FileKind::KraftSnapshot && name.state == FileState::Live && name.base && name.epoch &&
+           std::pair(name.epoch, name.base) > std::pair(other.epoch, other.base);
+}
+
+void truncateToLatestSnapshot(StartModel& model, PartitionStart::Result& log)
+{
+    FileName newest;
+    for (const DirEntry& entry : model.files()) {
+        if (const FileName name = parseFileName(entry.name); isNewerSnapshot(name, newest)) {
+            newest = name;
+        }
+    }
+    const std::int32_t logEpoch = log.leaderEpochs.empty() ? 0 : log.leaderEpochs.back().epoch;
+    if (!newest.base || std::pair(*newest.epoch, *newest.base) <= std::pair(logEpoch, log.logEnd)) {
+        return;
+    }
+    const Offset offset = *newest.base;
+    if (log.logStart == offset && log.logEnd == offset) {
+        return; // already empty at that offset
+    }
+    const Note note{{{kSnapshotAheadReason}, {arg::offset(offset.value)}}, kSection};
+    for (const auto& segment : log.segments) {
+        model.renameToDeleted(segment.base, note);
+    }
+    for (const DirEntry& entry : model.files()) {
+        const FileName name = parseFileName(entry.name);
+        if (isNewerSnapshot(name, {}) && isNewerSnapshot(newest, name)) {
+            model.rename(entry.name, entry.name + ".deleted", note);
+        } else if (entry.name.ends_with(".snapshot")) {
+            model.unlink(entry.name, note);
+        }
+    }
+    model.replace("leader-epoch-checkpoint", writeLeaderEpochCheckpoint({}), note);
+    model.create(StartSegment(model, offset).logFile(), 0, note);
+    log = {.logStart = offset,
+           .logEnd = offset,
+           .recoveryPoint = log.recoveryPoint,
+           .segments = {{offset, 0}},
+           .fromSnapshot = true};
+}
+
+} // namespace core
