@@ -35,7 +35,7 @@ std::uint32_t crc32(std::span<const std::byte> bytes)
     return crc32_gzip_refl(0, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
 }
 
-void RunningChecksum::add(std::span<const std::byte> bytes)
+void RunningChecksumPair::add(std::span<const std::byte> bytes)
 {
     crc32c_ = addCrc32c(crc32c_, bytes);
     crc32_ = crc32_gzip_refl(crc32_, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());

@@ -4,6 +4,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <optional>
 
 namespace core {
 
@@ -25,5 +26,11 @@ struct Id {
 using Offset = Id<struct OffsetTag>;         // position of a record in its partition
 using FilePos = Id<struct FilePosTag>;       // byte in one file
 using TimestampMs = Id<struct TimestampTag>; // milliseconds since 1970 UTC; -1 none
+
+template <class Tag>
+constexpr std::optional<std::int64_t> valueOf(const std::optional<Id<Tag>>& id)
+{
+    return id ? std::optional(id->value) : std::nullopt;
+}
 
 } // namespace core

@@ -7,7 +7,7 @@
 
 namespace core {
 
-class RunningChecksum {
+class RunningChecksumPair {
 public:
     void add(std::span<const std::byte> bytes);
     std::uint32_t crc32c() const { return ~crc32c_; }

@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <string_view>
 
+#include "core/base/escape.h"
+
 namespace core {
 
 bool operator==(const Text& a, const Text& b)
@@ -48,6 +50,14 @@ TextArg hex32(std::uint32_t value)
 TextArg name(std::string value)
 {
     return {TextArg::Kind::Name, 0, std::move(value)};
+}
+TextArg path(const std::string& raw)
+{
+    return name(escapeName(raw));
+}
+TextArg fileSize(std::uint64_t bytes)
+{
+    return size(static_cast<std::int64_t>(bytes));
 }
 TextArg words(std::string value)
 {

@@ -50,6 +50,12 @@ struct Text {
     friend bool operator==(const Text& a, const Text& b);
 };
 
+/// One sentence without a count.
+inline Text sentence(const char* english, std::vector<TextArg> args = {})
+{
+    return {{english, ""}, std::move(args), {}};
+}
+
 /// Makers of arguments, one a kind.
 namespace arg {
 TextArg number(std::int64_t value);
@@ -61,6 +67,8 @@ TextArg time(std::int64_t value);
 TextArg duration(std::int64_t value);
 TextArg hex32(std::uint32_t value);
 TextArg name(std::string value);
+TextArg path(const std::string& raw); // a name that is not escaped yet
+TextArg fileSize(std::uint64_t bytes);
 TextArg words(std::string value);
 } // namespace arg
 

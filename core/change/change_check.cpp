@@ -273,14 +273,9 @@ Result<bool> isTailComingBack(const JournalStep& step, const std::string& path, 
     return true;
 }
 
-TextArg shown(const std::string& path)
-{
-    return arg::name(escapeName(path));
-}
-
 Objection changedAgain(const std::string& path)
 {
-    return std::optional(Text{kChangedAgain, {shown(path)}});
+    return std::optional(Text{kChangedAgain, {arg::path(path)}});
 }
 
 Objection objectionOfBackups(const Journal& journal, const StepWork& work, std::size_t steps, const RunContext& context)
@@ -294,7 +289,7 @@ Objection objectionOfBackups(const Journal& journal, const StepWork& work, std::
             if (!backup && backup.error().code == Errc::Cancelled) {
                 return backup.error();
             }
-            return std::optional(Text{kBackupGone, {shown(work.backupOf(i)), shown(work.pathOf(i))}});
+            return std::optional(Text{kBackupGone, {arg::path(work.backupOf(i)), arg::path(work.pathOf(i))}});
         }
     }
     return std::optional<Text>();
@@ -404,7 +399,7 @@ Objection objectionToResume(const Journal& journal, const std::string& journalPa
             return other.error();
         }
         if (other.value()) {
-            return std::optional(Text{kChangedMeanwhile, {shown(*other.value())}});
+            return std::optional(Text{kChangedMeanwhile, {arg::path(*other.value())}});
         }
     }
     for (std::size_t i = at; i < journal.steps.size(); ++i) {
@@ -413,7 +408,7 @@ Objection objectionToResume(const Journal& journal, const std::string& journalPa
         }
         const Result<std::optional<Fingerprint>> staged = fingerprintOfFile(work.temporaryOf(i), {}, context);
         if (!staged || staged.value() != journal.steps[i].after) {
-            return std::optional(Text{kNotStaged, {shown(work.temporaryOf(i))}});
+            return std::optional(Text{kNotStaged, {arg::path(work.temporaryOf(i))}});
         }
     }
     return std::optional<Text>();

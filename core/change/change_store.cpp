@@ -12,6 +12,7 @@
 
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/change/preflight.h"
 #include "core/io/directory.h"
 #include "core/io/syscalls.h"
@@ -115,7 +116,7 @@ Result<HeldLock> lockLogDir(const std::string& logDirPath)
     if (logDirPath.empty() || probeLock(logDirPath) == LockState::Absent) {
         return HeldLock();
     }
-    Result<HeldLock> held = HeldLock::take(joinPath(logDirPath, ".lock"), false);
+    Result<HeldLock> held = HeldLock::take(joinPath(logDirPath, kLockFile), false);
     if (!held && held.error().code == Errc::Refused) { // taken since it was asked for
         return refusalOf(checkLock(logDirPath));
     }

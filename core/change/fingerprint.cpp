@@ -28,7 +28,7 @@ public:
     Fingerprint result() const { return {size_, sums_.crc32c(), sums_.crc32()}; }
 
 private:
-    RunningChecksum sums_;
+    RunningChecksumPair sums_;
     std::uint64_t size_ = 0;
 };
 

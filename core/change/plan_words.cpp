@@ -9,11 +9,6 @@ namespace {
 constexpr std::uint64_t kSlowDiskBytesPerMs = 100'000; // 100 MB/s
 constexpr std::int64_t kSyncsMs = 20;                  // of one step
 
-TextArg bytes(std::uint64_t count)
-{
-    return arg::size(static_cast<std::int64_t>(count));
-}
-
 } // namespace
 
 const char* stepKindName(StepKind kind)
@@ -75,14 +70,16 @@ Text defaultWhy(const PlanStep& step)
 {
     switch (step.kind) {
     case StepKind::Truncate:
-        return {{CORE_TEXT("core", "It keeps %1 of %2.")}, {bytes(step.sizeAfter), bytes(step.before.size)}};
+        return {{CORE_TEXT("core", "It keeps %1 of %2.")},
+                {arg::fileSize(step.sizeAfter), arg::fileSize(step.before.size)}};
     case StepKind::Extend:
-        return {{CORE_TEXT("core", "It grows from %1 to %2.")}, {bytes(step.before.size), bytes(step.sizeAfter)}};
+        return {{CORE_TEXT("core", "It grows from %1 to %2.")},
+                {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}};
     case StepKind::Write:
-        return step.before.exists
-                   ? Text{{CORE_TEXT("core", "Its content changes, from %1 to %2.")},
-                          {bytes(step.before.size), bytes(step.sizeAfter)}}
-                   : Text{{CORE_TEXT("core", "There is no such file yet; it gets %1.")}, {bytes(step.sizeAfter)}};
+        return step.before.exists ? Text{{CORE_TEXT("core", "Its content changes, from %1 to %2.")},
+                                         {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}}
+                                  : Text{{CORE_TEXT("core", "There is no such file yet; it gets %1.")},
+                                         {arg::fileSize(step.sizeAfter)}};
     case StepKind::Unlink:
         return {{CORE_TEXT("core", "The repaired log dir has no such file.")}};
     case StepKind::Rename:

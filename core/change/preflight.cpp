@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/change/change_store.h"
 #include "core/io/atomic_file.h"
 #include "core/io/lock.h"
@@ -76,15 +77,6 @@ constexpr Sentence kNoRoomForBoth{CORE_TEXT(
     "core", "The backup and the new files together need %1, and %2 has room for %3. Choose another folder with "
             "--backup.")};
 
-TextArg shown(const std::string& path)
-{
-    return arg::name(escapeName(path));
-}
-TextArg bytes(std::uint64_t count)
-{
-    return arg::size(static_cast<std::int64_t>(count));
-}
-
 /// The part of a path that exists already, without links.
 std::string existingPart(std::string path)
 {
@@ -146,20 +138,20 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
         return std::nullopt; // it is new; checkFiles() tells of one that has gone
     }
     if (isFixed(path)) {
-        return PreflightLine{false, {kImmutable, {shown(path)}}};
+        return PreflightLine{false, {kImmutable, {arg::path(path)}}};
     }
     const bool inPlace = step.kind == StepKind::Truncate || step.kind == StepKind::Extend;
     if (inPlace && ::access(path.c_str(), W_OK) != 0) {
-        return PreflightLine{false, {kNotWritable, {shown(path)}}};
+        return PreflightLine{false, {kNotWritable, {arg::path(path)}}};
     }
     const bool comesBack = inPlace || step.kind == StepKind::Write || step.kind == StepKind::Unlink;
     if (comesBack && !mayKeepOwner(status)) {
-        return PreflightLine{false, {kNotKeptOwner, {shown(path)}}};
+        return PreflightLine{false, {kNotKeptOwner, {arg::path(path)}}};
     }
     if (step.kind == StepKind::Attributes && ::geteuid() != 0) {
         const bool given = step.ownerAfter.uid != status.st_uid || step.ownerAfter.gid != status.st_gid;
         if (given || status.st_uid != ::geteuid()) {
-            return PreflightLine{false, {kNotOwner, {shown(path)}}};
+            return PreflightLine{false, {kNotOwner, {arg::path(path)}}};
         }
     }
     return std::nullopt;
@@ -196,7 +188,7 @@ PreflightLine checkLock(const std::string& logDirPath)
     if (logDirPath.empty()) {
         return {true, {kNoRoot}};
     }
-    const TextArg lock = shown(joinPath(logDirPath, ".lock"));
+    const TextArg lock = arg::path(joinPath(logDirPath, kLockFile));
     switch (probeLock(logDirPath)) {
     case LockState::Free:
         return {true, {kLockFree, {lock}}};
@@ -222,16 +214,16 @@ PreflightLine checkFiles(const RepairPlan& plan)
         // What replaces a file that moves away first finds that one now.
         const bool freed = step.basePath.empty() && stepsAbout.at(step.path()) > 1;
         if (!dir && !freed && step.kind != StepKind::MoveIn && stampOf(path) != step.before) {
-            return {false, {kChanged, {shown(path)}}};
+            return {false, {kChanged, {arg::path(path)}}};
         }
         struct stat status = {};
         if (dir && (::lstat(path.c_str(), &status) != 0 || (!S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)))) {
-            return {false, {kChanged, {shown(path)}}}; // of a link checkPlaces() tells
+            return {false, {kChanged, {arg::path(path)}}}; // of a link checkPlaces() tells
         }
     }
     for (const auto& [file, stamp] : plan.watched) {
         if (stampOf(joinPath(plan.rootPath, file)) != stamp) {
-            return {false, {kChanged, {shown(joinPath(plan.rootPath, file))}}};
+            return {false, {kChanged, {arg::path(joinPath(plan.rootPath, file))}}};
         }
     }
     return {true, {kUnchanged}};
@@ -242,16 +234,16 @@ PreflightLine checkPlaces(const RepairPlan& plan)
     struct stat root = {};
     const std::optional<std::uint32_t> system = fileSystemAt(plan.rootPath);
     if (::stat(plan.rootPath.c_str(), &root) != 0 || !system) {
-        return {false, {kGone, {shown(plan.rootPath)}}};
+        return {false, {kGone, {arg::path(plan.rootPath)}}};
     }
     if (const char* const odd = withoutAtomicRename(*system)) {
-        return {false, {kOddSystem, {shown(plan.rootPath), arg::words(odd)}}};
+        return {false, {kOddSystem, {arg::path(plan.rootPath), arg::words(odd)}}};
     }
     for (const std::string& dir : dirsOf(plan)) {
         const std::string path = joinPath(plan.rootPath, dir);
         struct stat status = {};
         if (::stat(path.c_str(), &status) == 0 && status.st_dev != root.st_dev && !plan.logDirPath.empty()) {
-            return {false, {kOtherDevice, {shown(path), shown(plan.rootPath)}}};
+            return {false, {kOtherDevice, {arg::path(path), arg::path(plan.rootPath)}}};
         }
     }
     for (const PlanStep& step : plan.steps) {
@@ -260,14 +252,14 @@ PreflightLine checkPlaces(const RepairPlan& plan)
             continue;
         }
         if (S_ISLNK(status.st_mode)) {
-            return {false, {kLink, {shown(plan.pathOf(step))}}};
+            return {false, {kLink, {arg::path(plan.pathOf(step))}}};
         }
         if (status.st_dev != root.st_dev) {
-            return {false, {kMountPoint, {shown(plan.pathOf(step))}}};
+            return {false, {kMountPoint, {arg::path(plan.pathOf(step))}}};
         }
     }
     if (const std::optional<std::string> leftover = firstLeftover(plan)) {
-        return {false, {kLeftover, {shown(*leftover)}}};
+        return {false, {kLeftover, {arg::path(*leftover)}}};
     }
     for (const PlanStep& step : plan.steps) {
         if (step.basePath.empty() || step.kind == StepKind::MoveOut) {
@@ -279,14 +271,14 @@ PreflightLine checkPlaces(const RepairPlan& plan)
             continue; // checkFiles() tells
         }
         if (S_ISLNK(status.st_mode)) {
-            return {false, {kLink, {shown(path)}}};
+            return {false, {kLink, {arg::path(path)}}};
         }
         if (S_ISREG(status.st_mode) && status.st_nlink > 1) {
-            return {false, {kHardLink, {shown(path), arg::count(static_cast<std::int64_t>(status.st_nlink))}}};
+            return {false, {kHardLink, {arg::path(path), arg::count(static_cast<std::int64_t>(status.st_nlink))}}};
         }
         struct stat parent = {};
         if (::stat(parentPath(path).c_str(), &parent) == 0 && parent.st_dev != status.st_dev) {
-            return {false, {kOtherDevice, {shown(path), shown(parentPath(path))}}};
+            return {false, {kOtherDevice, {arg::path(path), arg::path(parentPath(path))}}};
         }
     }
     return {true, {kPlain}};
@@ -301,13 +293,13 @@ PreflightLine checkWritable(const RepairPlan& plan)
             continue; // it is made
         }
         if ((status.f_flag & ST_RDONLY) != 0) {
-            return {false, {kReadOnly, {shown(path)}}};
+            return {false, {kReadOnly, {arg::path(path)}}};
         }
         if (isFixed(path)) {
-            return {false, {kImmutable, {shown(path)}}};
+            return {false, {kImmutable, {arg::path(path)}}};
         }
         if (::access(path.c_str(), W_OK | X_OK) != 0) {
-            return {false, {kNotWritable, {shown(path)}}};
+            return {false, {kNotWritable, {arg::path(path)}}};
         }
     }
     for (const PlanStep& step : plan.steps) {
@@ -318,9 +310,11 @@ PreflightLine checkWritable(const RepairPlan& plan)
     // The new contents stand beside the old ones until they take their places.
     const std::optional<std::uint64_t> room = freeBytesAt(plan.rootPath);
     if (!room || *room < plan.newBytes()) {
-        return {false, {kNoRoomThere, {shown(plan.partitionPath), bytes(room.value_or(0)), bytes(plan.newBytes())}}};
+        return {false,
+                {kNoRoomThere,
+                 {arg::path(plan.partitionPath), arg::fileSize(room.value_or(0)), arg::fileSize(plan.newBytes())}}};
     }
-    return {true, {kWritable, {shown(plan.partitionPath)}}};
+    return {true, {kWritable, {arg::path(plan.partitionPath)}}};
 }
 
 PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
@@ -328,7 +322,7 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
     const std::string existing = existingPart(backupRoot);
     for (const std::string& dir : {plan.partitionPath, plan.logDirPath}) {
         if (liesIn(existing, dir)) {
-            return {false, {kBackupInside, {shown(dir)}}};
+            return {false, {kBackupInside, {arg::path(dir)}}};
         }
     }
     for (const PlanStep& step : plan.steps) {
@@ -339,12 +333,12 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
         if (step.kind == StepKind::MoveOut && ::stat(existing.c_str(), &backup) == 0 &&
             ::stat(path.c_str(), &moved) == 0 && backup.st_dev != moved.st_dev &&
             ::stat(plan.rootPath.c_str(), &root) == 0 && root.st_dev == moved.st_dev) { // else checkPlaces() tells
-            return {false, {kBackupElsewhere, {shown(path), shown(backupRoot)}}};
+            return {false, {kBackupElsewhere, {arg::path(path), arg::path(backupRoot)}}};
         }
     }
     const std::optional<std::uint64_t> room = freeBytesAt(existing);
     if (::access(existing.c_str(), W_OK | X_OK) != 0 || !room) {
-        return {false, {kBackupUnusable, {shown(backupRoot)}}};
+        return {false, {kBackupUnusable, {arg::path(backupRoot)}}};
     }
     struct stat backups = {};
     struct stat files = {};
@@ -352,12 +346,14 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
                         backups.st_dev == files.st_dev; // the new contents take of the same room
     const std::uint64_t needed = plan.backupBytes() + kJournalRoom;
     if (*room < needed) {
-        return {false, {kNoRoom, {bytes(needed), shown(backupRoot), bytes(*room)}}};
+        return {false, {kNoRoom, {arg::fileSize(needed), arg::path(backupRoot), arg::fileSize(*room)}}};
     }
     if (shared && *room < needed + plan.newBytes()) {
-        return {false, {kNoRoomForBoth, {bytes(needed + plan.newBytes()), shown(backupRoot), bytes(*room)}}};
+        return {
+            false,
+            {kNoRoomForBoth, {arg::fileSize(needed + plan.newBytes()), arg::path(backupRoot), arg::fileSize(*room)}}};
     }
-    return {true, {kBackup, {bytes(plan.backupBytes()), shown(backupRoot)}}};
+    return {true, {kBackup, {arg::fileSize(plan.backupBytes()), arg::path(backupRoot)}}};
 }
 
 PreflightLine checkInterrupted(const RepairPlan& plan, const std::string& backupRoot)
@@ -365,7 +361,7 @@ PreflightLine checkInterrupted(const RepairPlan& plan, const std::string& backup
     for (const std::string& path : {plan.partitionPath, plan.logDirPath}) {
         for (const ChangeRecord& change : path.empty() ? std::vector<ChangeRecord>() : changesOf(path, backupRoot)) {
             if (change.state == ChangeRecord::State::Started || change.state == ChangeRecord::State::Undoing) {
-                return {false, {kInterrupted, {shown(change.journal)}}};
+                return {false, {kInterrupted, {arg::path(change.journal)}}};
             }
         }
     }

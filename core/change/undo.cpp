@@ -14,7 +14,7 @@ namespace {
 
 using State = ChangeRecord::State;
 
-constexpr Sentence kTakenBack{CORE_TEXT("core", "It is taken back already.")};
+constexpr Sentence kAlreadyUndone{CORE_TEXT("core", "It is taken back already.")};
 constexpr Sentence kBusy{CORE_TEXT("core", "A Seglens is changing %1 just now.")};
 
 Result<ChangeLocks> lockFor(const std::string& journalPath, const Journal& journal)
@@ -92,7 +92,7 @@ Result<ChangeOutlook> outlookOf(const std::string& journalPath, const RunContext
         return journal.error();
     }
     if (journal.value().state == State::Undone) {
-        return ChangeOutlook{Text{kTakenBack}, Text{kTakenBack}};
+        return ChangeOutlook{Text{kAlreadyUndone}, Text{kAlreadyUndone}};
     }
     if (isBeingChanged(parentPath(parentPath(path)), journal.value().rootPath)) {
         const Text busy{kBusy, {arg::name(escapeName(journal.value().partitionPath))}};

@@ -14,7 +14,7 @@ constexpr std::size_t kHeaderBytes = 16;
 constexpr unsigned char kHeader[kHeaderBytes] = {0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1};
 constexpr std::size_t kMagicBytes = 8;
 constexpr std::int32_t kMostChunkBytes = 512 * 1024 * 1024;
-constexpr std::uint64_t kMostExpansion = 22; // a copy of 64 bytes takes 3: a block that claims more lies
+constexpr std::uint64_t kMaxSnappyExpansion = 22; // a copy of 64 bytes takes 3: a block that claims more lies
 constexpr std::size_t kWrittenChunkBytes = std::size_t{32} * 1024;
 
 /// One raw block that stands at `pos` of the input.
@@ -23,7 +23,7 @@ Decompressed readBlock(Bytes block, std::uint64_t pos, Output& out)
     const auto* data = reinterpret_cast<const char*>(block.data());
     std::size_t length = 0;
     if (snappy_uncompressed_length(data, block.size(), &length) != SNAPPY_OK ||
-        length > block.size() * kMostExpansion) {
+        length > block.size() * kMaxSnappyExpansion) {
         return damagedAt(pos, "invalid length of a snappy block");
     }
     if (length > out.left()) {

@@ -18,11 +18,6 @@ constexpr std::size_t kEpochBytes = 4;
 
 using Item = LogCursor::Item;
 
-constexpr std::size_t numberOf(CopySide side)
-{
-    return static_cast<std::size_t>(side);
-}
-
 bool same(Bytes a, Bytes b)
 {
     return a.size() == b.size() && std::memcmp(a.data(), b.data(), a.size()) == 0;

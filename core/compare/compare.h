@@ -135,4 +135,9 @@ Result<Comparison> compareLogs(const std::array<CompareInput, 2>& copies, const 
 /// Outcome, keep, sentence and reasons from the rest.
 void judge(Comparison& comparison);
 
+inline std::size_t numberOf(CopySide side)
+{
+    return static_cast<std::size_t>(side);
+}
+
 } // namespace core

@@ -13,11 +13,6 @@ TextArg nameOf(CopySide side)
     return arg::words(side == CopySide::A ? "A" : "B");
 }
 
-std::size_t numberOf(CopySide side)
-{
-    return static_cast<std::size_t>(side);
-}
-
 std::int64_t signedOf(std::uint64_t count)
 {
     return static_cast<std::int64_t>(count);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/base/kafka_names.h"
 #include "core/format/batch.h"
 #include "core/format/producer_snapshot.h"
 #include "core/format/record.h"

@@ -3,6 +3,7 @@
 #include <array>
 #include <fmt/format.h>
 
+#include "core/base/kafka_names.h"
 #include "core/format/java_text.h"
 
 namespace core {
@@ -22,17 +23,16 @@ constexpr std::array<NamedKind, 5> kSegmentKinds{{{".log", FileKind::Log},
                                                   {".snapshot", FileKind::ProducerSnapshot}}};
 
 // Files with one name. Those that are written as NAME.tmp and renamed come first.
-constexpr std::array<NamedKind, 10> kSingleFiles{
-    {{"leader-epoch-checkpoint", FileKind::LeaderEpochCheckpoint},
-     {"partition.metadata", FileKind::PartitionMetadata},
-     {"quorum-state", FileKind::QuorumState},
-     {"recovery-point-offset-checkpoint", FileKind::RecoveryPointCheckpoint},
-     {"log-start-offset-checkpoint", FileKind::LogStartCheckpoint},
-     {"replication-offset-checkpoint", FileKind::ReplicationCheckpoint},
-     {"cleaner-offset-checkpoint", FileKind::CleanerCheckpoint},
-     {"meta.properties", FileKind::MetaProperties},
-     {".kafka_cleanshutdown", FileKind::CleanShutdown},
-     {".lock", FileKind::Lock}}};
+constexpr std::array<NamedKind, 10> kSingleFiles{{{kLeaderEpochFile, FileKind::LeaderEpochCheckpoint},
+                                                  {kPartitionMetadataFile, FileKind::PartitionMetadata},
+                                                  {kQuorumStateFile, FileKind::QuorumState},
+                                                  {kRecoveryPointFile, FileKind::RecoveryPointCheckpoint},
+                                                  {kLogStartFile, FileKind::LogStartCheckpoint},
+                                                  {kHighWatermarkFile, FileKind::ReplicationCheckpoint},
+                                                  {kCleanerPointFile, FileKind::CleanerCheckpoint},
+                                                  {kMetaPropertiesFile, FileKind::MetaProperties},
+                                                  {kCleanShutdownFile, FileKind::CleanShutdown},
+                                                  {kLockFile, FileKind::Lock}}};
 constexpr std::size_t kWrittenAside = 8;
 
 constexpr std::string_view kBootstrap = "bootstrap.checkpoint";

@@ -93,4 +93,8 @@ inline constexpr auto kSnapshotEntry = std::to_array<FieldSpec>({
      "indexes 3"},
 });
 
+inline constexpr std::size_t kSnapshotHeaderBytes = fixedBytes(kSnapshotHeader);
+
+inline constexpr std::size_t kSnapshotEntryBytes = fixedBytes(kSnapshotEntry);
+
 } // namespace core

@@ -18,10 +18,8 @@ constexpr FieldSpec kSnapshotGroup{"producer snapshot",
                                    CORE_TEXT("core", "What the broker knew of each idempotent or transactional "
                                                      "producer before the offset in the file's name."),
                                    "indexes 3"};
-constexpr FieldSpec kEntryGroup{
+constexpr FieldSpec kProducerGroup{
     "entry", FieldType::Group, 0, FieldKind::Producer, "", CORE_TEXT("core", "One producer."), "indexes 3"};
-constexpr std::size_t kHeaderBytes = fixedBytes(kSnapshotHeader);
-constexpr std::size_t kEntryBytes = fixedBytes(kSnapshotEntry);
 
 void noteHeader(std::vector<Field>& children, Bytes file)
 {
@@ -44,25 +42,25 @@ Field producerSnapshotFields(Bytes file, std::size_t firstEntry, std::size_t cou
         builder.rest(kDamagedSpec, {{CORE_TEXT("core", "The header of a snapshot has 10 bytes.")}});
         return builder.group(kSnapshotGroup);
     }
-    const std::size_t room = builder.left() / kEntryBytes;
+    const std::size_t room = builder.left() / kSnapshotEntryBytes;
     const std::int32_t claimed = load(file.data(), place<std::int32_t>(kSnapshotHeader, "entryCount"));
     const std::size_t entries = std::min(room, static_cast<std::size_t>(std::max(claimed, 0)));
     const std::size_t from = std::min(firstEntry, entries);
     const std::size_t to = from + std::min(count, entries - from);
     if (from > 0) {
-        builder.skip(kUnparsedSpec, from * kEntryBytes);
+        builder.skip(kUnparsedSpec, from * kSnapshotEntryBytes);
     }
     for (std::size_t i = from; i < to; ++i) {
-        const std::size_t at = kHeaderBytes + i * kEntryBytes;
-        FieldBuilder entry(file.subspan(at, kEntryBytes), at);
+        const std::size_t at = kSnapshotHeaderBytes + i * kSnapshotEntryBytes;
+        FieldBuilder entry(file.subspan(at, kSnapshotEntryBytes), at);
         readFields(entry, kSnapshotEntry);
-        Field field = entry.group(kEntryGroup, fmt::format("entry {}", i));
+        Field field = entry.group(kProducerGroup, fmt::format("entry {}", i));
         const std::int64_t time = load(file.data() + at, place<std::int64_t>(kSnapshotEntry, "timestamp"));
         setNote(childOf(field.children, specOf(kSnapshotEntry, "timestamp")), timeNote(time));
         builder.add(std::move(field));
     }
     if (to < entries) {
-        builder.skip(kUnparsedSpec, (entries - to) * kEntryBytes);
+        builder.skip(kUnparsedSpec, (entries - to) * kSnapshotEntryBytes);
     }
     builder.rest(kDamagedSpec, {{CORE_TEXT("core", "Bytes that the number of entries does not account for.")}});
     Field root = builder.group(kSnapshotGroup);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/health/frame/check_context.h"
 #include "core/io/path_status.h"
@@ -13,8 +14,6 @@
 namespace core {
 
 namespace {
-
-constexpr const char* kLeaderEpochs = "leader-epoch-checkpoint";
 
 /// A log dir of which one partition dir is seen, with that partition's lines alone in the checkpoints: what it costs
 /// does not grow with the number of partitions.
@@ -29,8 +28,8 @@ public:
         root_.push_back(entryOf(partition));
         std::ranges::sort(root_, {}, &DirEntry::name);
         const RootState& root = *partition.root;
-        shorten("recovery-point-offset-checkpoint", root.recoveryPoints, partition);
-        shorten("log-start-offset-checkpoint", root.logStarts, partition);
+        shorten(kRecoveryPointFile, root.recoveryPoints, partition);
+        shorten(kLogStartFile, root.logStarts, partition);
     }
 
     Result<std::vector<DirEntry>> list(const std::string& dir) const override
@@ -239,7 +238,7 @@ private:
 
 std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding& finding) const
 {
-    if (finding.file == "partition.metadata" || finding.id == "pmeta-missing") {
+    if (finding.file == kPartitionMetadataFile || finding.id == "pmeta-missing") {
         if (find(StartOp::MarkStray) != nullptr) {
             return Deed{BrokerEffect::MakesWorse,
                         sentence(CORE_TEXT("core", "The next start renames the directory to -stray, and the replica "
@@ -362,7 +361,7 @@ std::optional<PartitionActions::Deed> PartitionActions::deedOn(const Finding& fi
             return deed;
         }
     }
-    if (finding.file == kLeaderEpochs) {
+    if (finding.file == kLeaderEpochFile) {
         return onEpochs();
     }
     return onAny(finding);
@@ -459,8 +458,7 @@ void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& predicti
 {
     const bool fails = prediction.failure && prediction.outcome != StartPrediction::Outcome::Started;
     for (Finding& finding : findings) {
-        const bool readAtStart =
-            finding.file == "recovery-point-offset-checkpoint" || finding.file == "log-start-offset-checkpoint";
+        const bool readAtStart = finding.file == kRecoveryPointFile || finding.file == kLogStartFile;
         const bool concerns = finding.id == "dir-foreign-name" || (finding.id == "ck-malformed" && readAtStart);
         if (!concerns) {
             continue;

@@ -8,12 +8,12 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMostProducers = 100'000;
+constexpr std::size_t kMaxListedProducers = 100'000;
 constexpr std::size_t kMostStyles = 4;
 constexpr std::size_t kMostDays = 4'000;
 constexpr std::int64_t kMsPerDay = 86'400'000;
 
-class Collector {
+class ProducerCollector {
 public:
     void add(Bytes log, const BatchHeader& header)
     {
@@ -72,7 +72,7 @@ private:
         if (const auto known = uses_.find(key); known != uses_.end()) {
             return &known->second;
         }
-        if (header.producerId >= 0 && ids_ == kMostProducers) {
+        if (header.producerId >= 0 && ids_ == kMaxListedProducers) {
             full_ = true;
             return nullptr;
         }
@@ -108,7 +108,7 @@ private:
 Result<ProducerTable> producerTable(const PartitionDir& partition, std::span<const Segment> segments,
                                     const RunContext& context, const std::function<void(const Error&)>& failed)
 {
-    Collector collector;
+    ProducerCollector collector;
     std::uint64_t total = 0;
     std::uint64_t done = 0;
     for (const Segment& segment : segments) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <limits>
 
+#include "core/base/kafka_names.h"
 #include "core/insight/given_setting.h"
 #include "core/segment/walk.h"
 
@@ -11,7 +12,6 @@ namespace core {
 
 namespace {
 
-constexpr std::string_view kMetadataTopic = "__cluster_metadata";
 constexpr std::array<std::string_view, 3> kCompactedTopics = {"__consumer_offsets", "__transaction_state",
                                                               "__share_group_state"};
 

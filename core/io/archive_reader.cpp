@@ -33,7 +33,7 @@ std::string lastEndingCut(const std::string& name)
     return dot == std::string::npos || dot == 0 ? base : base.substr(0, dot);
 }
 
-EntryKind kindOf(unsigned type)
+EntryKind kindOfMember(unsigned type)
 {
     return type == AE_IFREG || type == 0 ? EntryKind::File : type == AE_IFDIR ? EntryKind::Directory : EntryKind::Other;
 }
@@ -204,7 +204,7 @@ private:
     {
         ArchiveTree::Member member;
         member.number = number_;
-        member.entry.kind = kindOf(archive_entry_filetype(entry));
+        member.entry.kind = kindOfMember(archive_entry_filetype(entry));
         member.entry.mode = archive_entry_perm(entry) & 07777U;
         member.entry.uid = static_cast<std::uint32_t>(archive_entry_uid(entry));
         member.entry.gid = static_cast<std::uint32_t>(archive_entry_gid(entry));

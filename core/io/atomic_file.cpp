@@ -13,7 +13,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kBlock = 4096;
+constexpr std::size_t kHoleBlock = 4096;
 constexpr std::size_t kGiveBackBytes = std::size_t{16} << 20;
 
 bool allZero(Bytes bytes)
@@ -31,16 +31,16 @@ Status writeContent(int fd, const FileContent& whole, const std::string& path)
     }
     for (std::size_t at = 0; at < content.size();) {
         std::size_t end = at;
-        while (end < content.size() && end - at < 256 * kBlock &&
-               !allZero(content.subspan(end, std::min(kBlock, content.size() - end)))) {
-            end += std::min(kBlock, content.size() - end);
+        while (end < content.size() && end - at < 256 * kHoleBlock &&
+               !allZero(content.subspan(end, std::min(kHoleBlock, content.size() - end)))) {
+            end += std::min(kHoleBlock, content.size() - end);
         }
         if (at - givenBack >= kGiveBackBytes) {
             whole.giveBack(givenBack, at);
             givenBack = at;
         }
         if (end == at) {
-            at += std::min(kBlock, content.size() - at);
+            at += std::min(kHoleBlock, content.size() - at);
             continue;
         }
         const ssize_t written = makeStep(

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/io/path.h"
 #include "core/io/syscalls.h"
 
@@ -27,7 +28,7 @@ struct flock wholeFile()
 
 LockState probeLock(const std::string& logDir)
 {
-    return probeFile(joinPath(logDir, ".lock"));
+    return probeFile(joinPath(logDir, kLockFile));
 }
 
 LockState probeFile(const std::string& path)

@@ -102,13 +102,13 @@ constexpr SchemaField kConsumerGroupTargetAssignmentMetadata[] = {
     {.name = "AssignmentTimestamp", .type = Type::Int64, .tag = 0},
 };
 
-constexpr SchemaField kTopicPartition[] = {
+constexpr SchemaField kTopicIdPartitions[] = {
     {"TopicId", Type::Uuid},
     {.name = "Partitions", .type = Type::Int32, .array = true},
 };
 
 constexpr SchemaField kConsumerGroupTargetAssignmentMember[] = {
-    {.name = "TopicPartitions", .type = Type::Struct, .array = true, .of = kTopicPartition},
+    {.name = "TopicPartitions", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
 };
 
 constexpr SchemaField kTopicPartitions[] = {
@@ -141,7 +141,7 @@ constexpr SchemaField kShareGroupCurrentMemberAssignment[] = {
     {"MemberEpoch", Type::Int32},
     {"PreviousMemberEpoch", Type::Int32},
     {"State", Type::Int8},
-    {.name = "AssignedPartitions", .type = Type::Struct, .array = true, .of = kTopicPartition},
+    {.name = "AssignedPartitions", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
 };
 
 constexpr SchemaField kTopicPartitionsInfo[] = {
@@ -297,7 +297,7 @@ constexpr EarlyLayout kEarlyMemberMetadata[] = {
 
 constexpr SchemaField kTargetAssignment37[] = {
     {"Error", Type::Int8},
-    {.name = "TopicPartitions", .type = Type::Struct, .array = true, .of = kTopicPartition},
+    {.name = "TopicPartitions", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
     {"MetadataVersion", Type::Int16},
     {.name = "MetadataBytes", .type = Type::Data, .privacy = Privacy::FreeText},
 };
@@ -309,9 +309,9 @@ constexpr SchemaField kCurrentAssignment37[] = {
     {"MemberEpoch", Type::Int32},
     {"PreviousMemberEpoch", Type::Int32},
     {"TargetMemberEpoch", Type::Int32},
-    {.name = "AssignedPartitions", .type = Type::Struct, .array = true, .of = kTopicPartition},
-    {.name = "PartitionsPendingRevocation", .type = Type::Struct, .array = true, .of = kTopicPartition},
-    {.name = "PartitionsPendingAssignment", .type = Type::Struct, .array = true, .of = kTopicPartition},
+    {.name = "AssignedPartitions", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
+    {.name = "PartitionsPendingRevocation", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
+    {.name = "PartitionsPendingAssignment", .type = Type::Struct, .array = true, .of = kTopicIdPartitions},
     {"Error", Type::Int8},
     {"MetadataVersion", Type::Int16},
     {.name = "MetadataBytes", .type = Type::Data, .privacy = Privacy::FreeText},
@@ -338,7 +338,7 @@ constexpr EarlyLayout kEarlyShareStatePartitionMetadata[] = {
     {"4.0", {"ShareGroupStatePartitionMetadataValue", 0, 0, kSharePartitionMetadata39}},
 };
 
-constexpr RecordKind kKinds[] = {
+constexpr RecordKind kGroupKinds[] = {
     {0, "OffsetCommit", &kOffsetCommitKey, {"OffsetCommitValue", 4, 4, kOffsetCommit}}, // of 0.8.2
     {1, "OffsetCommit", &kOffsetCommitKey, {"OffsetCommitValue", 4, 4, kOffsetCommit}},
     {2, "GroupMetadata", &kGroupKey, {"GroupMetadataValue", 4, 4, kGroupMetadata}},
@@ -423,7 +423,7 @@ constexpr RecordKind kKinds[] = {
 
 std::span<const RecordKind> groupRecordKinds()
 {
-    return kKinds;
+    return kGroupKinds;
 }
 
 } // namespace core

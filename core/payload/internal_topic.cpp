@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/kafka_names.h"
+
 namespace core {
 
 namespace {
@@ -11,7 +13,7 @@ constexpr std::pair<std::string_view, InternalTopic> kTopics[] = {
     {"__consumer_offsets", InternalTopic::Groups},
     {"__transaction_state", InternalTopic::Transactions},
     {"__share_group_state", InternalTopic::ShareStates},
-    {"__cluster_metadata", InternalTopic::ClusterMetadata},
+    {kMetadataTopic, InternalTopic::ClusterMetadata},
     {"__remote_log_metadata", InternalTopic::RemoteLogMetadata},
 };
 

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/repair/checkpoint_line.h"
 
 namespace core {
 
 namespace {
-
-constexpr const char* kMarker = ".kafka_cleanshutdown";
-constexpr const char* kRecoveryPoints = "recovery-point-offset-checkpoint";
 
 constexpr Sentence kDropMarker{CORE_TEXT("core", "Delete the mark of a clean shutdown")};
 constexpr Sentence kDropMarkerWhy{
@@ -24,7 +22,7 @@ constexpr Sentence kNoRoot{
 
 Status lower(Overlay& after, const std::string& dir, Offset base, std::vector<RepairNote>& notes)
 {
-    const auto content = after.open(kRecoveryPoints);
+    const auto content = after.open(kRecoveryPointFile);
     if (!content) {
         return content.error();
     }
@@ -40,8 +38,8 @@ Status lower(Overlay& after, const std::string& dir, Offset base, std::vector<Re
     if (!above) {
         return Done{};
     }
-    notes.push_back({kRecoveryPoints, base, {kLower}, {kLowerWhy, {arg::offset(base.value)}}});
-    return after.write(kRecoveryPoints, checkpointWithLine(text, checkpoint, *name, base));
+    notes.push_back({kRecoveryPointFile, base, {kLower}, {kLowerWhy, {arg::offset(base.value)}}});
+    return after.write(kRecoveryPointFile, checkpointWithLine(text, checkpoint, *name, base));
 }
 
 } // namespace
@@ -53,19 +51,21 @@ Status handOver(Overlay& after, const std::map<std::string, Offset>& changed, st
         return Done{};
     }
     if (!after.hasRootFiles()) {
-        omissions.push_back({std::nullopt, kMarker, {kNoRoot, {arg::name(kMarker), arg::name(kRecoveryPoints)}}});
+        omissions.push_back({std::nullopt,
+                             kCleanShutdownFile,
+                             {kNoRoot, {arg::name(kCleanShutdownFile), arg::name(kRecoveryPointFile)}}});
         return Done{};
     }
-    const auto marker = after.find(kMarker);
-    const auto points = after.find(kRecoveryPoints);
+    const auto marker = after.find(kCleanShutdownFile);
+    const auto points = after.find(kRecoveryPointFile);
     if (!marker || !points) {
         return marker ? points.error() : marker.error();
     }
     if (marker.value()) {
-        if (Status done = after.unlink(kMarker); !done) {
+        if (Status done = after.unlink(kCleanShutdownFile); !done) {
             return done;
         }
-        notes.push_back({kMarker, std::nullopt, {kDropMarker}, {kDropMarkerWhy}});
+        notes.push_back({kCleanShutdownFile, std::nullopt, {kDropMarker}, {kDropMarkerWhy}});
     }
     if (!points.value()) {
         return Done{}; // no line means 0

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/io/atomic_file.h"
@@ -18,7 +19,7 @@ namespace {
 
 using What = Opened::What;
 
-struct Place {
+struct Location {
     std::string path; // absolute, without links
     Opened opened;
 };
@@ -28,7 +29,7 @@ Error refuse(const std::string& sentence)
     return {Errc::Refused, sentence};
 }
 
-Result<Place> placeAt(const std::string& path)
+Result<Location> placeAt(const std::string& path)
 {
     const std::optional<std::string> real = realPath(path);
     if (!real) {
@@ -41,7 +42,7 @@ Result<Place> placeAt(const std::string& path)
     if (opened.value().what == What::File) {
         return refuse(escapeName(path) + " is no directory");
     }
-    return Place{*real, std::move(opened).value()};
+    return Location{*real, std::move(opened).value()};
 }
 
 bool liesIn(const std::string& path, const std::string& dir)
@@ -50,7 +51,7 @@ bool liesIn(const std::string& path, const std::string& dir)
 }
 
 /// The original goes into the backup as a whole, so it must not take along a log dir that the copy does not replace.
-Status checkNestedLogDirs(const Place& copy, const Place& original)
+Status checkNestedLogDirs(const Location& copy, const Location& original)
 {
     const auto from = diskDirectory(copy.path, false);
     const auto to = diskDirectory(original.path, false);
@@ -67,7 +68,7 @@ Status checkNestedLogDirs(const Place& copy, const Place& original)
     return Done{};
 }
 
-Status mayTakePlace(const Place& copy, const Place& original)
+Status mayTakePlace(const Location& copy, const Location& original)
 {
     if (liesIn(copy.path, original.path) || liesIn(original.path, copy.path)) {
         return refuse(escapeName(copy.path) + " and " + escapeName(original.path) + " lie in each other");
@@ -85,7 +86,7 @@ Status mayTakePlace(const Place& copy, const Place& original)
     }
     const std::string logDir = copy.opened.what == What::LogDir ? copy.path : parentPath(copy.path);
     if (probeLock(logDir) == LockState::Held) {
-        return refuse("a broker holds " + escapeName(joinPath(logDir, ".lock")));
+        return refuse("a broker holds " + escapeName(joinPath(logDir, kLockFile)));
     }
     return checkNestedLogDirs(copy, original);
 }
@@ -127,11 +128,11 @@ PlanStep moveStep(StepKind kind, const std::string& name, const std::string& to)
 Result<RepairPlan> planPlace(const std::string& copy, const std::string& original, const std::string& command,
                              const RunContext& context)
 {
-    const Result<Place> from = placeAt(copy);
+    const Result<Location> from = placeAt(copy);
     if (!from) {
         return from.error();
     }
-    const Result<Place> to = placeAt(original);
+    const Result<Location> to = placeAt(original);
     if (!to) {
         return to.error();
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/repair/one_partition.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk.h"
@@ -36,9 +37,8 @@ std::shared_ptr<Overlay> stageOf(const RepairWork& work, const OnePartition& alo
     if (partition.logStartCheckpoint) {
         starts.push_back({named.topic, named.partition, *partition.logStartCheckpoint});
     }
-    orThrow(stage->write("log-start-offset-checkpoint", writeOffsetCheckpoint(starts)));
-    orThrow(stage->write("recovery-point-offset-checkpoint",
-                         writeOffsetCheckpoint({{named.topic, named.partition, from}})));
+    orThrow(stage->write(kLogStartFile, writeOffsetCheckpoint(starts)));
+    orThrow(stage->write(kRecoveryPointFile, writeOffsetCheckpoint({{named.topic, named.partition, from}})));
     return stage;
 }
 

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/io/path_status.h"
 #include "core/repair/repair_steps.h"
@@ -15,7 +16,6 @@ namespace {
 
 constexpr std::uint32_t kOwnerReadsWrites = 0600;
 constexpr std::uint32_t kOwnerSearches = 0700;
-constexpr const char* kLock = ".lock";
 
 /// Whoever owns the log dir runs the broker. Refused where that is not known, or tells nothing.
 PathStatus brokerOf(const RepairWork& work)
@@ -74,9 +74,9 @@ void permissionsStep(RepairWork& work)
 void lockPermissionsStep(RepairWork& work)
 {
     const PathStatus broker = brokerOf(work);
-    const std::optional<DirEntry> lock = orThrow(work.overlay()->find(kLock));
+    const std::optional<DirEntry> lock = orThrow(work.overlay()->find(kLockFile));
     if (lock && mayNot(broker, *lock, Access::Read | Access::Write)) {
-        giveTo(work, broker, kLock, *lock, kOwnerReadsWrites);
+        giveTo(work, broker, kLockFile, *lock, kOwnerReadsWrites);
     }
 }
 

@@ -1,15 +1,13 @@
 // Edits of root checkpoints (health checks 10).
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/repair/checkpoint_line.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
 
 namespace {
-
-constexpr const char* kHighWatermarks = "replication-offset-checkpoint";
-constexpr const char* kCleanerPoints = "cleaner-offset-checkpoint";
 
 void requireReadable(const std::string& file, const OffsetCheckpoint& checkpoint)
 {
@@ -62,10 +60,10 @@ void clampCheckpointsStep(RepairWork& work, Offset logEnd)
     const PartitionDir partition = work.partition();
     const Text why{{CORE_TEXT("core", "The log ends at %1 now.")}, {arg::offset(logEnd.value)}};
     if (!partition.root->highWatermarks.fault && partition.highWatermark && *partition.highWatermark > logEnd) {
-        setCheckpointLine(work, kHighWatermarks, logEnd, why);
+        setCheckpointLine(work, kHighWatermarkFile, logEnd, why);
     }
     if (!partition.root->cleanerPoints.fault && partition.cleanerPoint && *partition.cleanerPoint > logEnd) {
-        setCheckpointLine(work, kCleanerPoints, std::nullopt, why);
+        setCheckpointLine(work, kCleanerPointFile, std::nullopt, why);
     }
 }
 

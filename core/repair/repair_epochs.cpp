@@ -1,6 +1,7 @@
 // leader-epoch-checkpoint from the batches (files 4.2), or as the broker would keep what the file says (start-up 3.0
 // and 3.7).
 
+#include "core/base/kafka_names.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/walk.h"
 #include "core/start/leader_epochs.h"
@@ -8,8 +9,6 @@
 namespace core {
 
 namespace {
-
-constexpr const char* kLeaderEpochs = "leader-epoch-checkpoint";
 
 LeaderEpochs fromBatches(RepairWork& work, const PartitionDir& partition)
 {
@@ -58,7 +57,7 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
     const Text why = source == EpochSource::File
                          ? Text{{CORE_TEXT("core", "Its entries do not go with the log or with each other.")}}
                          : Text{{CORE_TEXT("core", "Its entries are not those of the batches.")}};
-    work.write(work.in(kLeaderEpochs), writeLeaderEpochCheckpoint(epochs.entries()),
+    work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()),
                {{CORE_TEXT_N("core", "Write %n leader epochs"), "Write %n leader epoch"},
                 {},
                 static_cast<std::int64_t>(epochs.entries().size())},

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
 
@@ -17,9 +18,6 @@ constexpr Sentence kGiveTopicId{
     CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The id is the cluster's: "
                       "take it from another replica and give it with --topic-id.")};
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
-constexpr const char* kRecoveryPoints = "recovery-point-offset-checkpoint";
-constexpr const char* kLogStarts = "log-start-offset-checkpoint";
-constexpr const char* kCleanerPoints = "cleaner-offset-checkpoint";
 
 class FindingRepair {
 public:
@@ -350,11 +348,11 @@ private:
     {
         const PartitionDir partition = work_.partition();
         if (finding.id == "ck-rp-beyond-leo" && !partition.segments.empty()) {
-            setCheckpointLine(work_, kRecoveryPoints, partition.segments.front().base, finding.sentence);
+            setCheckpointLine(work_, kRecoveryPointFile, partition.segments.front().base, finding.sentence);
         } else if (finding.id == "ck-cleaner-out-of-range") {
-            setCheckpointLine(work_, kCleanerPoints, std::nullopt, finding.sentence);
+            setCheckpointLine(work_, kCleanerPointFile, std::nullopt, finding.sentence);
         } else if (finding.id == "log-start-beyond-leo") {
-            setCheckpointLine(work_, kLogStarts, std::nullopt, finding.sentence);
+            setCheckpointLine(work_, kLogStartFile, std::nullopt, finding.sentence);
         } else {
             tell(finding, finding.repair.how);
         }

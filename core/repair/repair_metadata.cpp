@@ -1,5 +1,6 @@
 // partition.metadata with a topic id that a person has given (health checks 9).
 
+#include "core/base/kafka_names.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
@@ -10,7 +11,7 @@ void partitionMetadataStep(RepairWork& work, const std::string& topicId)
     if (!isTopicId(topicId)) {
         refuse({{CORE_TEXT("core", "%1 is no topic id: 22 characters of URL-safe base64.")}, {arg::words(topicId)}});
     }
-    work.write(work.in("partition.metadata"), std::move(content),
+    work.write(work.in(kPartitionMetadataFile), std::move(content),
                {{CORE_TEXT("core", "Write partition.metadata with topic id %1")}, {arg::words(topicId)}},
                {{CORE_TEXT("core", "The topic id was given by a person.")}});
 }

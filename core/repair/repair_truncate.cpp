@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_finder.h"
@@ -11,8 +12,6 @@
 namespace core {
 
 namespace {
-
-constexpr const char* kLeaderEpochs = "leader-epoch-checkpoint";
 
 struct Cut {
     std::uint64_t pos = 0;
@@ -86,14 +85,14 @@ void cutTxnIndex(RepairWork& work, Offset segment, Offset to)
 
 void cutEpochs(RepairWork& work, Offset end)
 {
-    const std::string path = work.in(kLeaderEpochs);
+    const std::string path = work.in(kLeaderEpochFile);
     if (!work.exists(path)) {
         return;
     }
     const FileContent content = work.open(path);
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
-        work.omit({}, kLeaderEpochs,
+        work.omit({}, kLeaderEpochFile,
                   {{CORE_TEXT("core", "Line %1 of leader-epoch-checkpoint is malformed.")},
                    {arg::number(checkpoint.fault->line)}});
         return;

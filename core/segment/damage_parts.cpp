@@ -96,11 +96,11 @@ Text skippedWords(std::uint64_t bytes)
 }
 
 /// Pages are lost as a whole; a zero or two at their borders belong to the batches beside them.
-struct ZeroRun {
+struct ZeroSpan {
     std::uint64_t from = 0;
     std::uint64_t end = 0;
 };
-ZeroRun wholePages(ZeroRun run)
+ZeroSpan wholePages(ZeroSpan run)
 {
     constexpr std::uint64_t kMostAside = 64;
     const std::uint64_t first = (run.from + kPage - 1) / kPage * kPage;
@@ -119,7 +119,7 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
     const std::uint64_t end = range.end();
     std::vector<DamagePart> parts;
     const bool zeros = range.zeroBytes > 0 && range.zeroFrom >= from && range.zeroFrom < end;
-    ZeroRun run{end, end};
+    ZeroSpan run{end, end};
     if (zeros) {
         run = wholePages({range.zeroFrom, range.zeroFrom + std::min(range.zeroBytes, end - range.zeroFrom)});
     }

@@ -13,9 +13,9 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kCheckpointBytes = 1024;
-constexpr std::uint64_t kPieceBytes = std::uint64_t{4} << 20;   // between two questions whether to stop
-constexpr std::uint64_t kInVainBytes = std::uint64_t{64} << 20; // from then on checkpoints are cheaper
-constexpr std::uint32_t kPolynomial32c = 0x82f63b78;            // reflected, as spec: record batches 3 and 7.1
+constexpr std::uint64_t kChecksumPieceBytes = std::uint64_t{4} << 20; // between two questions whether to stop
+constexpr std::uint64_t kInVainBytes = std::uint64_t{64} << 20;       // from then on checkpoints are cheaper
+constexpr std::uint32_t kPolynomial32c = 0x82f63b78;                  // reflected, as spec: record batches 3 and 7.1
 constexpr std::uint32_t kPolynomial32 = 0xedb88320;
 constexpr std::size_t kPowers = 34; // x^8 to x^(8 * 2^33): entries are shorter than 2^32 bytes
 
@@ -78,7 +78,7 @@ bool RunningChecksum::extendTo(std::uint64_t pos, const RunContext& context)
             if (context.stopRequested()) {
                 return false;
             }
-            askAt = done + kPieceBytes;
+            askAt = done + kChecksumPieceBytes;
         }
         checkpoints_.push_back(shift(checkpoints_.back(), kCheckpointBytes, kind_) ^
                                checksum(log.subspan(done, kCheckpointBytes), kind_));
@@ -106,7 +106,7 @@ std::optional<std::uint32_t> RunningChecksum::range(std::uint64_t from, std::uin
 
 std::optional<std::uint32_t> EntryChecksums::compute(std::uint64_t pos, std::uint64_t size, std::int8_t magic)
 {
-    if (size <= kCheckpointBytes * 4 || (size <= kPieceBytes && wrongBytes_ < kInVainBytes)) {
+    if (size <= kCheckpointBytes * 4 || (size <= kChecksumPieceBytes && wrongBytes_ < kInVainBytes)) {
         return computeBatchCrc(log_->bytes().subspan(pos, size), magic);
     }
     return computeLarge(pos, size, magic);
@@ -126,7 +126,7 @@ std::optional<std::uint32_t> EntryChecksums::computeLarge(std::uint64_t pos, std
         if (context_->stopRequested()) {
             return std::nullopt;
         }
-        const std::uint64_t length = std::min(kPieceBytes, to - at);
+        const std::uint64_t length = std::min(kChecksumPieceBytes, to - at);
         crc = shift(crc, length, kind) ^ checksum(log_->bytes().subspan(at, length), kind);
         at += length;
     }

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::int8_t kNewestMagic = 2;
 constexpr std::size_t kRangesAhead = 8; // of about a MiB each
-constexpr std::uint64_t kGiveBackBytes = std::uint64_t{16} << 20;
+constexpr std::uint64_t kCursorGiveBackBytes = std::uint64_t{16} << 20;
 
 } // namespace
 
@@ -36,7 +36,7 @@ void LogCursor::pop()
 {
     const Item& gone = queue_.front();
     const auto log = std::ranges::find(open_, gone.segment, &OpenLog::segment);
-    if (log != open_.end() && gone.batch.header.end() - log->givenBack >= kGiveBackBytes) {
+    if (log != open_.end() && gone.batch.header.end() - log->givenBack >= kCursorGiveBackBytes) {
         log->content.giveBack(log->givenBack, gone.batch.header.end());
         log->givenBack = gone.batch.header.end();
     }

@@ -13,8 +13,6 @@ namespace {
 
 constexpr std::size_t kWarmBytes = 8192; // the broker looks into the last 8 KiB of an index first
 
-const Error kStopped{Errc::Cancelled, "the look-up was stopped"};
-
 Text text(const char* sentence, std::vector<TextArg> args = {})
 {
     return {{sentence}, std::move(args)};
@@ -204,7 +202,7 @@ Result<bool> Lookup::readSegment(const Segment& segment, Offset indexKey)
     }
     const ScanOutcome outcome = scan_.fromByte(segment, log.value(), *from);
     if (outcome.end == ScanOutcome::End::Stopped) {
-        return kStopped;
+        return kLookupStopped;
     }
     batchesStep(segment, outcome, *from);
     if (outcome.place) {

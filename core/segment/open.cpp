@@ -40,7 +40,7 @@ bool isPartitionKind(FileKind kind)
 }
 
 /// Where a directory lies: `parent` + "/" + `name` is its path.
-struct Place {
+struct Location {
     std::string parent;
     std::string name;
     std::string path() const { return joinPath(parent, name); }
@@ -48,7 +48,7 @@ struct Place {
 
 // Absolute, without "." and repeated or trailing slashes. Links are kept, since a link in a log dir is a partition dir
 // of that log dir; only behind ".." its target counts, as for the kernel.
-std::optional<Place> placeOf(const std::string& path)
+std::optional<Location> placeOf(const std::string& path)
 {
     std::string absolute = path;
     if (path.empty() || path.front() != '/') {
@@ -72,9 +72,9 @@ std::optional<Place> placeOf(const std::string& path)
         }
     }
     if (parts.empty()) {
-        return Place{"/", "."};
+        return Location{"/", "."};
     }
-    Place place{"/", parts.back()};
+    Location place{"/", parts.back()};
     for (std::size_t i = 0; i + 1 < parts.size(); ++i) {
         place.parent = joinPath(place.parent, parts[i]);
     }
@@ -93,7 +93,7 @@ bool holdsRootFiles(const std::string& dir)
 }
 
 /// Is the directory a partition dir (else a log dir)?
-bool isPartitionDir(const Place& place, const std::vector<DirEntry>& entries)
+bool isPartitionDir(const Location& place, const std::vector<DirEntry>& entries)
 {
     const DirEvidence evidence = evidenceOf(entries);
     const bool looksLikeOne = evidence.segmentFiles ||
@@ -101,7 +101,7 @@ bool isPartitionDir(const Place& place, const std::vector<DirEntry>& entries)
     return looksLikeOne && !isLogDirContainer(*diskDirectory(place.parent, false), place.name);
 }
 
-Opened openPartitionDir(const Place& place)
+Opened openPartitionDir(const Location& place)
 {
     Opened opened{Opened::What::PartitionDir, nullptr, place.name};
     if (holdsRootFiles(place.parent)) {
@@ -110,7 +110,7 @@ Opened openPartitionDir(const Place& place)
     }
     // A link from elsewhere into a log dir.
     if (const std::optional<std::string> target = realPath(place.path())) {
-        const std::optional<Place> real = placeOf(*target);
+        const std::optional<Location> real = placeOf(*target);
         if (real && real->parent != place.parent && holdsRootFiles(real->parent)) {
             opened.partitionDir = real->name;
             opened.directory = diskDirectory(real->parent, true);
@@ -126,7 +126,7 @@ Opened openLogDir(const std::string& path, const std::vector<DirEntry>& entries)
     return {Opened::What::LogDir, diskDirectory(path, evidenceOf(entries).rootFiles)};
 }
 
-Result<Opened> openFileIn(const Place& dir, const std::string& file)
+Result<Opened> openFileIn(const Location& dir, const std::string& file)
 {
     const Result<std::vector<DirEntry>> entries = listDir(dir.path());
     if (!entries) {
@@ -177,7 +177,7 @@ Result<Opened> openPath(const std::string& path, const RunContext& context)
     if (::stat(path.c_str(), &status) != 0) {
         return ioError("open", path, errno);
     }
-    const std::optional<Place> place = placeOf(path);
+    const std::optional<Location> place = placeOf(path);
     if (!place) {
         return ioError("open", path, errno);
     }
@@ -186,7 +186,7 @@ Result<Opened> openPath(const std::string& path, const RunContext& context)
             Result<ArchiveTree> tree = readArchive(*content, path, context);
             return tree ? openTree(std::move(tree).value(), context) : Result<Opened>(tree.error());
         }
-        const std::optional<Place> dir = placeOf(place->parent);
+        const std::optional<Location> dir = placeOf(place->parent);
         return dir ? openFileIn(*dir, place->name) : Result<Opened>(ioError("open", path, errno));
     }
     if (!S_ISDIR(status.st_mode)) {

@@ -12,8 +12,6 @@ namespace {
 constexpr std::size_t kMostPassed = 1000;
 constexpr std::uint64_t kAskBatches = 1024; // between two questions whether to stop
 
-const Error kStopped{Errc::Cancelled, "the look-up was stopped"};
-
 } // namespace
 
 bool RecordWanted::mayBeIn(const BatchHeader& header) const
@@ -107,7 +105,7 @@ Result<std::optional<RecordPlace>> RecordScan::withoutIndexes(std::size_t first)
         }
         const ScanOutcome outcome = fromByte(segment, log.value(), 0);
         if (outcome.end == ScanOutcome::End::Stopped) {
-            return kStopped;
+            return kLookupStopped;
         }
         if (outcome.end != ScanOutcome::End::EndOfData) {
             return outcome.place;

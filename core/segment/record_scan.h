@@ -66,4 +66,6 @@ private:
     BatchDecoder decoder_;
 };
 
+inline const Error kLookupStopped{Errc::Cancelled, "the look-up was stopped"};
+
 } // namespace core

@@ -13,7 +13,7 @@ namespace core {
 
 namespace {
 
-const Error kStopped{Errc::Cancelled, "the walk was stopped"};
+const Error kWalkStopped{Errc::Cancelled, "the walk was stopped"};
 
 // One segment of a partition on its way: opened when its first range is walked, closed when its last is joined.
 class SegmentWalk {
@@ -97,11 +97,11 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
                 return joined == RangedWalk::Joined::GoOn;
             });
         if (!status) {
-            return kStopped;
+            return kWalkStopped;
         }
     }
     if (joined == RangedWalk::Joined::Cancelled) {
-        return kStopped;
+        return kWalkStopped;
     }
     return walk.summary();
 }
@@ -161,7 +161,7 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
             return segmentEnd(segment, result);
         });
     if (!status || cancelled) {
-        return kStopped;
+        return kWalkStopped;
     }
     return Done{};
 }

@@ -6,7 +6,6 @@ namespace core {
 
 namespace {
 
-constexpr std::int64_t kMostRelative = 0x7fffffff;
 constexpr Release kLastOffsetsSince{2, 0, 0, 0}; // before, entries held first offsets and nothing checked their range
 
 } // namespace

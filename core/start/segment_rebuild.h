@@ -73,4 +73,6 @@ private:
     BatchDecoder decoder_;
 };
 
+inline constexpr std::int64_t kMostRelative = 0x7fffffff;
+
 } // namespace core

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
 #include "core/format/producer_snapshot.h"
@@ -14,7 +15,6 @@ namespace core {
 namespace {
 
 constexpr std::size_t kBaseDigits = 20;
-constexpr const char* kLeaderEpochs = "leader-epoch-checkpoint";
 
 /// BASE.log, BASE.index ...: the padded name of a segment's file.
 std::optional<Offset> baseOf(const std::string& name, std::string_view suffix)
@@ -297,19 +297,19 @@ private:
 
 void Difference::leaderEpochs()
 {
-    if (!after_.contains(kLeaderEpochs) || (before_.contains(kLeaderEpochs) && isSame(kLeaderEpochs))) {
+    if (!after_.contains(kLeaderEpochFile) || (before_.contains(kLeaderEpochFile) && isSame(kLeaderEpochFile))) {
         return;
     }
-    const FileContent contentAfter = model_.open(kLeaderEpochs);
+    const FileContent contentAfter = model_.open(kLeaderEpochFile);
     const std::vector<EpochEntry> now = readLeaderEpochCheckpoint(contentAfter.bytes()).entries;
-    if (!before_.contains(kLeaderEpochs)) {
-        add(StartOp::EpochWrite, kLeaderEpochs).epochs = now;
+    if (!before_.contains(kLeaderEpochFile)) {
+        add(StartOp::EpochWrite, kLeaderEpochFile).epochs = now;
         return;
     }
-    const FileContent content = contentBefore(kLeaderEpochs);
+    const FileContent content = contentBefore(kLeaderEpochFile);
     const LeaderEpochCheckpoint was = readLeaderEpochCheckpoint(content.bytes());
     if (was.fault) {
-        add(StartOp::EpochWrite, kLeaderEpochs).epochs = now;
+        add(StartOp::EpochWrite, kLeaderEpochFile).epochs = now;
         return;
     }
     const auto without = [](std::vector<EpochEntry> entries, const std::vector<EpochEntry>& others) {
@@ -321,17 +321,17 @@ void Difference::leaderEpochs()
     const auto isOfEpoch = [&](const EpochEntry& entry) { return !added.empty() && entry.epoch == added[0].epoch; };
     if (added.size() == 1 && std::ranges::any_of(dropped, isOfEpoch)) {
         std::erase_if(dropped, isOfEpoch);
-        add(StartOp::EpochClamp, kLeaderEpochs).epochs = added;
+        add(StartOp::EpochClamp, kLeaderEpochFile).epochs = added;
         added.clear();
     }
     if (!dropped.empty()) {
-        add(StartOp::EpochDrop, kLeaderEpochs).epochs = dropped;
+        add(StartOp::EpochDrop, kLeaderEpochFile).epochs = dropped;
     }
     if (!added.empty()) {
-        add(StartOp::EpochAdd, kLeaderEpochs).epochs = added;
+        add(StartOp::EpochAdd, kLeaderEpochFile).epochs = added;
     }
     if (was.entries == now) {
-        add(StartOp::EpochRewrite, kLeaderEpochs).epochs = now;
+        add(StartOp::EpochRewrite, kLeaderEpochFile).epochs = now;
     }
 }
 

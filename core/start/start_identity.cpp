@@ -2,25 +2,25 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/payload/cluster_settings.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kFile = "meta.properties";
-constexpr const char* kSection = "2.2";
+constexpr const char* kIdentitySection = "2.2";
 constexpr Release kKraftAlone{3, 3, 0, 0}; // what a log dir without meta.properties is taken for
 constexpr Release kZookeeperGone{4, 0, 0, 0};
 
 StartFailure stops(Text reason)
 {
-    return {StartFailure::Effect::AbortStart, std::move(reason), kSection};
+    return {StartFailure::Effect::AbortStart, std::move(reason), kIdentitySection};
 }
 
 void readFile(const Directory& logDir, const Release& release, StartIdentity& identity)
 {
-    const Result<FileContent> content = logDir.open(kFile);
+    const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
     if (!content) {
         identity.file = StartIdentity::File::Unreadable;
         return;
@@ -60,7 +60,7 @@ StartIdentity identityOf(const Directory& logDir, const Release& release)
         return identity;
     }
     for (const DirEntry& entry : entries.value()) {
-        if (entry.name == kFile && entry.kind == EntryKind::File) {
+        if (entry.name == kMetaPropertiesFile && entry.kind == EntryKind::File) {
             readFile(logDir, release, identity);
         }
         identity.metadataLog =
@@ -123,8 +123,9 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         }
     }
     if (own.file == File::Unreadable) {
-        return StartFailure{
-            StartFailure::Effect::DirOffline, {{CORE_TEXT("core", "meta.properties cannot be read.")}}, kSection};
+        return StartFailure{StartFailure::Effect::DirOffline,
+                            {{CORE_TEXT("core", "meta.properties cannot be read.")}},
+                            kIdentitySection};
     }
     return std::nullopt;
 }

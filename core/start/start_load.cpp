@@ -5,15 +5,13 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/java_text.h"
 
 namespace core {
 
 namespace {
-
-constexpr const char* kLeaderEpochs = "leader-epoch-checkpoint";
-constexpr const char* kPartitionMetadata = "partition.metadata";
 
 [[noreturn]] void dirOffline(Text reason, const char* section)
 {
@@ -121,12 +119,12 @@ void PartitionLoad::construct()
 
 void PartitionLoad::readLeaderEpochs()
 {
-    if (!model_.exists(kLeaderEpochs)) {
-        model_.create(kLeaderEpochs, 0,
+    if (!model_.exists(kLeaderEpochFile)) {
+        model_.create(kLeaderEpochFile, 0,
                       {{{CORE_TEXT("core", "Opening a checkpoint makes the file that is missing.")}}, "3.0"});
         return;
     }
-    const FileContent content = model_.open(kLeaderEpochs);
+    const FileContent content = model_.open(kLeaderEpochFile);
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
         const Text reason{{CORE_TEXT("core", "Line %1 of leader-epoch-checkpoint is malformed.")},
@@ -151,12 +149,12 @@ void PartitionLoad::writeEpochs(const Note& note)
 {
     // It is written beside and renamed, so a leftover of that goes. The broker makes a storage exception of what goes
     // wrong here, which no recovery handles (2.6).
-    const std::string beside = std::string(kLeaderEpochs) + ".tmp";
+    const std::string beside = std::string(kLeaderEpochFile) + ".tmp";
     try {
         if (model_.exists(beside)) {
             model_.unlink(beside, note);
         }
-        model_.replace(kLeaderEpochs, writeLeaderEpochCheckpoint(epochs_.entries()), note);
+        model_.replace(kLeaderEpochFile, writeLeaderEpochCheckpoint(epochs_.entries()), note);
     } catch (const BrokerIo& io) {
         if (rules_.epochFaultStopsStart) {
             abortStart(io.reason, io.section);
@@ -333,10 +331,10 @@ Offset PartitionLoad::logStart() const
 
 void PartitionLoad::checkTopicId() const
 {
-    if (!rules_.topicIds || !model_.exists(kPartitionMetadata)) {
+    if (!rules_.topicIds || !model_.exists(kPartitionMetadataFile)) {
         return;
     }
-    const FileContent content = model_.open(kPartitionMetadata);
+    const FileContent content = model_.open(kPartitionMetadataFile);
     const PartitionMetadata metadata = readPartitionMetadata(content.bytes());
     if (!metadata.fault) {
         return;

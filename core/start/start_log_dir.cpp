@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/nested_data.h"
@@ -19,12 +20,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kMarker = ".kafka_cleanshutdown";
-constexpr const char* kRecoveryPoints = "recovery-point-offset-checkpoint";
-constexpr const char* kLogStarts = "log-start-offset-checkpoint";
-constexpr const char* kMetaProperties = "meta.properties";
-constexpr const char* kLock = ".lock";
-constexpr const char* kMetadataTopic = "__cluster_metadata";
 constexpr const char* kRemoteIndexCache = "remote-log-index-cache";
 
 /// A copied partition can have any name; it is loaded as a live partition of an unknown topic.
@@ -48,7 +43,7 @@ public:
     {
         orThrow(overlay_->hold(""));
         identity_ = identityOf(*overlay_, prediction_.release);
-        const bool marker = exists(kMarker);
+        const bool marker = exists(kCleanShutdownFile);
         context_.clean = context_.options.kind == StartOptions::Kind::Auto
                              ? marker
                              : context_.options.kind == StartOptions::Kind::Clean;
@@ -89,7 +84,7 @@ private:
         } else if (rules_.directoryIds && identity_.directoryId.empty()) {
             StartAction action;
             action.op = StartOp::Rewrite;
-            action.file = kMetaProperties;
+            action.file = kMetaPropertiesFile;
             action.reason = {{CORE_TEXT("core", "The log dir has no directory.id, so it gets a new one.")}};
             action.section = "2.2";
             prediction_.rootActions.push_back(std::move(action));
@@ -99,7 +94,7 @@ private:
     /// Who owns what a broker writes into the root.
     std::optional<std::uint32_t> rootOwner() const
     {
-        for (const char* file : {kRecoveryPoints, kMetaProperties}) {
+        for (const char* file : {kRecoveryPointFile, kMetaPropertiesFile}) {
             if (const std::optional<DirEntry> entry = orThrow(overlay_->find(file))) {
                 return entry->uid;
             }
@@ -128,18 +123,19 @@ private:
         const auto io = [&](Text reason) { fail(failureOf({std::move(reason), "2.2"}, rules_)); };
         if (!mayUseRoot(Access::Read | Access::Search)) {
             io({{CORE_TEXT("core", "The broker may not read the log dir.")}});
-        } else if (!mayUse(kLock, Access::Write)) {
-            io({{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(kLock)}});
+        } else if (!mayUse(kLockFile, Access::Write)) {
+            io({{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(kLockFile)}});
         } else if (!mayUseRoot(Access::Write)) {
-            std::vector<const char*> made = {kLock, kRecoveryPoints};
+            std::vector<const char*> made = {kLockFile, kRecoveryPointFile};
             if (rules_.producerStates) {
-                made.push_back(kLogStarts);
+                made.push_back(kLogStartFile);
             }
             const auto missing = std::ranges::find_if(made, [&](const char* file) { return !exists(file); });
             if (missing != made.end()) {
                 io({{CORE_TEXT("core", "The broker may not make %1 in the log dir.")}, {arg::name(*missing)}});
-            } else if (exists(kMarker)) {
-                io({{CORE_TEXT("core", "The broker may not remove %1 from the log dir.")}, {arg::name(kMarker)}});
+            } else if (exists(kCleanShutdownFile)) {
+                io({{CORE_TEXT("core", "The broker may not remove %1 from the log dir.")},
+                    {arg::name(kCleanShutdownFile)}});
             }
         }
     }
@@ -159,11 +155,11 @@ private:
     {
         loaded_ = true;
         if (marker && rules_.markerConsumedFirst) {
-            orThrow(overlay_->unlink(kMarker));
+            orThrow(overlay_->unlink(kCleanShutdownFile));
         }
-        recoveryPoints_ = readCheckpoint(kRecoveryPoints);
+        recoveryPoints_ = readCheckpoint(kRecoveryPointFile);
         if (rules_.producerStates) {
-            logStarts_ = readCheckpoint(kLogStarts);
+            logStarts_ = readCheckpoint(kLogStartFile);
         }
         const std::vector<std::string> dirs = partitionDirs();
         if (aborted_) {
@@ -448,10 +444,10 @@ private:
 
     static std::string topicIdOf(const StartModel& model)
     {
-        if (!model.exists("partition.metadata")) {
+        if (!model.exists(kPartitionMetadataFile)) {
             return {};
         }
-        const FileContent content = model.open("partition.metadata");
+        const FileContent content = model.open(kPartitionMetadataFile);
         return readPartitionMetadata(content.bytes()).topicId;
     }
 
@@ -508,10 +504,11 @@ private:
                 logStarts.push_back({name->topic, name->partition, partition.result->logStart});
             }
         }
-        orThrow(overlay_->write(kRecoveryPoints, writeOffsetCheckpoint(recoveryPoints)));
-        orThrow(overlay_->write(kLogStarts, writeOffsetCheckpoint(logStarts)));
+        orThrow(overlay_->write(kRecoveryPointFile, writeOffsetCheckpoint(recoveryPoints)));
+        orThrow(overlay_->write(kLogStartFile, writeOffsetCheckpoint(logStarts)));
         if (marker || rules_.failedStart == ReleaseRules::FailedStart::WritesMarker) {
-            orThrow(overlay_->write(kMarker, marker ? orThrow(overlay_->base().open(kMarker)) : FileContent()));
+            orThrow(overlay_->write(kCleanShutdownFile,
+                                    marker ? orThrow(overlay_->base().open(kCleanShutdownFile)) : FileContent()));
         }
     }
 
@@ -521,11 +518,11 @@ private:
             shutDownAfterFailure(marker);
         }
         if (loaded_ && !aborted_ && marker && !rules_.markerConsumedFirst) {
-            orThrow(overlay_->unlink(kMarker));
+            orThrow(overlay_->unlink(kCleanShutdownFile));
         }
-        if (marker && !exists(kMarker)) {
+        if (marker && !exists(kCleanShutdownFile)) {
             StartAction action;
-            action.file = kMarker;
+            action.file = kCleanShutdownFile;
             action.reason = {{CORE_TEXT("core", "A start uses the marker up.")}};
             action.section = "2.4";
             prediction_.rootActions.push_back(std::move(action));

@@ -1,12 +1,13 @@
 #include "core/start/start_metadata.h"
 
+#include "core/base/kafka_names.h"
 #include "core/start/start_segment.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kSection = "2.7";
+constexpr const char* kMetadataSection = "2.7";
 
 } // namespace
 
@@ -19,13 +20,14 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
             continue;
         }
         if (name.state == FileState::Partial) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "A snapshot that was not written to its end.")}}, kSection});
+            model.unlink(entry.name,
+                         {{{CORE_TEXT("core", "A snapshot that was not written to its end.")}}, kMetadataSection});
         } else if (name.state == FileState::Deleted) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "A leftover of a deletion.")}}, kSection});
+            model.unlink(entry.name, {{{CORE_TEXT("core", "A leftover of a deletion.")}}, kMetadataSection});
         } else if (name.state == FileState::Live && *name.base < logStart) {
             model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before the log start, %1.")},
                                        {arg::offset(logStart.value)}},
-                                      kSection});
+                                      kMetadataSection});
         } else if (name.state == FileState::Live) {
             covered = true;
         }
@@ -33,7 +35,7 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
     if (!covered) {
         abortStart({{CORE_TEXT("core", "The metadata log starts at %1 and no snapshot reaches that far.")},
                     {arg::offset(logStart.value)}},
-                   kSection);
+                   kMetadataSection);
     }
 }
 
@@ -59,7 +61,7 @@ void truncateToLatestSnapshot(StartModel& model, PartitionStart::Result& log)
     if (log.logStart == offset && log.logEnd == offset) {
         return; // already empty at that offset
     }
-    const Note note{{{kSnapshotAheadReason}, {arg::offset(offset.value)}}, kSection};
+    const Note note{{{kSnapshotAheadReason}, {arg::offset(offset.value)}}, kMetadataSection};
     for (const auto& segment : log.segments) {
         model.renameToDeleted(segment.base, note);
     }
@@ -71,7 +73,7 @@ void truncateToLatestSnapshot(StartModel& model, PartitionStart::Result& log)
             model.unlink(entry.name, note);
         }
     }
-    model.replace("leader-epoch-checkpoint", writeLeaderEpochCheckpoint({}), note);
+    model.replace(kLeaderEpochFile, writeLeaderEpochCheckpoint({}), note);
     model.create(StartSegment(model, offset).logFile(), 0, note);
     log = {.logStart = offset,
            .logEnd = offset,

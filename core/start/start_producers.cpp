@@ -9,11 +9,12 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "6";
+constexpr const char* kProducersSection = "6";
 
 Note outOfRange()
 {
-    return {{{CORE_TEXT("core", "Producer snapshots outside of the range that is needed now are removed.")}}, kSection};
+    return {{{CORE_TEXT("core", "Producer snapshots outside of the range that is needed now are removed.")}},
+            kProducersSection};
 }
 
 } // namespace
@@ -78,8 +79,8 @@ void PartitionLoad::loadSnapshot(ProducerStates& states, Offset logStart)
         const auto snapshot = readProducerSnapshot(content.bytes());
         if (!snapshot || !snapshot.value().crcValid()) {
             states.snapshots.unlink(
-                *newest,
-                {{{CORE_TEXT("core", "The producer snapshot is damaged; the next older one is used.")}}, kSection});
+                *newest, {{{CORE_TEXT("core", "The producer snapshot is damaged; the next older one is used.")}},
+                          kProducersSection});
             continue;
         }
         for (const ProducerEntry& entry : snapshot.value().entries) {
@@ -113,7 +114,7 @@ void PartitionLoad::rebuildProducerState(ProducerStates& states, Offset logStart
     if (clean && states.snapshots.files().empty()) {
         for (const Offset mark : marks) {
             states.advance(mark);
-            states.takeSnapshot(kSection);
+            states.takeSnapshot(kProducersSection);
         }
         return;
     }
@@ -145,18 +146,18 @@ void PartitionLoad::rebuildProducerState(ProducerStates& states, Offset logStart
                 start = std::max(start, logStart);
                 states.advance(start);
                 if (marks.contains(at->first)) {
-                    states.takeSnapshot(kSection);
+                    states.takeSnapshot(kProducersSection);
                 }
             } else if (final) {
                 states.advance(start);
-                states.takeSnapshot(kSection);
+                states.takeSnapshot(kProducersSection);
             }
             replaySegment(states, at->second, start);
         }
     }
     states.advance(lastOffset);
     if (rules_.snapshotsAtMarks) {
-        states.takeSnapshot(kSection);
+        states.takeSnapshot(kProducersSection);
     }
 }
 

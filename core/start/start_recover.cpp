@@ -11,7 +11,7 @@ namespace {
 
 using Stop = RebuiltIndexes::Stop;
 
-constexpr const char* kSection = "4";
+constexpr const char* kRecoverSection = "4";
 
 /// An index that was reset and not cleared: new entries over what the file held, at its full size.
 std::vector<std::byte> overOldBytes(const std::vector<std::byte>& entries, Bytes old, std::uint64_t maxBytes)
@@ -29,16 +29,16 @@ std::vector<std::byte> overOldBytes(const std::vector<std::byte>& entries, Bytes
 Note whyCut(const std::string& file, std::uint64_t pos, Frame::State state)
 {
     if (state == Frame::State::Torn || state == Frame::State::ShortTail) {
-        return {{{kTornReason}, {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}}, kSection};
+        return {{{kTornReason}, {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}}, kRecoverSection};
     }
     if (state == Frame::State::BadSize) {
         return {{{CORE_TEXT("core", "No batch starts at byte %2 of %1: its size field is less than the least.")},
                  {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
-                kSection};
+                kRecoverSection};
     }
     return {{{CORE_TEXT("core", "The batch at byte %2 of %1 is damaged.")},
              {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
-            kSection};
+            kRecoverSection};
 }
 
 } // namespace
@@ -59,7 +59,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         forgetRecoverySnapshots();
         rebuildProducerState(states, logStartCheckpoint_, base, false);
         if (rules_.snapshotBeforeRecovery) {
-            states.takeSnapshot(kSection);
+            states.takeSnapshot(kRecoverSection);
         }
     }
 
@@ -85,7 +85,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
                 epochs_.assign(header.partitionLeaderEpoch, header.baseOffset);
                 learnt = Note{{{CORE_TEXT("core", "The batch at offset %1 has leader epoch %2, which was not known.")},
                                {arg::offset(header.baseOffset.value), arg::number(header.partitionLeaderEpoch)}},
-                              kSection};
+                              kRecoverSection};
             }
             if (const std::optional<TxnEntry> aborted = states.state.take(log.bytes(), header)) {
                 appendEntry(txnEntries, *aborted);
@@ -123,7 +123,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         leaveRecoveryByException(segment, built, txnEntries);
         abortStart({{CORE_TEXT("core", "An index of segment %1 is full: segment.index.bytes is too small for it.")},
                     {arg::offset(base.value)}},
-                   kSection);
+                   kRecoverSection);
     default:
         break;
     }
@@ -132,7 +132,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         model_.noteLost({end, end, size - validBytes});
     }
     const Note note{{{CORE_TEXT("core", "Recovery of segment %1 builds its indexes anew.")}, {arg::offset(base.value)}},
-                    kSection};
+                    kRecoverSection};
     segment.holdOffsetEntries(built.offsetIndex.size() / kOffsetEntryBytes);
     model_.noteRebuilt(base, built.offsetIndex.size() / kOffsetEntryBytes);
     model_.write(segment.indexFile(), built.offsetIndex, note);
@@ -141,7 +141,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
     }
     writeTxnIndex(segment, txnEntries, note);
     if (rules_.producerStates) {
-        states.takeSnapshot(kSection);
+        states.takeSnapshot(kRecoverSection);
         recoverySnapshots_ = states.snapshots;
     }
     return size - validBytes;
@@ -160,7 +160,7 @@ void PartitionLoad::leaveRecoveryByException(StartSegment& segment, const Rebuil
     const Note note{
         {{CORE_TEXT("core", "Recovery of segment %1 failed half-way and left its indexes as they were then.")},
          {arg::offset(segment.base().value)}},
-        kSection};
+        kRecoverSection};
     const auto leave = [&](const std::string& file, const std::vector<std::byte>& entries, std::uint64_t maxBytes) {
         const FileContent old = model_.exists(file) ? model_.open(file) : FileContent();
         model_.write(file, overOldBytes(entries, old.bytes(), maxBytes), note);

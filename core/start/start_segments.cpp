@@ -11,7 +11,7 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "3.3";
+constexpr const char* kSegmentsSection = "3.3";
 constexpr std::uint64_t kMostLogBytes = 0x7fffffff;
 
 /// An index that fails its check.
@@ -27,12 +27,13 @@ void PartitionLoad::openSegments()
     for (const DirEntry& entry : model_.files()) { // sorted by name
         const std::string& name = entry.name;
         if (isIndexName(name, rules_)) {
-            const Offset base = numberOf(name, kSection);
+            const Offset base = numberOf(name, kSegmentsSection);
             if (!model_.exists(segmentFileName(base, ".log"))) {
-                model_.unlink(name, {{{kOrphanedIndexReason}, {arg::name(segmentFileName(base, ".log"))}}, kSection});
+                model_.unlink(name,
+                              {{{kOrphanedIndexReason}, {arg::name(segmentFileName(base, ".log"))}}, kSegmentsSection});
             }
         } else if (name.ends_with(".log")) {
-            openSegment(numberOf(name, kSection));
+            openSegment(numberOf(name, kSegmentsSection));
         }
     }
 }
@@ -47,15 +48,16 @@ void PartitionLoad::openSegment(Offset base)
         model_.create(segment.logFile(), 0,
                       {{{CORE_TEXT("core", "A .log with number %1 is opened under its padded name, which is made.")},
                         {arg::number(base.value)}},
-                       kSection});
+                       kSegmentsSection});
     }
     model_.requireWritable(segment.logFile());
     if (log && log->size > kMostLogBytes) {
         abortStart({{CORE_TEXT("core", "%1 has %2 bytes, more than a segment can have.")},
                     {arg::name(segment.logFile()), arg::count(static_cast<std::int64_t>(log->size))}},
-                   kSection);
+                   kSegmentsSection);
     }
-    const Note opened{{{CORE_TEXT("core", "Opening the segment makes index files that are missing.")}}, kSection};
+    const Note opened{{{CORE_TEXT("core", "Opening the segment makes index files that are missing.")}},
+                      kSegmentsSection};
     if (!rules_.indexesOpenedLazily) {
         segment.openIndexes(opened);
         model_.requireWritable(segment.indexFile());
@@ -68,12 +70,12 @@ void PartitionLoad::openSegment(Offset base)
     }
     std::optional<Note> why;
     if (indexMissing && rules_.missingIndexRecovers) {
-        why = Note{{{kMissingIndexReason}, {arg::offset(base.value)}}, kSection};
+        why = Note{{{kMissingIndexReason}, {arg::offset(base.value)}}, kSegmentsSection};
     } else {
         try {
             checkIndexes(segment, timeIndexMissing);
         } catch (const RejectedIndex& rejected) {
-            why = Note{{{kRejectedIndexReason}, {arg::name(rejected.file)}}, kSection};
+            why = Note{{{kRejectedIndexReason}, {arg::name(rejected.file)}}, kSegmentsSection};
             if (rules_.rejectedIndexesDeletedFirst) {
                 unlinkIndexes(base, "", *why);
             }
@@ -95,7 +97,7 @@ void PartitionLoad::recoverWhileOpening(StartSegment& segment, const Note& why)
     } catch (const InvalidOffset&) {
         abortStart({{CORE_TEXT("core", "An offset of segment %1 goes backwards, so its index cannot be built.")},
                     {arg::offset(segment.base().value)}},
-                   kSection);
+                   kSegmentsSection);
     }
 }
 
@@ -119,7 +121,7 @@ void PartitionLoad::checkIndexes(StartSegment& segment, bool timeIndexIsNew)
     if (timeIndexIsNew) {
         const Note note{{{CORE_TEXT("core", "The time index of segment %1 is missing; an empty one takes its place.")},
                          {arg::offset(segment.base().value)}},
-                        kSection};
+                        kSegmentsSection};
         if (!model_.exists(segment.timeIndexFile())) {
             model_.create(segment.timeIndexFile(), 0, note);
         }
@@ -156,7 +158,7 @@ void PartitionLoad::checkTxnIndex(const StartSegment& segment) const
             abortStart({{CORE_TEXT("core", "Entry %1 of %2 has an unknown version, %3.")},
                         {arg::number(static_cast<std::int64_t>(slot)), arg::name(file),
                          arg::number(rules_.txnVersionIsTwoBytes ? entry.version : firstByte)}},
-                       kSection);
+                       kSegmentsSection);
         }
         if (entry.lastOffset < segment.base()) {
             throw RejectedIndex{file};

@@ -3,15 +3,15 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
+#include "core/start/segment_rebuild.h"
 #include "core/start/start_load.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kSection = "8";
+constexpr const char* kSplitSection = "8";
 constexpr std::uint64_t kAppendBytes = std::uint64_t{1} << 20; // what one append of the split takes at most
-constexpr std::int64_t kMostRelative = 0x7fffffff;
 
 bool fits(Offset offset, Offset base)
 {
@@ -95,7 +95,7 @@ void PartitionLoad::splitSegment(Offset base)
         abortStart({{CORE_TEXT("core", "Segment %1 has an offset that does not fit it, but not as its last one, so it "
                                        "cannot be split.")},
                     {arg::offset(base.value)}},
-                   kSection);
+                   kSplitSection);
     }
     const FileContent log = source.log();
     std::vector<NewSegment> parts;
@@ -116,14 +116,14 @@ void PartitionLoad::splitSegment(Offset base)
         if (pos == started || parts.back().full) {
             abortStart({{CORE_TEXT("core", "Splitting segment %1 stops at byte %2, where no batch can be taken.")},
                         {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
-                       kSection);
+                       kSplitSection);
         }
         parts.back().from = started;
     }
 
     const Note note{
         {{CORE_TEXT("core", "Segment %1 holds offsets that do not fit it and is split.")}, {arg::offset(base.value)}},
-        kSection};
+        kSplitSection};
     model_.noteSplit(base, note);
     model_.renameToDeleted(base, note);
     segments_.erase(base);

@@ -19,9 +19,9 @@ inline constexpr std::uint32_t kBroker = 1000; // a user without privileges
 inline constexpr const char* kMarker = ".kafka_cleanshutdown";
 
 /// Files with modes; a path of a directory ends in "/". All else is 0644 and 0755. Everything is the broker's own.
-class OwnedDirectory : public core::Directory {
+class OwnedMemoryDirectory : public core::Directory {
 public:
-    explicit OwnedDirectory(const FileMap& files, std::map<std::string, std::uint32_t> modes)
+    explicit OwnedMemoryDirectory(const FileMap& files, std::map<std::string, std::uint32_t> modes)
         : files_(core::memoryDirectory(files))
         , modes_(std::move(modes))
     {
@@ -70,7 +70,7 @@ inline core::StartPrediction predict(const std::shared_ptr<const core::Directory
 inline core::StartPrediction predict(const FileMap& files, const core::StartOptions& options,
                                      const std::map<std::string, std::uint32_t>& modes = {})
 {
-    return predict(std::make_shared<OwnedDirectory>(files, modes), options);
+    return predict(std::make_shared<OwnedMemoryDirectory>(files, modes), options);
 }
 
 inline std::string reasonOf(const core::StartPrediction& prediction)

@@ -26,11 +26,6 @@ namespace {
 constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
 constexpr std::uint64_t kMostCopied = std::uint64_t{16} << 20;
 
-QString id(const char* name)
-{
-    return QString::fromLatin1(name);
-}
-
 /// The selection stands in the batch's bytes as they are stored, and not for the batch as a whole.
 bool isPartOfStored(const Unit& unit)
 {
@@ -71,7 +66,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     column->addWidget(note_);
     column->addWidget(hex_, 1);
     setFocusProxy(hex_);
-    problemStepper_->setVisible(context.actions.action(id("go.nextProblem")) != nullptr);
+    problemStepper_->setVisible(context.actions.action(QString::fromLatin1("go.nextProblem")) != nullptr);
 
     connect(&unit_, &SelectedUnit::changed, this, &BytesPanel::follow);
     connect(&unit_, &SelectedUnit::loadingChanged, this, &View::loadedChanged);
@@ -98,7 +93,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
         choose(pos, length);
     });
     connect(hex_, &HexView::titleSelected, this, &BytesPanel::choose);
-    connect(hex_, &HexView::activated, this, [this] { context_.pages.show(id("fields")); });
+    connect(hex_, &HexView::activated, this, [this] { context_.pages.show(QString::fromLatin1("fields")); });
     connect(hex_, &HexView::hovered, this, [this](quint64 pos, quint64 length) {
         Selection place = unit_.placeAt(pos, length, source_.isStream());
         if (length == 0) {
@@ -111,8 +106,8 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     connect(space_, &ChoiceButtons::chose, this, [this](int number) { setPrefersDecompressed(number == 1); });
     connect(batchStepper_, &Stepper::stepped, steps_, &LogSteps::stepBatch);
     connect(problemStepper_, &Stepper::stepped, this, [this](int direction) {
-        if (QAction* action =
-                context_.actions.action(direction > 0 ? id("go.nextProblem") : id("go.previousProblem"))) {
+        if (QAction* action = context_.actions.action(direction > 0 ? QString::fromLatin1("go.nextProblem")
+                                                                    : QString::fromLatin1("go.previousProblem"))) {
             action->trigger();
         }
     });
@@ -135,31 +130,31 @@ void BytesPanel::registerActions()
     ActionRegistry& actions = context_.actions;
     const auto hasBytes = [this] { return cache_.size() > 0; };
     actions.handle(
-        id("view.decompressed"), this, [this] { setPrefersDecompressed(!showsDecompressed()); },
+        QString::fromLatin1("view.decompressed"), this, [this] { setPrefersDecompressed(!showsDecompressed()); },
         [this] { return unit_.unit().isCompressed(); });
     actions.handle(
-        id("view.fold"), this, [this] { hex_->setFoldsAll(!hex_->foldsAll()); }, hasBytes);
+        QString::fromLatin1("view.fold"), this, [this] { hex_->setFoldsAll(!hex_->foldsAll()); }, hasBytes);
     for (const auto& [name, direction] : {std::pair("go.nextBatch", 1), std::pair("go.previousBatch", -1)}) {
         actions.handle(
-            id(name), this, [this, step = direction] { steps_->stepBatch(step); },
+            QString::fromLatin1(name), this, [this, step = direction] { steps_->stepBatch(step); },
             [this, step = direction] { return steps_->canStepBatch(step); });
     }
     for (const auto& [name, direction] : {std::pair("go.nextRecord", 1), std::pair("go.previousRecord", -1)}) {
         actions.handle(
-            id(name), this, [this, step = direction] { steps_->stepRecord(step); },
+            QString::fromLatin1(name), this, [this, step = direction] { steps_->stepRecord(step); },
             [this, step = direction] { return steps_->canStepRecord(step); });
     }
     for (const auto& [name, direction] : {std::pair("go.nextUnparsed", 1), std::pair("go.previousUnparsed", -1)}) {
         actions.handle(
-            id(name), this, [this, step = direction] { stepUnparsed(step); },
+            QString::fromLatin1(name), this, [this, step = direction] { stepUnparsed(step); },
             [this, step = direction] { return hasUnparsed(step); });
     }
     actions.handle(
-        id("go.first"), this, [this] { chooseByte(0); }, hasBytes);
+        QString::fromLatin1("go.first"), this, [this] { chooseByte(0); }, hasBytes);
     actions.handle(
-        id("go.last"), this, [this] { chooseByte(cache_.size() - 1); }, hasBytes);
+        QString::fromLatin1("go.last"), this, [this] { chooseByte(cache_.size() - 1); }, hasBytes);
     actions.handle(
-        id("edit.selectAll"), this,
+        QString::fromLatin1("edit.selectAll"), this,
         [this] {
             userRange_ = {0, cache_.size()};
             choose(0, cache_.size());
@@ -167,13 +162,13 @@ void BytesPanel::registerActions()
         hasBytes);
     const auto selected = [this] { return hex_->marks().selected.length > 0; };
     actions.handle(
-        id("edit.copy"), this, [this] { copy(CopyForm::Hex); }, selected);
+        QString::fromLatin1("edit.copy"), this, [this] { copy(CopyForm::Hex); }, selected);
     actions.handle(
-        id("edit.copyAs.hex"), this, [this] { copy(CopyForm::Hex); }, selected);
+        QString::fromLatin1("edit.copyAs.hex"), this, [this] { copy(CopyForm::Hex); }, selected);
     actions.handle(
-        id("edit.copyAs.text"), this, [this] { copy(CopyForm::Text); }, selected);
+        QString::fromLatin1("edit.copyAs.text"), this, [this] { copy(CopyForm::Text); }, selected);
     actions.handle(
-        id("edit.copyAs.c"), this, [this] { copy(CopyForm::CArray); }, selected);
+        QString::fromLatin1("edit.copyAs.c"), this, [this] { copy(CopyForm::CArray); }, selected);
 }
 
 QWidget* BytesPanel::titleBar()
@@ -381,8 +376,8 @@ void BytesPanel::refreshHeader()
     space_->setChosen(source_.isStream() ? 1 : 0);
     space_->setAvailable(1, compressed);
     batchStepper_->setAvailable(steps_->canStepBatch(-1), steps_->canStepBatch(1));
-    QAction* const next = context_.actions.action(id("go.nextProblem"));
-    QAction* const previous = context_.actions.action(id("go.previousProblem"));
+    QAction* const next = context_.actions.action(QString::fromLatin1("go.nextProblem"));
+    QAction* const previous = context_.actions.action(QString::fromLatin1("go.previousProblem"));
     if (next != nullptr && previous != nullptr) {
         problemStepper_->setAvailable(!context_.document.findings().empty(), !context_.document.findings().empty());
     }

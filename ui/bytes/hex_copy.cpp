@@ -6,15 +6,15 @@ namespace ui {
 
 namespace {
 
-constexpr char kDigits[] = "0123456789ABCDEF";
+constexpr char kHexDigits[] = "0123456789ABCDEF";
 constexpr std::size_t kHexPerLine = 16;
 constexpr std::size_t kArrayPerLine = 12;
 
 void appendByte(QString& text, std::byte byte)
 {
     const auto value = static_cast<unsigned char>(byte);
-    text += QLatin1Char(kDigits[value >> 4U]);
-    text += QLatin1Char(kDigits[value & 0xFU]);
+    text += QLatin1Char(kHexDigits[value >> 4U]);
+    text += QLatin1Char(kHexDigits[value & 0xFU]);
 }
 
 QString asHex(core::Bytes bytes)

@@ -10,7 +10,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kWidth = 20;
+constexpr int kMinimapWidth = 20;
 constexpr int kBar = 12;
 constexpr int kCell = 4; // with the line below it
 constexpr int kMargin = 4;
@@ -49,7 +49,7 @@ HexMinimap::HexMinimap(QWidget* parent)
 
 QSize HexMinimap::sizeHint() const
 {
-    return {kWidth, 100};
+    return {kMinimapWidth, 100};
 }
 
 void HexMinimap::setFile(std::uint64_t bytes, std::vector<MapMark> marks)

@@ -18,7 +18,7 @@ namespace {
 
 using State = core::ChangeRecord::State;
 
-class Say {
+class ChangeText {
     Q_DECLARE_TR_FUNCTIONS(ui::Change)
 };
 
@@ -46,7 +46,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
     static quint64 number = 0; // one job never stops another that writes
     document.run<core::ChangeRecord>(
         &document, QStringLiteral("change.%1").arg(++number),
-        how == ChangeEnd::Undo ? Say::tr("Putting files back") : Say::tr("Ending a change"),
+        how == ChangeEnd::Undo ? ChangeText::tr("Putting files back") : ChangeText::tr("Ending a change"),
         [how, journal = change.journal, backupRoot](const core::RunContext& context) {
             return how == ChangeEnd::Undo ? core::undo(journal, backupRoot, context)
                                           : core::resume(journal, backupRoot, context);
@@ -83,36 +83,38 @@ QString wordInterrupted(const InterruptedChange& interrupted, const QString& nam
     const core::ChangeOutlook& outlook = interrupted.outlook;
     const bool undoing = interrupted.change.state == State::Undoing;
     if (outlook.undo && outlook.resume) {
-        return Say::tr("A change of %1 of %2 was interrupted and can't be ended now. %3")
+        return ChangeText::tr("A change of %1 of %2 was interrupted and can't be ended now. %3")
             .arg(name, when, localized(*outlook.undo));
     }
     if (undoing) {
-        return Say::tr("Undo of a change of %1 of %2 was interrupted; pressed again, it goes on.").arg(name, when);
+        return ChangeText::tr("Undo of a change of %1 of %2 was interrupted; pressed again, it goes on.")
+            .arg(name, when);
     }
     if (outlook.resume) {
-        return Say::tr("A change of %1 of %2 was interrupted; Undo takes back what was done.").arg(name, when);
+        return ChangeText::tr("A change of %1 of %2 was interrupted; Undo takes back what was done.").arg(name, when);
     }
     if (outlook.undo) {
-        return Say::tr("A change of %1 of %2 was interrupted; Resume ends it as planned.").arg(name, when);
+        return ChangeText::tr("A change of %1 of %2 was interrupted; Resume ends it as planned.").arg(name, when);
     }
-    return Say::tr("A change of %1 of %2 was interrupted; Resume ends it as planned, Undo takes it back.")
+    return ChangeText::tr("A change of %1 of %2 was interrupted; Resume ends it as planned, Undo takes it back.")
         .arg(name, when);
 }
 
 QString questionOf(ChangeEnd how, const core::ChangeRecord& change, const QString& name)
 {
     return how == ChangeEnd::Undo
-               ? Say::tr("Put %Ln file(s) of %1 back?", nullptr, static_cast<int>(change.files.size())).arg(name)
-               : Say::tr("End the interrupted change of %1?").arg(name);
+               ? ChangeText::tr("Put %Ln file(s) of %1 back?", nullptr, static_cast<int>(change.files.size())).arg(name)
+               : ChangeText::tr("End the interrupted change of %1?").arg(name);
 }
 
 QString consequenceOf(ChangeEnd how, const core::ChangeRecord& change)
 {
-    return how == ChangeEnd::Undo ? Say::tr("They become what they were on %1: bytes, times, owner and mode.")
-                                        .arg(formatTime(change.startedMs))
-                                  : Say::tr("Its remaining steps are taken as they were planned on %1. Undo stays "
-                                            "possible.")
-                                        .arg(formatTime(change.startedMs));
+    return how == ChangeEnd::Undo
+               ? ChangeText::tr("They become what they were on %1: bytes, times, owner and mode.")
+                     .arg(formatTime(change.startedMs))
+               : ChangeText::tr("Its remaining steps are taken as they were planned on %1. Undo stays "
+                                "possible.")
+                     .arg(formatTime(change.startedMs));
 }
 
 QMessageBox* askOnce(QWidget* parent, const QString& name, const QString& question, const QString& detail,

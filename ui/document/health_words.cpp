@@ -10,7 +10,7 @@ namespace ui {
 
 namespace {
 
-class Say {
+class HealthText {
     Q_DECLARE_TR_FUNCTIONS(ui::HealthWords)
 };
 
@@ -38,19 +38,19 @@ QString titleOf(HarmGroup group)
 {
     switch (group) {
     case HarmGroup::Fatal:
-        return Say::tr("Stops the broker");
+        return HealthText::tr("Stops the broker");
     case HarmGroup::Offline:
-        return Say::tr("Takes the log dir offline");
+        return HealthText::tr("Takes the log dir offline");
     case HarmGroup::Loss:
-        return Say::tr("Loses data");
+        return HealthText::tr("Loses data");
     case HarmGroup::Wrong:
-        return Say::tr("Gives wrong answers");
+        return HealthText::tr("Gives wrong answers");
     case HarmGroup::Degraded:
-        return Say::tr("Holds something up");
+        return HealthText::tr("Holds something up");
     case HarmGroup::Info:
-        return Say::tr("Good to know");
+        return HealthText::tr("Good to know");
     case HarmGroup::Normal:
-        return Say::tr("Normal, nothing to do");
+        return HealthText::tr("Normal, nothing to do");
     }
     return {};
 }
@@ -64,20 +64,20 @@ QString chipText(core::BrokerEffect effect)
 {
     switch (effect) {
     case core::BrokerEffect::WillNotStart:
-        return Say::tr("Broker will not start");
+        return HealthText::tr("Broker will not start");
     case core::BrokerEffect::DirOffline:
-        return Say::tr("Log dir goes offline");
+        return HealthText::tr("Log dir goes offline");
     case core::BrokerEffect::MakesWorse:
-        return Say::tr("Broker makes it worse");
+        return HealthText::tr("Broker makes it worse");
     case core::BrokerEffect::DoesNotNotice:
-        return Say::tr("Broker does not notice");
+        return HealthText::tr("Broker does not notice");
     case core::BrokerEffect::LeavesIt:
-        return Say::tr("Broker leaves it so");
+        return HealthText::tr("Broker leaves it so");
     case core::BrokerEffect::Repairs:
-        return Say::tr("Broker repairs this");
+        return HealthText::tr("Broker repairs this");
     case core::BrokerEffect::Normal:
         //: what the broker makes of a finding
-        return Say::tr("Normal");
+        return HealthText::tr("Normal");
     }
     return {};
 }
@@ -108,8 +108,8 @@ QString placeText(const core::Finding& finding, std::size_t place)
     }
     const core::FindingPlace& at = finding.places[place];
     const QString byte = formatOffset(static_cast<std::int64_t>(at.filePos));
-    return at.offset ? Say::tr("byte %1 · offset %2").arg(byte, formatOffset(at.offset->value))
-                     : Say::tr("byte %1").arg(byte);
+    return at.offset ? HealthText::tr("byte %1 · offset %2").arg(byte, formatOffset(at.offset->value))
+                     : HealthText::tr("byte %1").arg(byte);
 }
 
 QString secondLine(const core::Finding& finding, std::size_t place)
@@ -117,10 +117,10 @@ QString secondLine(const core::Finding& finding, std::size_t place)
     QStringList facts;
     if (finding.count > 1) {
         facts.push_back(place < finding.places.size()
-                            ? Say::tr("place %1 of %2")
+                            ? HealthText::tr("place %1 of %2")
                                   .arg(formatCount(static_cast<std::int64_t>(place) + 1),
                                        formatCount(static_cast<std::int64_t>(finding.count)))
-                            : Say::tr("%1 places").arg(formatCount(static_cast<std::int64_t>(finding.count))));
+                            : HealthText::tr("%1 places").arg(formatCount(static_cast<std::int64_t>(finding.count))));
     }
     facts.push_back(placeText(finding, place));
     facts.push_back(QString::fromStdString(finding.id));
@@ -152,26 +152,26 @@ QString asPlainText(const core::Finding& finding)
     const auto fact = [&lines](const QString& label, const QString& value) {
         if (!value.isEmpty()) {
             //: a fact of a finding in plain text: its name, its value
-            lines.push_back(Say::tr("%1: %2").arg(label, value));
+            lines.push_back(HealthText::tr("%1: %2").arg(label, value));
         }
     };
     lines.push_back(localized(finding.sentence));
     const std::string place = finding.dir.empty() ? finding.file : finding.dir + "/" + finding.file;
-    fact(Say::tr("File"), QString::fromStdString(core::escapeName(place)));
+    fact(HealthText::tr("File"), QString::fromStdString(core::escapeName(place)));
     for (std::size_t i = 0; i < finding.places.size() && i < 10; ++i) {
-        fact(Say::tr("Place"), placeText(finding, i));
+        fact(HealthText::tr("Place"), placeText(finding, i));
     }
     if (finding.count > 10) {
-        fact(Say::tr("Places in all"), formatCount(static_cast<std::int64_t>(finding.count)));
+        fact(HealthText::tr("Places in all"), formatCount(static_cast<std::int64_t>(finding.count)));
     }
     for (const core::Evidence& evidence : finding.evidence) {
         fact(localized(evidence.label), localized(evidence.value));
     }
-    fact(Say::tr("Likely cause"), localized(finding.cause));
-    fact(Say::tr("Broker"), localized(finding.broker));
-    fact(Say::tr("Way out"), localized(finding.repair.how));
-    fact(Say::tr("It costs"), localized(finding.repair.loses));
-    fact(Say::tr("Rule"), QString::fromStdString(finding.id));
+    fact(HealthText::tr("Likely cause"), localized(finding.cause));
+    fact(HealthText::tr("Broker"), localized(finding.broker));
+    fact(HealthText::tr("Way out"), localized(finding.repair.how));
+    fact(HealthText::tr("It costs"), localized(finding.repair.loses));
+    fact(HealthText::tr("Rule"), QString::fromStdString(finding.id));
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -15,7 +15,7 @@ namespace {
 using core::StartOp;
 using Outcome = core::StartPrediction::Outcome;
 
-class Say {
+class StartText {
     Q_DECLARE_TR_FUNCTIONS(ui::StartWords)
 };
 
@@ -50,27 +50,27 @@ QString whereOf(const core::StartLoss& loss)
     const QString segment = formatOffset(first.segment.value);
     const int later = static_cast<int>(loss.parts.size()) - 1;
     if (first.deleted) {
-        return later == 0 ? Say::tr("Segment %1 is deleted.").arg(segment)
-                          : Say::tr("Segment %1 and %Ln other(s) are deleted.", nullptr, later).arg(segment);
+        return later == 0 ? StartText::tr("Segment %1 is deleted.").arg(segment)
+                          : StartText::tr("Segment %1 and %Ln other(s) are deleted.", nullptr, later).arg(segment);
     }
     const QString byte = formatOffset(static_cast<std::int64_t>(first.from));
-    const QString cut = first.from == 0 ? Say::tr("Segment %1 is emptied").arg(segment)
-                                        : Say::tr("Segment %1 is cut at byte %2").arg(segment, byte);
+    const QString cut = first.from == 0 ? StartText::tr("Segment %1 is emptied").arg(segment)
+                                        : StartText::tr("Segment %1 is cut at byte %2").arg(segment, byte);
     const bool goOn = std::ranges::all_of(loss.parts.begin() + 1, loss.parts.end(),
                                           [](const core::StartLoss::Part& part) { return part.deleted; });
     //: %1 is "Segment 49 is cut at byte 1,990"
-    return later == 0 ? Say::tr("%1.").arg(cut)
-           : goOn     ? Say::tr("%1; %Ln later segment(s) are deleted.", nullptr, later).arg(cut)
-                      : Say::tr("%1; so are %Ln other segment(s).", nullptr, later).arg(cut);
+    return later == 0 ? StartText::tr("%1.").arg(cut)
+           : goOn     ? StartText::tr("%1; %Ln later segment(s) are deleted.", nullptr, later).arg(cut)
+                      : StartText::tr("%1; so are %Ln other segment(s).", nullptr, later).arg(cut);
 }
 
 QString intactOf(const core::StartLoss& loss)
 {
     if (loss.intact() == 0) {
-        return Say::tr("None of them is whole on disk any more.");
+        return StartText::tr("None of them is whole on disk any more.");
     }
-    return loss.intact() == loss.records() ? Say::tr("All of them are intact on disk.")
-                                           : Say::tr("%1 of them are intact on disk.").arg(number(loss.intact()));
+    return loss.intact() == loss.records() ? StartText::tr("All of them are intact on disk.")
+                                           : StartText::tr("%1 of them are intact on disk.").arg(number(loss.intact()));
 }
 
 int rebuiltSegments(const core::PartitionStart* partition)
@@ -86,8 +86,8 @@ StartWords failedWords(const PredictedStart& start)
 {
     StartWords words;
     words.look = Look::Block;
-    words.headline =
-        start.outcome() == Outcome::DirOffline ? Say::tr("Takes the log dir offline") : Say::tr("Refuses to start");
+    words.headline = start.outcome() == Outcome::DirOffline ? StartText::tr("Takes the log dir offline")
+                                                            : StartText::tr("Refuses to start");
     if (start.prediction->failure) {
         words.details.push_back(localized(start.prediction->failure->reason));
     }
@@ -96,12 +96,12 @@ StartWords failedWords(const PredictedStart& start)
         return words;
     }
     if (next->outcome != Outcome::Started) {
-        words.details.push_back(Say::tr("So does the start after it."));
+        words.details.push_back(StartText::tr("So does the start after it."));
     } else if (start.nextLoss.records() > 0) {
         words.details.push_back(
-            Say::tr("The start after it loses %Ln record(s).", nullptr, capped(start.nextLoss.records())));
+            StartText::tr("The start after it loses %Ln record(s).", nullptr, capped(start.nextLoss.records())));
     } else {
-        words.details.push_back(Say::tr("The start after it works."));
+        words.details.push_back(StartText::tr("The start after it works."));
     }
     return words;
 }
@@ -142,36 +142,37 @@ StartWords wordStart(const PredictedStart& start, std::span<const core::Finding>
     const StartBrief brief = briefOf(start, damagedPlaces(findings));
     if (brief.stray) {
         words.look = Look::Block;
-        words.headline = Say::tr("Sets the partition aside as a stray");
+        words.headline = StartText::tr("Sets the partition aside as a stray");
         return words;
     }
     if (loss.records() > 0) {
         words.look = Look::Loss;
-        words.headline = Say::tr("Starts, then loses %Ln record(s)", nullptr, capped(loss.records()));
+        words.headline = StartText::tr("Starts, then loses %Ln record(s)", nullptr, capped(loss.records()));
         words.details = {whereOf(loss), intactOf(loss)};
         return words;
     }
     if (const qsizetype left = brief.unnoticed; left > 0) {
         words.look = Look::Wrong;
-        words.headline = Say::tr("Does not notice");
-        words.details.push_back(Say::tr("It starts, and %Ln damaged place(s) of the log stay as they are.", nullptr,
-                                        static_cast<int>(left)));
-        words.details.push_back(Say::tr("Consumers and followers fail there."));
+        words.headline = StartText::tr("Does not notice");
+        words.details.push_back(StartText::tr("It starts, and %Ln damaged place(s) of the log stay as they are.",
+                                              nullptr, static_cast<int>(left)));
+        words.details.push_back(StartText::tr("Consumers and followers fail there."));
         return words;
     }
     words.look = Look::Ok;
-    words.headline = Say::tr("Starts");
+    words.headline = StartText::tr("Starts");
     if (loss.bytes() > 0) {
         words.details.push_back(whereOf(loss));
         //: what is cut off the end of a log
-        words.details.push_back(Say::tr("%Ln byte(s) without a whole record go.", nullptr, capped(loss.bytes())));
+        words.details.push_back(StartText::tr("%Ln byte(s) without a whole record go.", nullptr, capped(loss.bytes())));
         return words;
     }
     const int rebuilt = brief.rebuilt;
     words.details.push_back(
-        isEmptied(partition) ? Say::tr("It begins an empty log.")
-        : rebuilt > 0 ? Say::tr("Nothing is lost; the indexes of %Ln segment(s) are built anew.", nullptr, rebuilt)
-                      : Say::tr("Nothing is lost."));
+        isEmptied(partition) ? StartText::tr("It begins an empty log.")
+        : rebuilt > 0
+            ? StartText::tr("Nothing is lost; the indexes of %Ln segment(s) are built anew.", nullptr, rebuilt)
+            : StartText::tr("Nothing is lost."));
     return words;
 }
 
@@ -181,17 +182,17 @@ StartWords wordStart(const core::ThreeAnswers& answers)
     StartWords words;
     if (answers.start == Start::WillNotStart || answers.start == Start::DirOffline) {
         words.look = Look::Block;
-        words.headline =
-            answers.start == Start::DirOffline ? Say::tr("Takes the log dir offline") : Say::tr("Refuses to start");
+        words.headline = answers.start == Start::DirOffline ? StartText::tr("Takes the log dir offline")
+                                                            : StartText::tr("Refuses to start");
         words.details = {localized(answers.startReason)};
         return words;
     }
     if (answers.lostOffsets > 0) {
         words.look = Look::Loss;
-        words.headline = Say::tr("Starts, then loses %Ln record(s)", nullptr, capped(answers.lostOffsets));
+        words.headline = StartText::tr("Starts, then loses %Ln record(s)", nullptr, capped(answers.lostOffsets));
     } else {
         words.look = answers.start == Start::Unknown ? Look::Info : Look::Ok;
-        words.headline = Say::tr("Starts");
+        words.headline = StartText::tr("Starts");
     }
     words.details = {localized(answers.startSentence), localized(answers.lossSentence)};
     return words;
@@ -202,27 +203,27 @@ StartCell startCell(const StartBrief& brief)
     switch (brief.outcome) {
     case Outcome::StartAborted:
         //: a cell of the matrix of releases: the broker does not start
-        return {Look::Block, Say::tr("refuses")};
+        return {Look::Block, StartText::tr("refuses")};
     case Outcome::DirOffline:
-        return {Look::Block, Say::tr("dir offline")};
+        return {Look::Block, StartText::tr("dir offline")};
     case Outcome::Started:
         break;
     }
     if (brief.stray) {
-        return {Look::Block, Say::tr("set aside")};
+        return {Look::Block, StartText::tr("set aside")};
     }
     if (brief.records > 0) {
         //: a cell of the matrix of releases: so many records are lost
-        return {Look::Loss, Say::tr("loses %1").arg(number(brief.records))};
+        return {Look::Loss, StartText::tr("loses %1").arg(number(brief.records))};
     }
     if (brief.unnoticed > 0) {
-        return {Look::Wrong, Say::tr("does not notice")};
+        return {Look::Wrong, StartText::tr("does not notice")};
     }
     if (brief.bytes > 0) {
-        return {Look::Ok, Say::tr("cuts torn tail")};
+        return {Look::Ok, StartText::tr("cuts torn tail")};
     }
-    return {Look::Ok, brief.rebuilt > 0 && brief.clean ? Say::tr("rebuilds %Ln index(es)", nullptr, brief.rebuilt)
-                                                       : Say::tr("starts")};
+    return {Look::Ok, brief.rebuilt > 0 && brief.clean ? StartText::tr("rebuilds %Ln index(es)", nullptr, brief.rebuilt)
+                                                       : StartText::tr("starts")};
 }
 
 namespace {
@@ -231,45 +232,46 @@ QString doesOf(const core::StartAction& action)
 {
     switch (action.op) {
     case StartOp::Unlink:
-        return Say::tr("Delete");
+        return StartText::tr("Delete");
     case StartOp::Rename:
-        return Say::tr("Rename");
+        return StartText::tr("Rename");
     case StartOp::Create:
-        return Say::tr("Create");
+        return StartText::tr("Create");
     case StartOp::Resize:
         //: a file gets longer, or shorter
-        return action.toBytes.value_or(0) >= action.fromBytes.value_or(0) ? Say::tr("Grow") : Say::tr("Shrink");
+        return action.toBytes.value_or(0) >= action.fromBytes.value_or(0) ? StartText::tr("Grow")
+                                                                          : StartText::tr("Shrink");
     case StartOp::Truncate:
-        return Say::tr("Truncate");
+        return StartText::tr("Truncate");
     case StartOp::RebuildIndexes:
-        return Say::tr("Rebuild indexes");
+        return StartText::tr("Rebuild indexes");
     case StartOp::Rewrite:
-        return Say::tr("Rewrite");
+        return StartText::tr("Rewrite");
     case StartOp::RenameToDeleted:
-        return Say::tr("Delete segment");
+        return StartText::tr("Delete segment");
     case StartOp::SnapshotWrite:
-        return Say::tr("Write snapshot");
+        return StartText::tr("Write snapshot");
     case StartOp::SnapshotUnlink:
-        return Say::tr("Delete snapshot");
+        return StartText::tr("Delete snapshot");
     case StartOp::EpochDrop:
-        return Say::tr("Drop epochs");
+        return StartText::tr("Drop epochs");
     case StartOp::EpochAdd:
-        return Say::tr("Add epochs");
+        return StartText::tr("Add epochs");
     case StartOp::EpochClamp:
-        return Say::tr("Move an epoch");
+        return StartText::tr("Move an epoch");
     case StartOp::EpochWrite:
     case StartOp::EpochRewrite:
-        return Say::tr("Write epochs");
+        return StartText::tr("Write epochs");
     case StartOp::Split:
-        return Say::tr("Split");
+        return StartText::tr("Split");
     case StartOp::MarkStray:
-        return Say::tr("Set aside");
+        return StartText::tr("Set aside");
     case StartOp::DirOffline:
-        return Say::tr("Give the dir up");
+        return StartText::tr("Give the dir up");
     case StartOp::AbortStart:
-        return Say::tr("Stop the start");
+        return StartText::tr("Stop the start");
     case StartOp::StartEmpty:
-        return Say::tr("Begin empty");
+        return StartText::tr("Begin empty");
     }
     return {};
 }
@@ -278,7 +280,7 @@ QString whatOf(const core::StartAction& action)
 {
     QString what = QString::fromStdString(core::escapeName(action.file));
     if (what.isEmpty() && action.segment) {
-        what = Say::tr("segment %1").arg(formatOffset(action.segment->value));
+        what = StartText::tr("segment %1").arg(formatOffset(action.segment->value));
     }
     if (!action.to.empty()) {
         what += QStringLiteral(" → ") + QString::fromStdString(core::escapeName(action.to));
@@ -288,7 +290,8 @@ QString whatOf(const core::StartAction& action)
         numbers.push_back(formatOffset(made.value));
     }
     for (const core::EpochEntry& entry : action.epochs) {
-        numbers.push_back(Say::tr("epoch %1 from %2").arg(entry.epoch).arg(formatOffset(entry.startOffset.value)));
+        numbers.push_back(
+            StartText::tr("epoch %1 from %2").arg(entry.epoch).arg(formatOffset(entry.startOffset.value)));
     }
     if (!numbers.isEmpty()) {
         what += (action.op == StartOp::Split ? QStringLiteral(" → ") : QStringLiteral("  ")) +
@@ -298,7 +301,7 @@ QString whatOf(const core::StartAction& action)
         what += QStringLiteral("  %1 → %2").arg(number(*action.fromBytes), number(*action.toBytes));
     }
     if (action.op == StartOp::StartEmpty && action.offset) {
-        what = Say::tr("segment %1").arg(formatOffset(action.offset->value));
+        what = StartText::tr("segment %1").arg(formatOffset(action.offset->value));
     }
     return what;
 }
@@ -322,37 +325,37 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
         if (part->records > 0) {
             words.look = Look::Loss;
             //: what an action of the broker costs
-            words.result = Say::tr("%Ln record(s) lost", nullptr, capped(part->records));
+            words.result = StartText::tr("%Ln record(s) lost", nullptr, capped(part->records));
         } else {
-            words.result = Say::tr("no record lost");
+            words.result = StartText::tr("no record lost");
         }
         return words;
     }
     switch (action.op) {
     case StartOp::AbortStart:
         words.look = Look::Block;
-        words.result = Say::tr("no broker");
+        words.result = StartText::tr("no broker");
         break;
     case StartOp::DirOffline:
         words.look = Look::Block;
-        words.result = Say::tr("log dir offline");
+        words.result = StartText::tr("log dir offline");
         break;
     case StartOp::MarkStray:
         words.look = Look::Block;
-        words.result = Say::tr("partition gone");
+        words.result = StartText::tr("partition gone");
         break;
     case StartOp::EpochDrop:
     case StartOp::EpochClamp:
         words.look = Look::Info;
-        words.result = loss.bytes() > 0 ? Say::tr("follows the cut") : Say::tr("no loss");
+        words.result = loss.bytes() > 0 ? StartText::tr("follows the cut") : StartText::tr("no loss");
         break;
     case StartOp::StartEmpty:
         words.look = Look::Info;
-        words.result = Say::tr("an empty log");
+        words.result = StartText::tr("an empty log");
         break;
     default:
         words.look = isMarker(action) ? Look::Info : Look::Ok;
-        words.result = isMarker(action) ? Say::tr("used up") : Say::tr("no loss");
+        words.result = isMarker(action) ? StartText::tr("used up") : StartText::tr("no loss");
         break;
     }
     return words;
@@ -360,7 +363,8 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
 
 QString ruleOf(const core::StartAction& action)
 {
-    return action.section.empty() ? QString() : Say::tr("start-up %1").arg(QString::fromStdString(action.section));
+    return action.section.empty() ? QString()
+                                  : StartText::tr("start-up %1").arg(QString::fromStdString(action.section));
 }
 
 } // namespace ui

@@ -23,7 +23,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kMargin = 14;
+constexpr int kDetailMargin = 14;
 
 /// Where reading can go on behind damage: a line of its own.
 bool tellsNextGood(const core::Evidence& evidence)
@@ -83,7 +83,7 @@ FindingDetail::FindingDetail(QWidget* parent)
     column->addWidget(scroll_, 1);
 
     auto* content = new QVBoxLayout(body_);
-    content->setContentsMargins(kMargin, 10, kMargin, 6);
+    content->setContentsMargins(kDetailMargin, 10, kDetailMargin, 6);
     content->setSpacing(8);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
@@ -104,7 +104,7 @@ FindingDetail::FindingDetail(QWidget* parent)
     }
 
     auto* row = new QHBoxLayout;
-    row->setContentsMargins(kMargin, 6, kMargin, 10);
+    row->setContentsMargins(kDetailMargin, 6, kDetailMargin, 10);
     row->setSpacing(8);
     plan_->setObjectName(QStringLiteral("health.plan"));
     plan_->setProperty("primary", true);

@@ -142,7 +142,8 @@ std::vector<FindingModel::Target> FindingModel::targets() const
         out[place->second].findings.push_back(finding);
     }
     // Findings come worst first; only the normal ones can stand among others.
-    std::ranges::stable_partition(out, [](const Target& target) { return target.harm != HarmGroup::Normal; });
+    std::stable_partition(out.begin(), out.end(),
+                          [](const Target& target) { return target.harm != HarmGroup::Normal; });
     if (by_ == GroupBy::Severity) {
         std::ranges::stable_sort(out, {}, &Target::harm);
     }

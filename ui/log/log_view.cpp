@@ -21,15 +21,6 @@
 
 namespace ui {
 
-namespace {
-
-QString id(const char* name)
-{
-    return QString::fromLatin1(name);
-}
-
-} // namespace
-
 LogView::LogView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
@@ -80,7 +71,8 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     });
     connect(records_->table(), &RowTable::rowChosen, this, &LogView::chooseRecord);
     connect(records_->table(), &RowTable::rowHovered, this, &LogView::hoverRecord);
-    connect(records_->table(), &RowTable::rowEntered, this, [this] { context_.pages.show(id("bytes")); });
+    connect(records_->table(), &RowTable::rowEntered, this,
+            [this] { context_.pages.show(QString::fromLatin1("bytes")); });
     registerActions();
     restart();
 }
@@ -90,20 +82,20 @@ void LogView::registerActions()
     ActionRegistry& actions = context_.actions;
     for (const auto& [name, direction] : {std::pair("go.nextBatch", 1), std::pair("go.previousBatch", -1)}) {
         actions.handle(
-            id(name), this, [this, step = direction] { stepBatch(step); },
+            QString::fromLatin1(name), this, [this, step = direction] { stepBatch(step); },
             [this, step = direction] { return steps_->canStepBatch(step); });
     }
     for (const auto& [name, direction] : {std::pair("go.nextRecord", 1), std::pair("go.previousRecord", -1)}) {
         actions.handle(
-            id(name), this, [this, step = direction] { steps_->stepRecord(step); },
+            QString::fromLatin1(name), this, [this, step = direction] { steps_->stepRecord(step); },
             [this, step = direction] { return steps_->canStepRecord(step); });
     }
-    actions.handle(id("edit.filter"), this, [this] {
+    actions.handle(QString::fromLatin1("edit.filter"), this, [this] {
         batches_->filterField()->setFocus(Qt::ShortcutFocusReason);
         batches_->filterField()->selectAll();
     });
     actions.handle(
-        id("edit.copy"), this, [this] { copyRow(); },
+        QString::fromLatin1("edit.copy"), this, [this] { copyRow(); },
         [this] { return batches_->table()->hasFocus() || records_->table()->hasFocus(); });
 }
 

@@ -10,7 +10,7 @@ namespace ui {
 
 namespace {
 
-constexpr std::uint64_t kBlock = std::uint64_t{32} << 20;
+constexpr std::uint64_t kAnswerBlock = std::uint64_t{32} << 20;
 
 /// The number that chooses the plural form.
 int form(std::uint64_t count)
@@ -54,7 +54,7 @@ core::Result<SegmentTotals> addUp(const OpenedFile& file, const BatchRows& rows,
     const core::Bytes log = file.content.bytes();
     std::uint64_t givenBack = 0;
     for (const std::uint32_t pos : rows.index()->positions) {
-        if (pos - givenBack >= kBlock) {
+        if (pos - givenBack >= kAnswerBlock) {
             file.content.giveBack(givenBack, pos);
             givenBack = pos;
             if (context.stopRequested()) {

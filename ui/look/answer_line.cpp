@@ -13,8 +13,8 @@ namespace ui {
 
 namespace {
 
-constexpr int kHeight = 38;
-constexpr int kMargin = 12;
+constexpr int kAnswerHeight = 38;
+constexpr int kAnswerMargin = 12;
 constexpr int kGlyph = 16;
 
 } // namespace
@@ -25,9 +25,9 @@ AnswerLine::AnswerLine(QWidget* parent)
 {
     setObjectName(QStringLiteral("answer"));
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(kMargin, 0, kMargin, 1);
+    row->setContentsMargins(kAnswerMargin, 0, kAnswerMargin, 1);
     row->addWidget(label_);
-    setFixedHeight(scaled(kHeight));
+    setFixedHeight(scaled(kAnswerHeight));
 }
 
 void AnswerLine::setAnswer(const QString& sentence, std::optional<Look> look)
@@ -35,7 +35,7 @@ void AnswerLine::setAnswer(const QString& sentence, std::optional<Look> look)
     label_->setText(sentence);
     label_->setFont(bold(bodyFont()));
     look_ = look;
-    layout()->setContentsMargins(kMargin + (look ? kGlyph + 8 : 0), 0, kMargin, 1);
+    layout()->setContentsMargins(kAnswerMargin + (look ? kGlyph + 8 : 0), 0, kAnswerMargin, 1);
     setAccessibleName(sentence);
     update();
 }
@@ -52,7 +52,7 @@ void AnswerLine::paintEvent(QPaintEvent*)
     painter.fillRect(rect(), tints.color(Tint::Base));
     painter.fillRect(QRect(0, height() - 1, width(), 1), tints.color(Tint::Line));
     if (look_) {
-        const QRect place(kMargin, (height() - kGlyph) / 2, kGlyph, kGlyph);
+        const QRect place(kAnswerMargin, (height() - kGlyph) / 2, kGlyph, kGlyph);
         painter.drawPixmap(QStyle::visualRect(layoutDirection(), rect(), place),
                            glyph(*look_, kGlyph, devicePixelRatioF()));
     }
@@ -63,7 +63,7 @@ void AnswerLine::changeEvent(QEvent* event)
     QWidget::changeEvent(event);
     if (event->type() == QEvent::ApplicationFontChange) {
         label_->setFont(bold(bodyFont()));
-        setFixedHeight(scaled(kHeight));
+        setFixedHeight(scaled(kAnswerHeight));
     } else if (event->type() == QEvent::PaletteChange) {
         update();
     }

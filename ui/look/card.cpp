@@ -12,11 +12,11 @@ namespace ui {
 
 namespace {
 
-constexpr int kHeight = 64;
+constexpr int kCardHeight = 64;
 constexpr int kIconAt = 18;
 constexpr int kIconSize = 22;
 constexpr int kTextAt = 55;
-constexpr int kMargin = 18;
+constexpr int kCardMargin = 18;
 
 } // namespace
 
@@ -44,12 +44,12 @@ QSize Card::sizeHint() const
 {
     const int wide = qMax(QFontMetrics(bold(bodyFont())).horizontalAdvance(text()),
                           QFontMetrics(secondaryFont()).horizontalAdvance(line_));
-    return {scaled(kTextAt) + wide + scaled(kMargin), scaled(kHeight)};
+    return {scaled(kTextAt) + wide + scaled(kCardMargin), scaled(kCardHeight)};
 }
 
 QSize Card::minimumSizeHint() const
 {
-    return {scaled(160), scaled(kHeight)};
+    return {scaled(160), scaled(kCardHeight)};
 }
 
 void Card::paintEvent(QPaintEvent*)
@@ -65,13 +65,13 @@ void Card::paintEvent(QPaintEvent*)
     const int side = scaled(kIconSize);
     ui::icon(iconName_, Tint::Accent)
         .paint(&painter, mirrored(QRect(scaled(kIconAt), (height() - side) / 2, side, side)));
-    const int room = width() - scaled(kTextAt) - scaled(kMargin);
+    const int room = width() - scaled(kTextAt) - scaled(kCardMargin);
     int titleRoom = room;
     if (!shortcut_.isEmpty()) {
         painter.setFont(secondaryFont());
         painter.setPen(tints.color(Tint::Text2));
         const int wide = painter.fontMetrics().horizontalAdvance(shortcut_);
-        painter.drawText(mirrored(QRect(width() - scaled(kMargin) - wide, 0, wide, height())),
+        painter.drawText(mirrored(QRect(width() - scaled(kCardMargin) - wide, 0, wide, height())),
                          Qt::AlignVCenter | Qt::AlignRight, shortcut_);
         titleRoom -= wide + scaled(12);
     }

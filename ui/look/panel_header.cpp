@@ -16,8 +16,8 @@ namespace ui {
 
 namespace {
 
-constexpr int kHeight = 34;
-constexpr int kMargin = 10;
+constexpr int kHeaderHeight = 34;
+constexpr int kHeaderMargin = 10;
 constexpr int kButtonHeight = 24;
 
 } // namespace
@@ -27,7 +27,7 @@ PanelHeader::PanelHeader(QWidget* parent)
     , row_(new QHBoxLayout(this))
     , title_(new QLabel(this))
 {
-    row_->setContentsMargins(kMargin, 0, kMargin, 1);
+    row_->setContentsMargins(kHeaderMargin, 0, kHeaderMargin, 1);
     row_->setSpacing(8);
     row_->addWidget(title_);
     applyFonts();
@@ -36,7 +36,7 @@ PanelHeader::PanelHeader(QWidget* parent)
 void PanelHeader::applyFonts()
 {
     title_->setFont(bold(secondaryFont()));
-    setFixedHeight(scaled(kHeight));
+    setFixedHeight(scaled(kHeaderHeight));
 }
 
 void PanelHeader::setTitle(const QString& title)
@@ -63,12 +63,12 @@ void PanelHeader::addStretch()
 /// A dock asks these of its title bar and nothing else.
 QSize PanelHeader::sizeHint() const
 {
-    return {QWidget::sizeHint().width(), scaled(kHeight)};
+    return {QWidget::sizeHint().width(), scaled(kHeaderHeight)};
 }
 
 QSize PanelHeader::minimumSizeHint() const
 {
-    return {QWidget::minimumSizeHint().width(), scaled(kHeight)};
+    return {QWidget::minimumSizeHint().width(), scaled(kHeaderHeight)};
 }
 
 void PanelHeader::paintEvent(QPaintEvent*)

@@ -17,27 +17,28 @@ namespace {
 
 constexpr std::size_t kMostKept = 100; // findings
 
-class Say {
+class OutcomeText {
     Q_DECLARE_TR_FUNCTIONS(ui::PlanOutcome)
 };
 
 QString startPart(const core::StartOutlook& start)
 {
     if (start.failure) {
-        return start.failure->effect == core::StartFailure::Effect::DirOffline ? Say::tr("Takes the log dir offline")
-                                                                               : Say::tr("Refuses to start");
+        return start.failure->effect == core::StartFailure::Effect::DirOffline
+                   ? OutcomeText::tr("Takes the log dir offline")
+                   : OutcomeText::tr("Refuses to start");
     }
     if (start.lostOffsets == 0) {
-        return Say::tr("Starts");
+        return OutcomeText::tr("Starts");
     }
     const auto records = static_cast<int>(std::min<std::uint64_t>(start.lostOffsets, std::numeric_limits<int>::max()));
-    return Say::tr("Starts, then loses %Ln record(s)", nullptr, records);
+    return OutcomeText::tr("Starts, then loses %Ln record(s)", nullptr, records);
 }
 
 QString findingsPart(const std::vector<core::Finding>& findings)
 {
     if (findings.empty()) {
-        return Say::tr("Nothing is wrong");
+        return OutcomeText::tr("Nothing is wrong");
     }
     QString sentence = localized(core::verdictOf(findings).sentence);
     while (sentence.endsWith(QLatin1Char('.')) || sentence.endsWith(QChar(0x3002))) {

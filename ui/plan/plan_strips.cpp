@@ -12,7 +12,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kMargin = 12;
+constexpr int kStripMargin = 12;
 constexpr int kCaption = 150;
 constexpr int kWords = 230;
 constexpr double kLeastShare = 0.25; // of an even share, so that a small segment is seen
@@ -102,12 +102,13 @@ void PlanStrips::paintEvent(QPaintEvent*)
         painter.setFont(bold(secondaryFont()));
         painter.setPen(tints.color(Tint::Text));
         const QFontMetrics metrics(painter.font());
-        painter.drawText(QRect(kMargin, y, caption, high), Qt::AlignVCenter | Qt::AlignLeft,
+        painter.drawText(QRect(kStripMargin, y, caption, high), Qt::AlignVCenter | Qt::AlignLeft,
                          metrics.elidedText(row.caption, Qt::ElideRight, caption));
         painter.setPen(row.look ? tints.foreground(*row.look) : tints.color(Tint::Text2));
-        painter.drawText(QRect(width() - words - kMargin, y, words, high), Qt::AlignVCenter | Qt::AlignLeft,
+        painter.drawText(QRect(width() - words - kStripMargin, y, words, high), Qt::AlignVCenter | Qt::AlignLeft,
                          metrics.elidedText(row.words, Qt::ElideRight, words));
-        paintRow(painter, row, QRect(kMargin + caption, y + 3, width() - 3 * kMargin - caption - words, high - 6));
+        paintRow(painter, row,
+                 QRect(kStripMargin + caption, y + 3, width() - 3 * kStripMargin - caption - words, high - 6));
         y += high;
     }
 }

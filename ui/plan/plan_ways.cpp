@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kWidth = 276;
 constexpr int kLeft = 34; // of the text: behind the radio mark
-constexpr int kMargin = 10;
+constexpr int kWayMargin = 10;
 constexpr int kGap = 3;
 constexpr int kGlyph = 15;
 
@@ -43,13 +43,13 @@ void WayCard::setTexts(const QString& title, const QString& sentence, const QStr
 
 QRect WayCard::textRect(int width, const QString& text, const QFont& font) const
 {
-    const int room = std::max(width - kLeft - kMargin, 40);
+    const int room = std::max(width - kLeft - kWayMargin, 40);
     return QFontMetrics(font).boundingRect(QRect(0, 0, room, 10000), Qt::TextWordWrap, text);
 }
 
 int WayCard::heightForWidth(int width) const
 {
-    int height = 2 * kMargin + textRect(width, title_, bold(bodyFont())).height() + kGap +
+    int height = 2 * kWayMargin + textRect(width, title_, bold(bodyFont())).height() + kGap +
                  textRect(width, sentence_, secondaryFont()).height();
     if (!loss_.isEmpty()) {
         height += kGap + std::max(textRect(width - kGlyph - 6, loss_, bold(secondaryFont())).height(), scaled(kGlyph));
@@ -76,7 +76,7 @@ void WayCard::paintEvent(QPaintEvent*)
 
     const QFont titleFont = bold(bodyFont());
     const int titleHeight = QFontMetrics(titleFont).height();
-    const QRectF mark(12, kMargin + (titleHeight - 14) / 2.0, 14, 14);
+    const QRectF mark(12, kWayMargin + (titleHeight - 14) / 2.0, 14, 14);
     painter.setBrush(tints.color(Tint::Base));
     painter.setPen(QPen(tints.color(isChecked() ? Tint::Accent : Tint::LineStrong), 1.5));
     painter.drawEllipse(mark);
@@ -86,12 +86,12 @@ void WayCard::paintEvent(QPaintEvent*)
         painter.drawEllipse(mark.adjusted(3.5, 3.5, -3.5, -3.5));
     }
 
-    int y = kMargin;
+    int y = kWayMargin;
     const auto draw = [&](const QString& text, const QFont& font, const QColor& color, int left) {
         const int height = textRect(width() - (left - kLeft), text, font).height();
         painter.setFont(font);
         painter.setPen(color);
-        painter.drawText(QRect(left, y, width() - left - kMargin, height), Qt::TextWordWrap, text);
+        painter.drawText(QRect(left, y, width() - left - kWayMargin, height), Qt::TextWordWrap, text);
         y += height + kGap;
     };
     draw(title_, titleFont, tints.color(Tint::Text), kLeft);

@@ -40,11 +40,6 @@ constexpr std::array<std::pair<const char*, Starts::Kind>, 3> kStartKinds = {
      {"analyse.startKind.unclean", Starts::Kind::Unclean},
      {"analyse.startKind.clean", Starts::Kind::Clean}}};
 
-QString id(const char* text)
-{
-    return QString::fromLatin1(text);
-}
-
 bool holds(const QWidget* pane, const QWidget* focus)
 {
     return focus != nullptr && (pane == focus || pane->isAncestorOf(focus));
@@ -78,21 +73,23 @@ void MainWindow::connectActions()
     connectViewActions();
     connectGoActions();
     const auto open = [this] { return workspace_ != nullptr; };
-    actions_->handle(id("edit.copy"), this, [this] { copyFocused(); });
-    actions_->handle(id("edit.selectAll"), this, [] {
+    actions_->handle(QString::fromLatin1("edit.copy"), this, [this] { copyFocused(); });
+    actions_->handle(QString::fromLatin1("edit.selectAll"), this, [] {
         if (auto* line = qobject_cast<QLineEdit*>(QApplication::focusWidget())) {
             line->selectAll();
         } else if (auto* view = qobject_cast<QAbstractItemView*>(QApplication::focusWidget())) {
             view->selectAll();
         }
     });
-    actions_->handle(id("edit.settings"), this, [this] { SettingsDialog(preferences_, this).exec(); });
+    actions_->handle(QString::fromLatin1("edit.settings"), this, [this] { SettingsDialog(preferences_, this).exec(); });
     actions_->handle(
-        id("analyse.checkAgain"), this, [this] { workspace_->document().check(workspace_->document().depth()); }, open);
+        QString::fromLatin1("analyse.checkAgain"), this,
+        [this] { workspace_->document().check(workspace_->document().depth()); }, open);
     actions_->handle(
-        id("analyse.checkRecords"), this, [this] { workspace_->document().check(core::Depth::Decode); }, open);
+        QString::fromLatin1("analyse.checkRecords"), this,
+        [this] { workspace_->document().check(core::Depth::Decode); }, open);
     actions_->handle(
-        id("analyse.stop"), this, [this] { workspace_->document().stopAll(); },
+        QString::fromLatin1("analyse.stop"), this, [this] { workspace_->document().stopAll(); },
         [this] { return workspace_ != nullptr && !workspace_->document().jobs().empty(); });
     for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
         actions_->handle(
@@ -101,23 +98,24 @@ void MainWindow::connectActions()
     }
     for (const auto& [action, kind] : kStartKinds) {
         actions_->handle(
-            id(action), this, [this, kind = kind] { workspace_->document().starts().setKind(kind); }, open);
+            QString::fromLatin1(action), this, [this, kind = kind] { workspace_->document().starts().setKind(kind); },
+            open);
     }
     connectRepairActions();
-    actions_->handle(id("help.shortcuts"), this, [this] { ShortcutsDialog(*actions_, this).exec(); });
-    actions_->handle(id("help.about"), this, [this] { AboutDialog(this).exec(); });
+    actions_->handle(QString::fromLatin1("help.shortcuts"), this, [this] { ShortcutsDialog(*actions_, this).exec(); });
+    actions_->handle(QString::fromLatin1("help.about"), this, [this] { AboutDialog(this).exec(); });
 }
 
 void MainWindow::connectFileActions()
 {
     const auto open = [this] { return workspace_ != nullptr; };
-    actions_->handle(id("file.openFolder"), this, [this] {
+    actions_->handle(QString::fromLatin1("file.openFolder"), this, [this] {
         const QString path = QFileDialog::getExistingDirectory(this, tr("Open a partition or log dir"));
         if (!path.isEmpty()) {
             this->open(path);
         }
     });
-    actions_->handle(id("file.openFile"), this, [this] {
+    actions_->handle(QString::fromLatin1("file.openFile"), this, [this] {
         const QString path =
             QFileDialog::getOpenFileName(this, tr("Open a file of a partition or log dir, or an archive"));
         if (!path.isEmpty()) {
@@ -125,12 +123,12 @@ void MainWindow::connectFileActions()
         }
     });
     actions_->handle(
-        id("file.demo"), this, [this] { openDemo(); }, [] { return !demoSource().isEmpty(); });
-    actions_->handle(id("file.newWindow"), this, [this] { emit newWindowRequested({}); });
+        QString::fromLatin1("file.demo"), this, [this] { openDemo(); }, [] { return !demoSource().isEmpty(); });
+    actions_->handle(QString::fromLatin1("file.newWindow"), this, [this] { emit newWindowRequested({}); });
     actions_->handle(
-        id("file.reload"), this, [this] { workspace_->document().reload(); }, open);
+        QString::fromLatin1("file.reload"), this, [this] { workspace_->document().reload(); }, open);
     actions_->handle(
-        id("file.pin"), this,
+        QString::fromLatin1("file.pin"), this,
         [this] {
             const QString path = workspace_->document().path();
             recent_.setPinned(path, !recent_.isPinned(path));
@@ -138,19 +136,19 @@ void MainWindow::connectFileActions()
         },
         open);
     actions_->handle(
-        id("file.showInFolder"), this,
+        QString::fromLatin1("file.showInFolder"), this,
         [this] {
             const QFileInfo place(workspace_->document().path());
             QDesktopServices::openUrl(QUrl::fromLocalFile(place.isDir() ? place.filePath() : place.path()));
         },
         open);
     actions_->handle(
-        id("file.report"), this, [this] { report(); },
+        QString::fromLatin1("file.report"), this, [this] { report(); },
         [this] { return workspace_ != nullptr && !workspace_->document().isPrediction(); });
     actions_->handle(
-        id("file.close"), this, [this] { closePath(); }, open);
-    actions_->handle(id("file.quit"), this, [] { QApplication::closeAllWindows(); });
-    if (QMenu* menu = menus_->submenu(id("file.recent"))) {
+        QString::fromLatin1("file.close"), this, [this] { closePath(); }, open);
+    actions_->handle(QString::fromLatin1("file.quit"), this, [] { QApplication::closeAllWindows(); });
+    if (QMenu* menu = menus_->submenu(QString::fromLatin1("file.recent"))) {
         connect(menu, &QMenu::aboutToShow, this, &MainWindow::fillRecentMenu);
     }
 }
@@ -169,7 +167,7 @@ void MainWindow::writeReport(const ReportRequest& request)
 {
     Document& document = workspace_->document();
     document.run<core::Done>(
-        this, id("report"), tr("Writing the report"),
+        this, QString::fromLatin1("report"), tr("Writing the report"),
         [source = reportSourceOf(document, request), request](const core::RunContext& context) {
             return ui::writeReport(source, request, context);
         },
@@ -178,12 +176,12 @@ void MainWindow::writeReport(const ReportRequest& request)
 
 void MainWindow::tellWritten(const QString& file, const core::Status& written)
 {
-    Banner::Message message{id("written"), tr("Written: %1").arg(file), tr("Show in folder"),
+    Banner::Message message{QString::fromLatin1("written"), tr("Written: %1").arg(file), tr("Show in folder"),
                             [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(file).path())); }};
     if (!written) {
         const QString why = QString::fromStdString(written.error().detail);
         const bool stopped = written.error().code == core::Errc::Cancelled;
-        message = {id("written"),
+        message = {QString::fromLatin1("written"),
                    stopped ? tr("Stopped: %1 is not written.").arg(file)
                            : tr("%1 could not be written: %2.").arg(file, why),
                    {},
@@ -194,7 +192,7 @@ void MainWindow::tellWritten(const QString& file, const core::Status& written)
 
 void MainWindow::fillRecentMenu()
 {
-    QMenu* menu = menus_->submenu(id("file.recent"));
+    QMenu* menu = menus_->submenu(QString::fromLatin1("file.recent"));
     menu->clear();
     const QList<RecentEntry> entries = recent_.entries();
     for (const RecentEntry& entry : entries) {
@@ -212,67 +210,77 @@ void MainWindow::connectViewActions()
     const auto open = [this] { return workspace_ != nullptr; };
     for (const char* page : {"health", "log", "indexes", "startup"}) {
         actions_->handle(
-            QStringLiteral("view.%1").arg(QLatin1String(page)), this, [this, page] { workspace_->showPage(id(page)); },
-            open);
+            QStringLiteral("view.%1").arg(QLatin1String(page)), this,
+            [this, page] { workspace_->showPage(QString::fromLatin1(page)); }, open);
     }
     actions_->handle(
-        id("view.overview"), this, [this] { workspace_->document().goUp(); },
+        QString::fromLatin1("view.overview"), this, [this] { workspace_->document().goUp(); },
         [this] { return workspace_ != nullptr && workspace_->document().canGoUp(); });
     actions_->handle(
-        id("view.timeline"), this, [this] { layout_->setTimelineFull(!layout_->isTimelineFull()); }, open);
+        QString::fromLatin1("view.timeline"), this, [this] { layout_->setTimelineFull(!layout_->isTimelineFull()); },
+        open);
     const std::array<std::pair<const char*, const char*>, 4> panels = {{{"view.panelFiles", "files"},
                                                                         {"view.panelBytes", "bytes"},
                                                                         {"view.panelFields", "fields"},
                                                                         {"view.panelJobs", "jobs"}}};
     for (const auto& [action, dock] : panels) {
         actions_->handle(
-            id(action), this, [this, dock = dock] { layout_->setShown(id(dock), !layout_->isShown(id(dock))); }, open);
+            QString::fromLatin1(action), this,
+            [this, dock = dock] {
+                layout_->setShown(QString::fromLatin1(dock), !layout_->isShown(QString::fromLatin1(dock)));
+            },
+            open);
     }
-    actions_->handle(id("view.tints"), this, [this] { preferences_.setFieldTints(!preferences_.fieldTints()); });
-    actions_->handle(id("view.normal"), this, [this] { preferences_.setShowNormal(!preferences_.showNormal()); });
+    actions_->handle(QString::fromLatin1("view.tints"), this,
+                     [this] { preferences_.setFieldTints(!preferences_.fieldTints()); });
+    actions_->handle(QString::fromLatin1("view.normal"), this,
+                     [this] { preferences_.setShowNormal(!preferences_.showNormal()); });
     for (const int bytes : {8, 16, 32}) {
         actions_->handle(QStringLiteral("view.bytesPerRow.%1").arg(bytes), this,
                          [this, bytes] { preferences_.setBytesPerRow(bytes); });
     }
-    actions_->handle(id("view.textLarger"), this,
+    actions_->handle(QString::fromLatin1("view.textLarger"), this,
                      [this] { preferences_.setTextPercent(preferences_.textPercent() + kTextStep); });
-    actions_->handle(id("view.textSmaller"), this,
+    actions_->handle(QString::fromLatin1("view.textSmaller"), this,
                      [this] { preferences_.setTextPercent(preferences_.textPercent() - kTextStep); });
-    actions_->handle(id("view.timeZone.utc"), this, [this] { preferences_.setZone(ZoneChoice::Utc); });
-    actions_->handle(id("view.timeZone.local"), this, [this] { preferences_.setZone(ZoneChoice::Local); });
-    actions_->handle(id("view.theme.system"), this, [this] { preferences_.setTheme(Theme::System); });
-    actions_->handle(id("view.theme.light"), this, [this] { preferences_.setTheme(Theme::Light); });
-    actions_->handle(id("view.theme.dark"), this, [this] { preferences_.setTheme(Theme::Dark); });
+    actions_->handle(QString::fromLatin1("view.timeZone.utc"), this, [this] { preferences_.setZone(ZoneChoice::Utc); });
+    actions_->handle(QString::fromLatin1("view.timeZone.local"), this,
+                     [this] { preferences_.setZone(ZoneChoice::Local); });
+    actions_->handle(QString::fromLatin1("view.theme.system"), this, [this] { preferences_.setTheme(Theme::System); });
+    actions_->handle(QString::fromLatin1("view.theme.light"), this, [this] { preferences_.setTheme(Theme::Light); });
+    actions_->handle(QString::fromLatin1("view.theme.dark"), this, [this] { preferences_.setTheme(Theme::Dark); });
     for (const QString& code : languages()) {
         actions_->handle(QStringLiteral("view.language.%1").arg(code), this,
                          [this, code] { preferences_.setLanguage(code); });
     }
-    actions_->handle(id("view.nextPane"), this, [this] { movePane(1); });
-    actions_->handle(id("view.previousPane"), this, [this] { movePane(-1); });
-    actions_->handle(id("view.fullScreen"), this, [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
-    actions_->handle(id("view.resetLayout"), this, [this] { layout_->reset(); });
+    actions_->handle(QString::fromLatin1("view.nextPane"), this, [this] { movePane(1); });
+    actions_->handle(QString::fromLatin1("view.previousPane"), this, [this] { movePane(-1); });
+    actions_->handle(QString::fromLatin1("view.fullScreen"), this,
+                     [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
+    actions_->handle(QString::fromLatin1("view.resetLayout"), this, [this] { layout_->reset(); });
 }
 
 void MainWindow::connectGoActions()
 {
-    actions_->handle(id("go.to"), this, [this] { go_->start(); });
-    actions_->handle(id("go.palette"), this, [this] { go_->startCommand(); });
+    actions_->handle(QString::fromLatin1("go.to"), this, [this] { go_->start(); });
+    actions_->handle(QString::fromLatin1("go.palette"), this, [this] { go_->startCommand(); });
     actions_->handle(
-        id("go.back"), this, [this] { workspace_->selection().goBack(); },
+        QString::fromLatin1("go.back"), this, [this] { workspace_->selection().goBack(); },
         [this] { return workspace_ != nullptr && workspace_->selection().canGoBack(); });
     actions_->handle(
-        id("go.forward"), this, [this] { workspace_->selection().goForward(); },
+        QString::fromLatin1("go.forward"), this, [this] { workspace_->selection().goForward(); },
         [this] { return workspace_ != nullptr && workspace_->selection().canGoForward(); });
     actions_->handle(
-        id("go.up"), this, [this] { workspace_->document().goUp(); },
+        QString::fromLatin1("go.up"), this, [this] { workspace_->document().goUp(); },
         [this] { return workspace_ != nullptr && workspace_->document().canGoUp(); });
     for (const int step : {1, -1}) {
         actions_->handle(
-            id(step > 0 ? "go.nextSegment" : "go.previousSegment"), this,
+            QString::fromLatin1(step > 0 ? "go.nextSegment" : "go.previousSegment"), this,
             [this, step] { workspace_->navigator().goToSegment(step); },
             [this, step] { return workspace_ != nullptr && workspace_->navigator().hasSegment(step); });
         actions_->handle(
-            id(step > 0 ? "go.nextPartition" : "go.previousPartition"), this, [this, step] { goToPartition(step); },
+            QString::fromLatin1(step > 0 ? "go.nextPartition" : "go.previousPartition"), this,
+            [this, step] { goToPartition(step); },
             [this] { return workspace_ != nullptr && workspace_->document().canGoUp(); });
     }
     const std::array<std::pair<const char*, Marker>, 5> markers = {{{"go.marker.logStart", Marker::LogStart},
@@ -282,7 +290,7 @@ void MainWindow::connectGoActions()
                                                                     {"go.marker.end", Marker::End}}};
     for (const auto& [action, marker] : markers) {
         actions_->handle(
-            id(action), this, [this, marker = marker] { workspace_->navigator().goToMarker(marker); },
+            QString::fromLatin1(action), this, [this, marker = marker] { workspace_->navigator().goToMarker(marker); },
             [this, marker = marker] {
                 return workspace_ != nullptr && workspace_->document().hasGlance() &&
                        workspace_->navigator().marker(marker).has_value();
@@ -296,7 +304,7 @@ void MainWindow::goToPartition(int step)
     const auto directory = document.glance().opened.directory;
     const std::string here = document.glance().opened.partitionDir;
     document.run<core::LogDirListing>(
-        this, id("partition step"), QString(),
+        this, QString::fromLatin1("partition step"), QString(),
         [directory](const core::RunContext&) { return core::listLogDir(*directory); },
         [this, here, step](const core::Result<core::LogDirListing>& result) {
             if (!result || result.value().partitionDirs.empty() || workspace_ == nullptr) {
@@ -317,7 +325,7 @@ std::vector<QWidget*> MainWindow::panes() const
     if (workspace_ == nullptr) {
         all.push_back(start_);
     } else {
-        all.push_back(layout_->dock(id("files"))->widget());
+        all.push_back(layout_->dock(QString::fromLatin1("files"))->widget());
         if (workspace_->timeline() != nullptr) {
             all.push_back(workspace_->timeline());
         }
@@ -326,7 +334,7 @@ std::vector<QWidget*> MainWindow::panes() const
             all.push_back(page);
         }
         for (const char* dock : {"bytes", "fields", "jobs"}) {
-            if (QDockWidget* place = layout_->dock(id(dock))) {
+            if (QDockWidget* place = layout_->dock(QString::fromLatin1(dock))) {
                 all.push_back(place->widget());
             }
         }
@@ -380,25 +388,25 @@ void MainWindow::refreshChecks()
         check(QStringLiteral("view.panel%1").arg(QLatin1String(dock)),
               layout_->isShown(QString::fromLatin1(dock).toLower()));
     }
-    check(id("view.timeline"), layout_->isTimelineFull());
-    check(id("view.tints"), preferences_.fieldTints());
-    check(id("view.normal"), preferences_.showNormal());
+    check(QString::fromLatin1("view.timeline"), layout_->isTimelineFull());
+    check(QString::fromLatin1("view.tints"), preferences_.fieldTints());
+    check(QString::fromLatin1("view.normal"), preferences_.showNormal());
     check(QStringLiteral("view.bytesPerRow.%1").arg(preferences_.bytesPerRow()), true);
-    check(id("view.timeZone.utc"), preferences_.zone() == ZoneChoice::Utc);
-    check(id("view.timeZone.local"), preferences_.zone() == ZoneChoice::Local);
-    check(id("view.theme.system"), preferences_.theme() == Theme::System);
-    check(id("view.theme.light"), preferences_.theme() == Theme::Light);
-    check(id("view.theme.dark"), preferences_.theme() == Theme::Dark);
+    check(QString::fromLatin1("view.timeZone.utc"), preferences_.zone() == ZoneChoice::Utc);
+    check(QString::fromLatin1("view.timeZone.local"), preferences_.zone() == ZoneChoice::Local);
+    check(QString::fromLatin1("view.theme.system"), preferences_.theme() == Theme::System);
+    check(QString::fromLatin1("view.theme.light"), preferences_.theme() == Theme::Light);
+    check(QString::fromLatin1("view.theme.dark"), preferences_.theme() == Theme::Dark);
     check(QStringLiteral("view.language.%1").arg(currentLanguage()), true);
-    check(id("view.fullScreen"), isFullScreen());
+    check(QString::fromLatin1("view.fullScreen"), isFullScreen());
     if (workspace_ != nullptr) {
         const Starts& starts = workspace_->document().starts();
         check(QStringLiteral("analyse.release.%1").arg(starts.releaseName()), true);
         for (const auto& [action, kind] : kStartKinds) {
-            check(id(action), kind == starts.kind());
+            check(QString::fromLatin1(action), kind == starts.kind());
         }
     }
-    check(id("file.pin"), workspace_ != nullptr && recent_.isPinned(workspace_->document().path()));
+    check(QString::fromLatin1("file.pin"), workspace_ != nullptr && recent_.isPinned(workspace_->document().path()));
     actions_->refresh();
 }
 

@@ -24,11 +24,6 @@ namespace {
 
 using Verb = RepairRequest::Verb;
 
-QString id(const char* text)
-{
-    return QString::fromLatin1(text);
-}
-
 RepairRequest requestOf(Verb verb)
 {
     RepairRequest request;
@@ -63,7 +58,7 @@ void MainWindow::connectRepairActions()
     };
     const auto plan = [this](std::vector<RepairRequest> ways) { workspace_->pages().planRepair(std::move(ways)); };
     actions_->handle(
-        id("repair.plan"), this,
+        QString::fromLatin1("repair.plan"), this,
         [this, plan] {
             if (const auto* partitions = overview()) {
                 workspace_->pages().planRepairOf(partitions->dirsToPlan());
@@ -77,7 +72,7 @@ void MainWindow::connectRepairActions()
                                          : onDisk() && workspace_->document().partition() != nullptr;
         });
     actions_->handle(
-        id("repair.rebuild"), this,
+        QString::fromLatin1("repair.rebuild"), this,
         [this] {
             // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
             const Document& document = workspace_->document();
@@ -93,10 +88,10 @@ void MainWindow::connectRepairActions()
          {std::pair{"repair.recover", Verb::Recover}, std::pair{"repair.salvage", Verb::Salvage},
           std::pair{"repair.clean", Verb::Clean}}) {
         actions_->handle(
-            id(action), this, [plan, verb = verb] { plan({requestOf(verb)}); }, onDisk);
+            QString::fromLatin1(action), this, [plan, verb = verb] { plan({requestOf(verb)}); }, onDisk);
     }
     actions_->handle(
-        id("repair.snapshots"), this,
+        QString::fromLatin1("repair.snapshots"), this,
         [plan] {
             RepairRequest request;
             request.rebuild.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot};
@@ -107,7 +102,7 @@ void MainWindow::connectRepairActions()
                                        std::pair{"repair.epochs", core::RepairVerb::LeaderEpochs},
                                        std::pair{"repair.checkpoints", core::RepairVerb::Checkpoint}}) {
         actions_->handle(
-            id(action), this,
+            QString::fromLatin1(action), this,
             [this, plan, verb = verb] {
                 RepairRequest request = requestOf(Verb::Findings);
                 request.ids = idsWith(workspace_->document().findings(), verb);
@@ -118,15 +113,15 @@ void MainWindow::connectRepairActions()
             });
     }
     actions_->handle(
-        id("repair.truncate"), this, [this] { askWhereToTruncate(); }, onDisk);
+        QString::fromLatin1("repair.truncate"), this, [this] { askWhereToTruncate(); }, onDisk);
     const auto history = [this] {
         auto* dialog = new HistoryDialog(workspace_->document(), preferences_, this);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
     };
     const auto hasPlace = [this] { return workspace_ != nullptr && !pathOnDisk(workspace_->document()).empty(); };
-    actions_->handle(id("repair.history"), this, history, hasPlace);
-    actions_->handle(id("repair.undo"), this, history, hasPlace); // the newest change is chosen there
+    actions_->handle(QString::fromLatin1("repair.history"), this, history, hasPlace);
+    actions_->handle(QString::fromLatin1("repair.undo"), this, history, hasPlace); // the newest change is chosen there
 }
 
 PartitionsView* MainWindow::overview() const
@@ -172,10 +167,11 @@ void MainWindow::tellOfInterrupted(const InterruptedChange& interrupted)
     offer(ChangeEnd::Resume, tr("Resume…"), interrupted.outlook.resume);
     offer(ChangeEnd::Undo, tr("Undo…"), interrupted.outlook.undo);
     if (choices.empty()) {
-        choices.push_back({tr("History…"), [this] { actions_->action(id("repair.history"))->trigger(); }});
+        choices.push_back(
+            {tr("History…"), [this] { actions_->action(QString::fromLatin1("repair.history"))->trigger(); }});
     }
     choices.resize(2);
-    banner_->show({.id = id("interrupted"),
+    banner_->show({.id = QString::fromLatin1("interrupted"),
                    .text = wordInterrupted(interrupted, nameOf(interrupted.change)),
                    .button = choices[0].text,
                    .press = choices[0].press,
@@ -190,17 +186,17 @@ void MainWindow::askToEndChange(ChangeEnd how, const core::ChangeRecord& change)
         return;
     }
     const QString name = nameOf(change);
-    askOnce(this, id("interrupted.question"), questionOf(how, change, name), consequenceOf(how, change),
-            how == ChangeEnd::Undo ? tr("Undo") : tr("Resume"),
+    askOnce(this, QString::fromLatin1("interrupted.question"), questionOf(how, change, name),
+            consequenceOf(how, change), how == ChangeEnd::Undo ? tr("Undo") : tr("Resume"),
             [this, how, change, document = QPointer<Document>(&workspace_->document())](bool yes) {
                 if (!yes || document == nullptr) {
                     return;
                 }
-                banner_->remove(id("interrupted"));
+                banner_->remove(QString::fromLatin1("interrupted"));
                 endChange(*document, how, change, backupRootOf(preferences_),
                           [window = QPointer<MainWindow>(this)](const core::Result<core::ChangeRecord>& result) {
                               if (window != nullptr && !result) {
-                                  window->banner_->show({id("interrupted.failed"),
+                                  window->banner_->show({QString::fromLatin1("interrupted.failed"),
                                                          tr("The change could not be ended: %1.")
                                                              .arg(QString::fromStdString(result.error().detail)),
                                                          tr("Try again"), [window] { window->lookForInterrupted(); }});

@@ -24,7 +24,7 @@ struct CheckWanted {
 };
 
 /// Nothing after a usage failure.
-std::optional<CheckWanted> wantedOf(Session& session)
+std::optional<CheckWanted> checkWantedOf(Session& session)
 {
     const Arguments& arguments = session.arguments();
     const std::optional<core::Settings> settings = settingsOf(session);
@@ -315,7 +315,7 @@ private:
 
 void runCheck(Session& session)
 {
-    if (const std::optional<CheckWanted> wanted = wantedOf(session)) {
+    if (const std::optional<CheckWanted> wanted = checkWantedOf(session)) {
         CheckRun(session, *wanted).run();
     }
 }

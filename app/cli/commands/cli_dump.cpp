@@ -8,7 +8,7 @@ namespace app {
 
 namespace {
 
-constexpr std::int32_t kNoLimit = 2147483647; // kafka-dump-log's default
+constexpr std::int32_t kNoByteLimit = 2147483647; // kafka-dump-log's default
 
 /// Decoder classes go by their Java names, those of older releases included.
 std::optional<core::DumpDecoder> decoderOf(const std::string& javaClass)
@@ -62,7 +62,7 @@ std::optional<core::DumpOptions> dumpOptions(Session& session)
     options.verifyIndexOnly = arguments.verifyIndexOnly;
     options.keyDecoder = *keyDecoder;
     options.valueDecoder = *valueDecoder;
-    if (arguments.maxBytes != kNoLimit) {
+    if (arguments.maxBytes != kNoByteLimit) {
         options.maxBytes = static_cast<std::uint64_t>(arguments.maxBytes);
     }
     return options;

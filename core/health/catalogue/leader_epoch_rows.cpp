@@ -6,17 +6,17 @@ namespace core {
 
 namespace {
 
-constexpr const char* kBatches = "health checks 5";
+constexpr const char* kLeaderEpochBatches = "health checks 5";
 constexpr const char* kFile = "health checks 8";
 constexpr const char* kFromBatches =
     CORE_TEXT("core", "Write leader-epoch-checkpoint anew from the leader epochs of the batches.");
 constexpr const char* kLosesEmptyEpochs = CORE_TEXT("core", "Entries of leader epochs that wrote no batch.");
 
-const CheckRow kRows[] = {
+const CheckRow kLeaderEpochRows[] = {
     {{"epoch-backwards", Depth::Walk, CORE_TEXT("core", "Leader epoch falls back"),
       CORE_TEXT("core", "Leader epochs only grow along a log. Where one falls, records of an older leader follow those "
                         "of a newer one, and replicas that compare epochs may cut their logs at a wrong offset."),
-      kBatches},
+      kLeaderEpochBatches},
      CORE_TEXT("core", "Files of two replicas mixed, segments restored from a backup, or a flipped bit."),
      RepairVerb::Propose,
      false,
@@ -26,7 +26,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core",
                 "The leader epoch of a batch is not covered by its checksum. A recovery takes the value over into "
                 "leader-epoch-checkpoint, and the replica then claims an epoch from the future."),
-      kBatches},
+      kLeaderEpochBatches},
      CORE_TEXT("core", "A flipped bit in the header of the batch."),
      RepairVerb::PatchHeader,
      false,
@@ -99,7 +99,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> leaderEpochRows()
 {
-    return kRows;
+    return kLeaderEpochRows;
 }
 
 } // namespace core

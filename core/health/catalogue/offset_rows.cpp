@@ -7,18 +7,18 @@ namespace core {
 
 namespace {
 
-constexpr const char* kBatches = "health checks 5";
+constexpr const char* kOffsetBatches = "health checks 5";
 constexpr const char* kSegments = "health checks 6";
 constexpr const char* kRefetch =
     CORE_TEXT("core", "Fetch the partition again from a replica that has the offsets; without one, they stay missing.");
 constexpr const char* kLost = CORE_TEXT("core", "The missing records.");
 
-const CheckRow kRows[] = {
+const CheckRow kOffsetRows[] = {
     {{"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Offsets fall back"),
       CORE_TEXT("core", "The offsets of a log only rise. Where they fall, two histories of the partition are mixed: "
                         "consumers read offsets twice or go in circles, and a recovery that meets the place at an "
                         "index entry empties the segment and drops all later ones."),
-      kBatches},
+      kOffsetBatches},
      CORE_TEXT("core", "The log was cut to a wrong offset and written again: unclean leader election, a log end that "
                        "fell back after index damage, or files of two replicas mixed."),
      RepairVerb::Propose,
@@ -30,7 +30,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core", "The number in the name of a segment is a lower bound of its offsets. A recovery that meets a "
                         "batch below it takes that for an overflow, refuses to split the segment and aborts the "
                         "start."),
-      kBatches},
+      kOffsetBatches},
      CORE_TEXT("core", "Files were renamed by hand, or parts of two segments are mixed."),
      RepairVerb::Propose,
      false,
@@ -39,7 +39,7 @@ const CheckRow kRows[] = {
     {{"batch-offset-overflow", Depth::Walk, CORE_TEXT("core", "Offset too far from the segment's name"),
       CORE_TEXT("core", "Indexes keep offsets as 32-bit distances from the number in the segment's name. A batch "
                         "further away cannot be indexed: compaction stops at it, and a recovery splits the segment."),
-      kBatches},
+      kOffsetBatches},
      CORE_TEXT("core", "A compacted topic that 0.9 to 1.1 replicated from scratch."),
      RepairVerb::Split,
      true,
@@ -47,7 +47,7 @@ const CheckRow kRows[] = {
     {{"batch-overlaps-next-segment", Depth::Walk, CORE_TEXT("core", "Segments overlap"),
       CORE_TEXT("core", "The end of a segment reaches past the start of the next one. Reads go to the next segment, so "
                         "the two hold different answers for the same offsets."),
-      kBatches},
+      kOffsetBatches},
      CORE_TEXT("core", "An interrupted swap, a restored segment, or files of two replicas mixed."),
      RepairVerb::Propose,
      false,
@@ -57,7 +57,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core", "Offsets without a record. Compaction leaves such gaps, and they are normal wherever a topic "
                         "was ever compacted. In any other topic the records there are lost; consumers pass over the "
                         "gap in silence."),
-      kBatches},
+      kOffsetBatches},
      CORE_TEXT("core", "Compaction; otherwise a batch that was cut out of the log, or never reached the disk."),
      RepairVerb::Propose,
      false,
@@ -91,7 +91,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> offsetRows()
 {
-    return kRows;
+    return kOffsetRows;
 }
 
 } // namespace core

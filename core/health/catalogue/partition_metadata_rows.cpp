@@ -6,16 +6,16 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "health checks 9";
+constexpr const char* kPartitionMetadataSection = "health checks 9";
 constexpr const char* kWriteAgain =
     CORE_TEXT("core", "Before the start, write the file again with the topic id of another replica or of the metadata "
                       "log.");
 
-const CheckRow kRows[] = {
+const CheckRow kPartitionMetadataRows[] = {
     {{"pmeta-missing", Depth::Glance, CORE_TEXT("core", "partition.metadata is missing"),
       CORE_TEXT("core", "The file holds the topic id. Without it a KRaft broker does not know whose records these are: "
                         "since 3.7.1 it renames the directory to -stray, and the replica starts empty."),
-      kSection},
+      kPartitionMetadataSection},
      CORE_TEXT("core", "A crash right after the topic was created, or a copy of the data files alone."),
      RepairVerb::PartitionMetadata,
      false,
@@ -23,7 +23,7 @@ const CheckRow kRows[] = {
     {{"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty"),
       CORE_TEXT("core", "The broker reads two lines of this file, and stops where the second one is not there."
                         " It does not start then."),
-      kSection},
+      kPartitionMetadataSection},
      CORE_TEXT("core", "A power failure while the file was written."),
      RepairVerb::PartitionMetadata,
      false,
@@ -31,7 +31,7 @@ const CheckRow kRows[] = {
     {{"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "partition.metadata cannot be read"),
       CORE_TEXT("core", "The file has a line for its version and one for the topic id. Where one of them is not "
                         "understood, the broker does not load the partition."),
-      kSection},
+      kPartitionMetadataSection},
      CORE_TEXT("core", "The file was edited, or other bytes ended up in it."),
      RepairVerb::PartitionMetadata,
      false,
@@ -39,7 +39,7 @@ const CheckRow kRows[] = {
     {{"pmeta-id-mismatch", Depth::Glance, CORE_TEXT("core", "Topic id differs"),
       CORE_TEXT("core", "A topic that is deleted and made again gets another id. A directory with an id that the "
                         "cluster does not know is renamed to -stray since 3.7.1, and deleted from 3.3 to 3.7.0."),
-      kSection},
+      kPartitionMetadataSection},
      CORE_TEXT("core", "The topic was deleted and made again while the directory was offline, or data was copied "
                        "between clusters."),
      RepairVerb::PartitionMetadata,
@@ -48,7 +48,7 @@ const CheckRow kRows[] = {
                        "the cluster knows.")},
     {{"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover of writing partition.metadata"),
       CORE_TEXT("core", "The broker writes the file under a temporary name first. It ignores one that was left."),
-      kSection},
+      kPartitionMetadataSection},
      CORE_TEXT("core", "A crash while the file was written."),
      RepairVerb::Clean,
      true,
@@ -59,7 +59,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> partitionMetadataRows()
 {
-    return kRows;
+    return kPartitionMetadataRows;
 }
 
 } // namespace core

@@ -6,21 +6,21 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "health checks 7";
-constexpr const char* kNothing = CORE_TEXT("core", "Nothing to do.");
+constexpr const char* kSnapshotSection = "health checks 7";
+constexpr const char* kSnapshotNothing = CORE_TEXT("core", "Nothing to do.");
 constexpr const char* kRewrite = CORE_TEXT("core", "Write the snapshot anew by replaying the log.");
 
 CheckRow normal(const char* id, Depth depth, const char* title, const char* meaning, const char* cause)
 {
-    return {{id, depth, title, meaning, kSection}, cause, RepairVerb::None, false, kNothing};
+    return {{id, depth, title, meaning, kSnapshotSection}, cause, RepairVerb::None, false, kSnapshotNothing};
 }
 
-const CheckRow kRows[] = {
+const CheckRow kSnapshotRows[] = {
     {{"psnap-corrupt", Depth::Glance, CORE_TEXT("core", "Producer snapshot that cannot be read"),
       CORE_TEXT("core",
                 "A producer snapshot is one checksummed block. A start that comes upon a damaged one deletes it "
                 "and goes on from an older one, so that it has to read more of the log."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "A power failure: releases before 2.8 did not sync the file to the disk."),
      RepairVerb::RebuildSnapshots,
      true,
@@ -42,7 +42,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core",
                 "From 2.8 on a broker keeps a producer snapshot for the start of each segment. Without one an "
                 "unclean start has to read more of the log, and tiered storage may fail to upload the segment."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "An upgrade from before 2.8, or a file that was deleted."),
      RepairVerb::RebuildSnapshots,
      true,
@@ -51,7 +51,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core",
                 "After an orderly stop the broker believes the snapshots and does not read the log. Without any "
                 "it forgets all producers: duplicates are taken, open transactions are forgotten."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "The snapshots were deleted by hand, or not copied."),
      RepairVerb::RebuildSnapshots,
      true,
@@ -60,7 +60,7 @@ const CheckRow kRows[] = {
     {{"psnap-content-mismatch", Depth::Walk, CORE_TEXT("core", "Producer snapshot disagrees with the log"),
       CORE_TEXT("core", "A start believes a snapshot as it is. Where it says of a producer what the log does not, "
                         "the broker refuses good batches or takes duplicates."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "Files of two replicas mixed up, or a fault of the broker."),
      RepairVerb::RebuildSnapshots,
      true,
@@ -69,7 +69,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core", "A snapshot says that a transaction is open, but its records are gone or its end marker is in "
                         "the log. The broker believes the snapshot: consumers that read only committed records wait "
                         "for good."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "A fault of older releases, or retention that overtook a hanging transaction."),
      RepairVerb::RebuildSnapshots,
      true,
@@ -78,7 +78,7 @@ const CheckRow kRows[] = {
       CORE_TEXT("core",
                 "The name of a producer snapshot is an offset. A broker that meets one whose name does not begin "
                 "with a number does not start."),
-      kSection},
+      kSnapshotSection},
      CORE_TEXT("core", "A copy that was made inside of the partition directory."),
      RepairVerb::Names,
      true,
@@ -89,7 +89,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> snapshotRows()
 {
-    return kRows;
+    return kSnapshotRows;
 }
 
 } // namespace core

@@ -6,15 +6,15 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "health checks 5";
+constexpr const char* kTimestampSection = "health checks 5";
 
-const CheckRow kRows[] = {
+const CheckRow kTimestampRows[] = {
     {{"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
       CORE_TEXT("core",
                 "Time retention deletes from the oldest segment on and stops at the first whose newest record is "
                 "not old enough. One record dated to the future keeps its segment and every later one on the "
                 "disk. It also makes segments roll early."),
-      kSection},
+      kTimestampSection},
      CORE_TEXT("core", "A producer with a wrong clock, or one that gives microseconds or nanoseconds as milliseconds. "
                        "Brokers before 4.0 accept that by default."),
      RepairVerb::Propose,
@@ -27,7 +27,7 @@ const CheckRow kRows[] = {
                 "Time retention goes by the timestamps of the records, not by when they arrived. A segment whose "
                 "newest record is older than retention.ms is deleted at the next check, if no earlier segment "
                 "is kept."),
-      kSection},
+      kTimestampSection},
      CORE_TEXT("core", "Old data, a replay with the old timestamps, or a client that gives seconds as milliseconds."),
      RepairVerb::Propose,
      false,
@@ -35,7 +35,7 @@ const CheckRow kRows[] = {
     {{"ts-missing", Depth::Walk, CORE_TEXT("core", "Records without timestamps"),
       CORE_TEXT("core", "No record of the segment has a timestamp, so time retention goes by the modification time of "
                         "its .log. A plain copy puts the deletion off; a restore with old times brings it on."),
-      kSection},
+      kTimestampSection},
      CORE_TEXT("core", "Data of 0.9 and older, or a client that sends -1."),
      RepairVerb::None,
      false,
@@ -46,7 +46,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> timestampRows()
 {
-    return kRows;
+    return kTimestampRows;
 }
 
 } // namespace core

@@ -6,16 +6,16 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "health checks 3";
-constexpr const char* kRebuild =
+constexpr const char* kTxnIndexSection = "health checks 3";
+constexpr const char* kTxnIndexRebuild =
     CORE_TEXT("core", "Rebuild the transaction index from the log, as the broker's recovery does.");
 
 CheckRow row(const char* id, Depth depth, const char* title, const char* meaning, const char* cause)
 {
-    return {{id, depth, title, meaning, kSection}, cause, RepairVerb::RebuildTxnIndex, true, kRebuild};
+    return {{id, depth, title, meaning, kTxnIndexSection}, cause, RepairVerb::RebuildTxnIndex, true, kTxnIndexRebuild};
 }
 
-const CheckRow kRows[] = {
+const CheckRow kTxnIndexRows[] = {
     row("xidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Transaction index of an odd size"),
         CORE_TEXT("core",
                   "A transaction index consists of entries of 34 bytes. Surplus bytes mean that a write was cut "
@@ -61,7 +61,7 @@ const CheckRow kRows[] = {
     {{"xidx-empty-file", Depth::Glance, CORE_TEXT("core", "Empty transaction index"),
       CORE_TEXT("core",
                 "A segment without aborted transactions needs no transaction index. An empty one does no harm."),
-      kSection},
+      kTxnIndexSection},
      CORE_TEXT("core", "A recovery that found no aborted transaction."),
      RepairVerb::None,
      false,
@@ -72,7 +72,7 @@ const CheckRow kRows[] = {
 
 std::span<const CheckRow> txnIndexRows()
 {
-    return kRows;
+    return kTxnIndexRows;
 }
 
 } // namespace core

@@ -4,6 +4,8 @@
 #include <array>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_state.h"
 
@@ -11,12 +13,7 @@ namespace core {
 
 namespace {
 
-constexpr const char* kMetaProperties = "meta.properties";
-constexpr const char* kPartitionMetadata = "partition.metadata";
 constexpr Release kKraftAlone{4, 0, 0, 0};
-constexpr const char* kMetadataTopic = "__cluster_metadata";
-constexpr Release kTopicIds{2, 8, 0, 0};
-constexpr Release kStrayRenamed{3, 7, 1, 0};
 
 struct Where {
     std::size_t logDir = 0;
@@ -84,7 +81,7 @@ private:
             if (isThere) {
                 continue; // it could not be read
             }
-            Finding finding = makeRootFinding("meta-missing", Severity::Fatal, {}, kMetaProperties);
+            Finding finding = makeRootFinding("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile);
             finding.sentence = sentence(CORE_TEXT("core", "The log dir has no meta.properties, so it names neither its "
                                                           "cluster nor its node."));
             finding.effect = BrokerEffect::WillNotStart;
@@ -110,7 +107,7 @@ private:
                 if (*value == expected) {
                     continue;
                 }
-                Finding finding = makeRootFinding("meta-mismatch", Severity::Fatal, {}, kMetaProperties);
+                Finding finding = makeRootFinding("meta-mismatch", Severity::Fatal, {}, kMetaPropertiesFile);
                 finding.sentence = sentence(CORE_TEXT("core", "%1 is %2 here, and %3 in %4."),
                                             {arg::name(key), arg::name(escapeName(*value)),
                                              arg::name(escapeName(expected)), arg::name(logDirs_[*first].shownPath())});
@@ -135,7 +132,7 @@ private:
             if (isNew) {
                 continue;
             }
-            Finding finding = makeRootFinding("meta-dup-dirid", Severity::Fatal, {}, kMetaProperties);
+            Finding finding = makeRootFinding("meta-dup-dirid", Severity::Fatal, {}, kMetaPropertiesFile);
             finding.sentence = sentence(CORE_TEXT("core", "This log dir has the same directory.id %1 as %2."),
                                         {arg::name(escapeName(*id)), arg::name(logDirs_[at->second].shownPath())});
             finding.effect = BrokerEffect::WillNotStart;
@@ -274,7 +271,7 @@ private:
         const Release& release = options_.settings.release;
         const bool stray = release >= kStrayRenamed;
         Finding finding = makeRootFinding("pmeta-id-mismatch", stray ? Severity::Loss : Severity::Wrong, partition.dir,
-                                          kPartitionMetadata);
+                                          kPartitionMetadataFile);
         const ClusterTopic* const named = options_.cluster->topicNamed(partition.name->topic);
         finding.sentence =
             named != nullptr
@@ -296,7 +293,8 @@ private:
 
     void reportOddId(const Where& odd, const std::string& usual, const Where& sibling)
     {
-        Finding finding = makeRootFinding("pmeta-id-mismatch", Severity::Wrong, odd.partition->dir, kPartitionMetadata);
+        Finding finding =
+            makeRootFinding("pmeta-id-mismatch", Severity::Wrong, odd.partition->dir, kPartitionMetadataFile);
         finding.sentence = sentence(CORE_TEXT("core", "The topic id here is %1, but %2 of the same topic has %3."),
                                     {arg::name(odd.partition->topicId), arg::name(shown(sibling)), arg::name(usual)});
         addEvidence(finding, CORE_TEXT("core", "Topic id"), "topicId", arg::name(odd.partition->topicId));

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
@@ -13,10 +14,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kRecoveryPoints = "recovery-point-offset-checkpoint";
-constexpr const char* kHighWatermarks = "replication-offset-checkpoint";
-constexpr const char* kCleaner = "cleaner-offset-checkpoint";
-constexpr const char* kMarker = ".kafka_cleanshutdown";
 constexpr std::int64_t kMarkerSlackMs = 60'000;
 
 class Checkpoints {
@@ -87,12 +84,12 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
         return;
     }
     if (!partition_.recoveryPoint) {
-        missingLine(kRecoveryPoints);
+        missingLine(kRecoveryPointFile);
         return;
     }
     const Offset point = *partition_.recoveryPoint;
     if (point > end_) {
-        Finding finding = make("ck-rp-beyond-leo", Severity::Loss, kRecoveryPoints,
+        Finding finding = make("ck-rp-beyond-leo", Severity::Loss, kRecoveryPointFile,
                                sentence(CORE_TEXT("core", "The recovery point of partition %2 of topic %1 is %3, but "
                                                           "its log ends at offset %4."),
                                         {topic(), number(), arg::offset(point.value), arg::offset(end_.value)}));
@@ -111,7 +108,7 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
     if (below == damaged.end()) {
         return;
     }
-    Finding finding = make("ck-rp-ahead-of-damage", Severity::Wrong, kRecoveryPoints,
+    Finding finding = make("ck-rp-ahead-of-damage", Severity::Wrong, kRecoveryPointFile,
                            sentence(CORE_TEXT("core", "Segment %3 of partition %2 of topic %1 is damaged, but lies "
                                                       "below the recovery point %4."),
                                     {topic(), number(), arg::offset((*below)->base.value), arg::offset(point.value)}));
@@ -136,7 +133,7 @@ void Checkpoints::highWatermark()
         // A recovery point of 0 too: neither file has been written since the partition was made.
         const bool lost = partition_.recoveryPoint.value_or(Offset{0}) > Offset{0};
         Finding finding = make(
-            "ck-hw-zero", lost ? Severity::Degraded : Severity::Info, kHighWatermarks,
+            "ck-hw-zero", lost ? Severity::Degraded : Severity::Info, kHighWatermarkFile,
             sentence(hasFile && mark ? CORE_TEXT("core", "The high watermark of partition %2 of topic %1 is stored "
                                                          "as 0, but its log ends at offset %3.")
                                      : CORE_TEXT("core", "No high watermark is stored for partition %2 of topic "
@@ -149,13 +146,13 @@ void Checkpoints::highWatermark()
         return;
     }
     if (!mark) {
-        missingLine(kHighWatermarks);
+        missingLine(kHighWatermarkFile);
         return;
     }
     if (*mark <= end_) {
         return;
     }
-    Finding finding = make("ck-hw-beyond-leo", Severity::Loss, kHighWatermarks,
+    Finding finding = make("ck-hw-beyond-leo", Severity::Loss, kHighWatermarkFile,
                            sentence(CORE_TEXT("core", "The high watermark of partition %2 of topic %1 is %3, but its "
                                                       "log ends at offset %4: %5 acknowledged offsets are missing."),
                                     {topic(), number(), arg::offset(mark->value), arg::offset(end_.value),
@@ -177,7 +174,7 @@ void Checkpoints::cleanerPoint()
     if (*partition_.cleanerPoint >= start && *partition_.cleanerPoint <= end_) {
         return;
     }
-    Finding finding = make("ck-cleaner-out-of-range", Severity::Degraded, kCleaner,
+    Finding finding = make("ck-cleaner-out-of-range", Severity::Degraded, kCleanerPointFile,
                            sentence(CORE_TEXT("core", "The cleaner offset of partition %2 of topic %1 is %3, outside "
                                                       "of its log from %4 to %5."),
                                     {topic(), number(), arg::offset(partition_.cleanerPoint->value),
@@ -231,7 +228,7 @@ void Checkpoints::marker(bool tailDamaged)
     } else {
         return;
     }
-    Finding finding = make("marker-present-but-dirty", severity, kMarker, std::move(words));
+    Finding finding = make("marker-present-but-dirty", severity, kCleanShutdownFile, std::move(words));
     addEvidence(finding, CORE_TEXT("core", "Recovery point"), "recoveryPoint", arg::offset(point.value));
     finding.effect = severity == Severity::Loss ? BrokerEffect::MakesWorse : BrokerEffect::DoesNotNotice;
     finding.broker = sentence(CORE_TEXT("core", "The next start believes the marker and verifies nothing."));

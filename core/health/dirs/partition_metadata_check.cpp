@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/index_findings.h"
 
@@ -10,11 +11,8 @@ namespace core {
 
 namespace {
 
-constexpr const char* kFile = "partition.metadata";
-constexpr Release kTopicIds{2, 8, 0, 0};
 constexpr Release kStrayFails{3, 3, 0, 0};
 constexpr Release kMissingStops{3, 7, 0, 0};
-constexpr Release kStrayRenamed{3, 7, 1, 0};
 
 Severity severityOfMissing(const CheckContext& context)
 {
@@ -29,7 +27,7 @@ Severity severityOfMissing(const CheckContext& context)
 
 void reportMissing(CheckContext& context)
 {
-    Finding finding = context.make("pmeta-missing", severityOfMissing(context), nullptr, kFile);
+    Finding finding = context.make("pmeta-missing", severityOfMissing(context), nullptr, kPartitionMetadataFile);
     finding.sentence = sentence(CORE_TEXT("core", "There is no partition.metadata, so the directory has no topic id."));
     switch (finding.severity) {
     case Severity::Loss:
@@ -60,7 +58,7 @@ void reportFault(CheckContext& context, const NamedFile& file, const TextFileFau
     const bool empty = fault.missingLine || file.entry.size == 0;
     const bool stops = empty || fault.badId;
     Finding finding = context.make(empty ? "pmeta-empty" : "pmeta-malformed",
-                                   stops ? Severity::Fatal : Severity::Offline, nullptr, kFile);
+                                   stops ? Severity::Fatal : Severity::Offline, nullptr, kPartitionMetadataFile);
     if (empty) {
         finding.sentence = sentence(CORE_TEXT("core", "partition.metadata has %1 bytes, and its line %2 is missing."),
                                     {arg::count(static_cast<std::int64_t>(file.entry.size)), arg::number(fault.line)});

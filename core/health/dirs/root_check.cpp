@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/health/frame/index_findings.h"
 #include "core/io/path_status.h"
 
@@ -15,9 +16,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kMarker = ".kafka_cleanshutdown";
-constexpr const char* kLock = ".lock";
-constexpr const char* kMetaProperties = "meta.properties";
 constexpr Release kMarkerHasEpoch{3, 7, 0, 0};
 constexpr Release kFaultTakesOffline{1, 0, 0, 0};
 constexpr Release kNumberFormatLeaks{3, 1, 0, 0};
@@ -33,10 +31,10 @@ struct CheckpointFile {
     bool readAtStart;
 };
 constexpr std::array<CheckpointFile, 4> kCheckpoints{
-    {{FileKind::RecoveryPointCheckpoint, "recovery-point-offset-checkpoint", &RootState::recoveryPoints, true},
-     {FileKind::LogStartCheckpoint, "log-start-offset-checkpoint", &RootState::logStarts, true},
-     {FileKind::ReplicationCheckpoint, "replication-offset-checkpoint", &RootState::highWatermarks, false},
-     {FileKind::CleanerCheckpoint, "cleaner-offset-checkpoint", &RootState::cleanerPoints, false}}};
+    {{FileKind::RecoveryPointCheckpoint, kRecoveryPointFile, &RootState::recoveryPoints, true},
+     {FileKind::LogStartCheckpoint, kLogStartFile, &RootState::logStarts, true},
+     {FileKind::ReplicationCheckpoint, kHighWatermarkFile, &RootState::highWatermarks, false},
+     {FileKind::CleanerCheckpoint, kCleanerPointFile, &RootState::cleanerPoints, false}}};
 
 class RootCheck {
 public:
@@ -168,7 +166,7 @@ private:
             usesKraftBy(root_, release()) != Tri::Yes) {
             return;
         }
-        Finding finding = makeRootFinding("marker-bad-json", Severity::Info, {}, kMarker);
+        Finding finding = makeRootFinding("marker-bad-json", Severity::Info, {}, kCleanShutdownFile);
         finding.sentence = sentence(CORE_TEXT("core", "The clean-shutdown marker holds no broker epoch."));
         markNormal(finding, sentence(CORE_TEXT("core", "The next start is clean all the same.")));
         sink_(std::move(finding));
@@ -177,7 +175,7 @@ private:
     void lock()
     {
         if (root_.lock == LockState::Held) {
-            Finding finding = makeRootFinding("lock-held", Severity::Info, {}, kLock);
+            Finding finding = makeRootFinding("lock-held", Severity::Info, {}, kLockFile);
             finding.sentence = sentence(CORE_TEXT("core", "A broker holds the lock of this log dir."));
             markNormal(finding, sentence(CORE_TEXT("core", "It is running.")));
             sink_(std::move(finding));
@@ -187,7 +185,7 @@ private:
             permits(found->entry.uid, found->entry.mode, *facts_.brokerUid, Access::Write)) {
             return;
         }
-        Finding finding = makeRootFinding("lock-not-writable", Severity::Offline, {}, kLock);
+        Finding finding = makeRootFinding("lock-not-writable", Severity::Offline, {}, kLockFile);
         finding.sentence =
             sentence(CORE_TEXT("core", "The broker's user %1 may not write .lock, which belongs to user %2."),
                      {arg::number(*facts_.brokerUid), arg::number(found->entry.uid)});

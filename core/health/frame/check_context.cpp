@@ -5,13 +5,13 @@
 #include <chrono>
 #include <utility>
 
+#include "core/base/kafka_names.h"
 #include "core/io/path_status.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kMetadataTopic = "__cluster_metadata";
 constexpr std::array<std::string_view, 3> kCompactedTopics{"__consumer_offsets", "__transaction_state",
                                                            "__share_group_state"};
 

@@ -151,12 +151,6 @@ private:
     std::optional<Error> firstError_;
 };
 
-/// One sentence without a count.
-inline Text sentence(const char* english, std::vector<TextArg> args = {})
-{
-    return {{english, ""}, std::move(args), {}};
-}
-
 void addPlaces(Finding& finding, PlaceList places);
 void addEvidence(Finding& finding, const char* label, const char* key, TextArg value);
 

@@ -6,7 +6,7 @@ namespace core {
 
 namespace {
 
-Finding indexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
+Finding timeIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
 {
     return context.make(id, severity, &segment, segmentFileName(segment.base, ".timeindex"));
 }
@@ -52,7 +52,7 @@ void tellFileTime(CheckContext& context, const Segment& segment, TimestampMs lar
 
 void reportSize(CheckContext& context, const Segment& segment, const TimeIndexView& view)
 {
-    Finding finding = indexFinding(context, "tidx-size-not-multiple", Severity::Wrong, segment);
+    Finding finding = timeIndexFinding(context, "tidx-size-not-multiple", Severity::Wrong, segment);
     const auto size = static_cast<std::int64_t>(view.bytes().size());
     const auto surplus = static_cast<std::int64_t>(view.surplusBytes());
     finding.sentence =
@@ -66,7 +66,7 @@ void reportSize(CheckContext& context, const Segment& segment, const TimeIndexVi
     context.report(std::move(finding));
 }
 
-void glanceIndex(CheckContext& context, const Segment& segment)
+void glanceTimeIndex(CheckContext& context, const Segment& segment)
 {
     if (!segment.timeIndex) {
         const bool emptyActive = segment.log.size == 0 && segment.isActive();
@@ -108,7 +108,7 @@ void glanceTimeIndexes(CheckContext& context)
     }
     for (const Segment& segment : context.partition().segments) {
         if (!context.isIndexReplaced(segment, FileKind::TimeIndex)) {
-            glanceIndex(context, segment);
+            glanceTimeIndex(context, segment);
         }
     }
 }
@@ -118,7 +118,7 @@ void reportMissingTimeIndex(CheckContext& context, const Segment& segment, Times
     const bool emptyActive = segment.log.size == 0 && segment.isActive();
     const bool nothingToIndex = emptyActive || largest < TimestampMs{0};
     Finding finding =
-        indexFinding(context, "tidx-missing", nothingToIndex ? Severity::Info : Severity::Degraded, segment);
+        timeIndexFinding(context, "tidx-missing", nothingToIndex ? Severity::Info : Severity::Degraded, segment);
     if (nothingToIndex) {
         finding.sentence =
             sentence(emptyActive ? CORE_TEXT("core", "Normal: the empty active segment %1 has no .timeindex.")
@@ -138,7 +138,7 @@ void reportMissingTimeIndex(CheckContext& context, const Segment& segment, Times
 
 void reportEmptyTimeIndex(CheckContext& context, const Segment& segment, TimestampMs largest)
 {
-    Finding finding = indexFinding(context, "tidx-empty-but-timestamps", Severity::Degraded, segment);
+    Finding finding = timeIndexFinding(context, "tidx-empty-but-timestamps", Severity::Degraded, segment);
     finding.sentence = sentence(CORE_TEXT("core", "The time index of segment %1 is empty, though its records have "
                                                   "timestamps up to %2."),
                                 {arg::offset(segment.base.value), arg::time(largest.value)});
@@ -151,8 +151,8 @@ void reportTimeZeroTail(CheckContext& context, const Segment& segment, const Tim
     const bool active = segment.isActive();
     const bool normal = active && !context.wasClosed();
     const Severity wrong = context.timeRetentionApplies() ? Severity::Loss : Severity::Wrong;
-    Finding finding = indexFinding(context, active ? "tidx-zero-tail-active" : "tidx-zero-tail-inactive",
-                                   normal ? Severity::Info : wrong, segment);
+    Finding finding = timeIndexFinding(context, active ? "tidx-zero-tail-active" : "tidx-zero-tail-inactive",
+                                       normal ? Severity::Info : wrong, segment);
     // The last slot alone may hold the timestamp 0 with an offset; then it is the place.
     const std::size_t firstZero = entries == view.slots() ? entries - 1 : entries;
     finding.places = {{firstZero * kTimeEntryBytes, (view.slots() - firstZero) * kTimeEntryBytes, {}}};

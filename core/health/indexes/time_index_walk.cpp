@@ -11,16 +11,16 @@ namespace core {
 
 namespace {
 
-using Slot = IndexSlot<TimeEntry>;
+using TimeSlot = IndexSlot<TimeEntry>;
 
 enum class Fault : std::uint8_t { None, OffsetDecreasing, NotIncreasing, NotInLog, Mismatch };
 
 /// Places of one kind of fault, and the first one with the values that disagree.
 struct FaultList {
     PlaceList places;
-    Slot slot;
+    TimeSlot slot;
     std::int64_t expected = -1;
-    void add(const Slot& which, std::int64_t value)
+    void add(const TimeSlot& which, std::int64_t value)
     {
         if (places.empty()) {
             slot = which;
@@ -50,7 +50,7 @@ private:
         TimeIndexView view;
         std::size_t count = 0; // entries before a zero tail
         std::optional<OrderedEntries<TimeEntry>> entries;
-        std::optional<Slot> next;
+        std::optional<TimeSlot> next;
         TimestampMs largest = {-1};         // over batches with a valid checksum
         TimestampMs largestPossible = {-1}; // over all
         std::optional<Offset> lastOffset;
@@ -72,9 +72,9 @@ private:
     };
 
     void takeNext() { at_.next = at_.entries ? at_.entries->next() : std::nullopt; }
-    bool isLast(const Slot& slot) const { return slot.slot + 1 == at_.count; }
-    void note(Fault fault, FaultList& list, const Slot& slot, std::int64_t expected);
-    void odd(const Slot& slot, const TimeEntry& before, const TimeEntry& after);
+    bool isLast(const TimeSlot& slot) const { return slot.slot + 1 == at_.count; }
+    void note(Fault fault, FaultList& list, const TimeSlot& slot, std::int64_t expected);
+    void odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after);
     void passUnfound(Offset first);
     void judgeInside(const WalkedBatch& batch);
     bool reportLast();
@@ -108,17 +108,17 @@ void TimeIndexCheck::startSegment(const Segment& segment)
     at_.count = at_.view.entries();
     at_.entries.emplace(
         at_.view, at_.count,
-        [this](const Slot& slot) {
+        [this](const TimeSlot& slot) {
             if (slot.entry.relative < 0) {
                 at_.belowBase.add(slot, at_.segment->base.value);
             }
             return slot.entry.relative >= 0;
         },
-        [this](const Slot& slot, const TimeEntry& before, const TimeEntry& after) { odd(slot, before, after); });
+        [this](const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after) { odd(slot, before, after); });
     takeNext();
 }
 
-void TimeIndexCheck::note(Fault fault, FaultList& list, const Slot& slot, std::int64_t expected)
+void TimeIndexCheck::note(Fault fault, FaultList& list, const TimeSlot& slot, std::int64_t expected)
 {
     if (isLast(slot)) {
         at_.lastFault = fault;
@@ -127,7 +127,7 @@ void TimeIndexCheck::note(Fault fault, FaultList& list, const Slot& slot, std::i
     list.add(slot, expected);
 }
 
-void TimeIndexCheck::odd(const Slot& slot, const TimeEntry& before, const TimeEntry& after)
+void TimeIndexCheck::odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after)
 {
     if (after.offset < before.offset) {
         note(Fault::OffsetDecreasing, at_.decreasing, slot, before.offset.value);
@@ -235,7 +235,7 @@ bool TimeIndexCheck::reportLast()
     if (at_.count == 0) {
         return false;
     }
-    const Slot last{at_.count - 1, at_.view.at(at_.count - 1)};
+    const TimeSlot last{at_.count - 1, at_.view.at(at_.count - 1)};
     const TimestampMs first = at_.view.at(0).timestamp;
     const Segment& segment = *at_.segment;
     const bool zeroTail = at_.view.slots() > at_.count;

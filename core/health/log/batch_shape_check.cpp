@@ -12,44 +12,44 @@ namespace core {
 
 namespace {
 
-constexpr const char* kSection = "health checks 5";
-constexpr const char* kNothing = CORE_TEXT("core", "Nothing to do.");
+constexpr const char* kBatchShapeSection = "health checks 5";
+constexpr const char* kBatchShapeNothing = CORE_TEXT("core", "Nothing to do.");
 constexpr std::uint16_t kKnownBits = 0x7f;
 
-const CheckRow kRows[] = {
+const CheckRow kBatchShapeRows[] = {
     {{"batch-last-delta-invalid", Depth::Walk, CORE_TEXT("core", "Last offset of a batch cannot be"),
       CORE_TEXT("core", "The header says how many offsets the batch takes. That number is negative, or smaller than "
                         "the number of records, so offsets of different records collide."),
-      kSection},
+      kBatchShapeSection},
      CORE_TEXT("core", "A client other than Kafka's, on a broker before 1.1; newer brokers refuse it."),
      RepairVerb::None,
      false,
-     kNothing},
+     kBatchShapeNothing},
     {{"batch-empty", Depth::Walk, CORE_TEXT("core", "Batch without records"),
       CORE_TEXT("core", "Compaction leaves the bare header of a batch where the last sequence of a producer or the end "
                         "of the log hangs on it. Clients have to skip it; some old ones stop there."),
-      kSection},
+      kBatchShapeSection},
      CORE_TEXT("core", "Compaction."),
      RepairVerb::None,
      false,
-     kNothing},
+     kBatchShapeNothing},
     {{"batch-attributes-unknown-bits", Depth::Walk, CORE_TEXT("core", "Unknown attributes of a batch"),
       CORE_TEXT("core",
                 "Attribute bits are set that no release so far knows. The checksum covers them, so a writer set "
                 "them; readers ignore them."),
-      kSection},
+      kBatchShapeSection},
      CORE_TEXT("core", "A newer format, or a client other than Kafka's."),
      RepairVerb::None,
      false,
-     kNothing},
+     kBatchShapeNothing},
     {{"ts-delete-horizon", Depth::Walk, CORE_TEXT("core", "Delete horizon"),
       CORE_TEXT("core", "Compaction has marked the batch with the time from which its tombstones or its transaction "
                         "marker may go. It stands where other batches have their first timestamp."),
-      kSection},
+      kBatchShapeSection},
      CORE_TEXT("core", "Compaction by 3.1 or newer."),
      RepairVerb::None,
      false,
-     kNothing},
+     kBatchShapeNothing},
 };
 
 class BatchShapeCheck : public BatchCheck<BatchShapeCheck> {
@@ -202,7 +202,7 @@ private:
 
 std::span<const CheckRow> batchShapeRows()
 {
-    return kRows;
+    return kBatchShapeRows;
 }
 
 std::unique_ptr<WalkCheck> makeBatchShapeCheck(CheckContext& context)

@@ -1,11 +1,10 @@
 #pragma once
 // leader-epoch-checkpoint as a file (health checks 8).
 
+#include "core/base/kafka_names.h"
 #include "core/health/frame/check_context.h"
 
 namespace core {
-
-inline constexpr const char* kLeaderEpochFile = "leader-epoch-checkpoint";
 
 void glanceLeaderEpochs(CheckContext& context);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/health/frame/index_findings.h"
 
 namespace core {
@@ -18,7 +19,7 @@ bool isTopic(const CheckContext& context, std::string_view topic)
 ProducerBatches::ProducerBatches(CheckContext& context, const ProducerReplay& replay)
     : context_(context)
     , replay_(replay)
-    , isMetadata_(isTopic(context, "__cluster_metadata"))
+    , isMetadata_(isTopic(context, kMetadataTopic))
     , isOffsets_(isTopic(context, "__consumer_offsets"))
 {
 }

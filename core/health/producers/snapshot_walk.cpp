@@ -11,7 +11,7 @@ namespace core {
 
 namespace {
 
-constexpr Offset kNone{-1};
+constexpr Offset kNoTransaction{-1};
 constexpr std::uint64_t kMostMismatches = 100;             // each may cost a look at every producer
 constexpr std::int64_t kShortestExpirationMs = 86'400'000; // of all releases' defaults; who wrote the file is not known
 
@@ -94,14 +94,15 @@ bool SnapshotWalk::agrees(const ProducerEntry& stored, const ProducerState::Prod
     const ProducerEntry& log = producer.entry;
     const ProducerTrace& trace = replay_.trace(producer);
     const Offset logStart = context_.partition().logStart().value_or(firstBase_);
-    const bool bothBelowStart = stored.currentTxnFirstOffset > kNone && stored.currentTxnFirstOffset <= logStart &&
-                                log.currentTxnFirstOffset > kNone && log.currentTxnFirstOffset <= logStart;
+    const bool bothBelowStart = stored.currentTxnFirstOffset > kNoTransaction &&
+                                stored.currentTxnFirstOffset <= logStart &&
+                                log.currentTxnFirstOffset > kNoTransaction && log.currentTxnFirstOffset <= logStart;
     if (stored.producerEpoch != log.producerEpoch ||
         (stored.currentTxnFirstOffset != log.currentTxnFirstOffset && !bothBelowStart) ||
         (stored.coordinatorEpoch != log.coordinatorEpoch && stored.coordinatorEpoch != -1)) {
         return false;
     }
-    const bool noBatch = log.lastOffset == kNone;
+    const bool noBatch = log.lastOffset == kNoTransaction;
     if (sameBatch(stored, log)) {
         return stored.timestamp == log.timestamp || stored.timestamp == trace.dataTimestamp ||
                (noBatch && stored.timestamp.value == -1);
@@ -123,7 +124,7 @@ void SnapshotWalk::compare(const SnapshotFile& file, const ProducerSnapshot& sna
         const ProducerEntry& stored = snapshot.entries[i];
         const ProducerState::Producer* const producer = replay_.state().find(stored.producerId);
         if (producer == nullptr) {
-            if (stored.lastOffset >= firstBase_ || (firstBase_ == Offset{0} && stored.lastOffset == kNone)) {
+            if (stored.lastOffset >= firstBase_ || (firstBase_ == Offset{0} && stored.lastOffset == kNoTransaction)) {
                 if (!first) {
                     first = Difference{i, stored, {}, false, true};
                 }
@@ -136,7 +137,7 @@ void SnapshotWalk::compare(const SnapshotFile& file, const ProducerSnapshot& sna
             continue;
         }
         const Offset end = replay_.trace(*producer).markerOffset;
-        const bool ended = stored.currentTxnFirstOffset > kNone && end > stored.currentTxnFirstOffset &&
+        const bool ended = stored.currentTxnFirstOffset > kNoTransaction && end > stored.currentTxnFirstOffset &&
                            producer->entry.currentTxnFirstOffset != stored.currentTxnFirstOffset;
         if (ended) {
             if (stale.empty()) {
@@ -182,7 +183,7 @@ void SnapshotWalk::lookForMissing(const SnapshotFile& file, const ProducerSnapsh
         const ProducerEntry& entry = producer.entry;
         // To 1.1 up to 2.1 an end marker is no sign of life.
         const TimestampMs last = std::min(entry.timestamp, replay_.trace(producer).dataTimestamp);
-        const bool open = entry.currentTxnFirstOffset > kNone;
+        const bool open = entry.currentTxnFirstOffset > kNoTransaction;
         const bool dataGone = entry.lastOffset < logStart;
         const bool idle = file.mtimeMs - last.value >= expirationMs_;
         if (!open && (dataGone || idle)) {
@@ -380,7 +381,7 @@ void SnapshotWalk::checkDataGone()
     std::size_t first = 0;
     for (std::size_t i = 0; i < snapshot->entries.size(); ++i) {
         const ProducerEntry& stored = snapshot->entries[i];
-        if (stored.currentTxnFirstOffset <= kNone || stored.currentTxnFirstOffset >= logStart) {
+        if (stored.currentTxnFirstOffset <= kNoTransaction || stored.currentTxnFirstOffset >= logStart) {
             continue;
         }
         const ProducerState::Producer* const producer = replay_.state().find(stored.producerId);

@@ -53,12 +53,6 @@ private:
     std::string text_;
 };
 
-void appendField(std::string& out, std::string_view label, std::int64_t value)
-{
-    out += label;
-    appendNumber(out, value);
-}
-
 std::string sizeFault(std::string_view shownName, std::uint64_t size, std::size_t entryBytes)
 {
     std::string text = escapeName(shownName) + " has ";

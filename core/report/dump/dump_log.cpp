@@ -27,12 +27,6 @@ std::string_view timestampLabel(const BatchHeader& header)
     return header.magic == 0 ? "NoTimestampType" : timestampTypeName(header.timestampType());
 }
 
-void appendField(std::string& out, std::string_view label, std::int64_t value)
-{
-    out += label;
-    appendNumber(out, value);
-}
-
 void appendFlag(std::string& out, std::string_view label, bool value)
 {
     out += label;

@@ -9,7 +9,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kBatchColumns[] = {
     {"path", ""},
     {"dir", ""},
     {"segment", "SEGMENT"},
@@ -38,8 +38,6 @@ constexpr Column kColumns[] = {
     {"count", "RECORDS"},
     {"", "NOTES", Align::Left},
 };
-
-constexpr std::size_t kTimeWidth = 27; // 2023-11-14 22:13:20.000 UTC
 
 /// A field that the entry's format has, or null.
 Row& known(Row& row, bool has, std::int64_t value)
@@ -123,7 +121,7 @@ std::size_t digits(std::uint64_t value)
 
 std::span<const Column> batchColumns()
 {
-    return kColumns;
+    return kBatchColumns;
 }
 
 void fillOriginCells(Row& row, const RowOrigin& origin)

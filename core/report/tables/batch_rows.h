@@ -68,4 +68,6 @@ struct OffsetRange {
     bool meets(const DamagedRange& range) const;
 };
 
+inline constexpr std::size_t kTimeWidth = 27; // 2023-11-14 22:13:20.000 UTC
+
 } // namespace core

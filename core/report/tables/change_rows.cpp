@@ -8,11 +8,6 @@ namespace core {
 
 namespace {
 
-std::optional<std::int64_t> valueOf(const std::optional<Offset>& offset)
-{
-    return offset ? std::optional(offset->value) : std::nullopt;
-}
-
 bool isGone(const PlanStep& step)
 {
     return step.kind == StepKind::Unlink || step.kind == StepKind::MoveOut;

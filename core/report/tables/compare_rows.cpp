@@ -10,7 +10,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kCompareColumns[] = {
     {"state", "STATE", Align::Left},
     {"place", ""},
     {"from", "FROM"},
@@ -41,11 +41,6 @@ std::string_view placeName(RangePlace place)
         break;
     }
     return "inside";
-}
-
-std::optional<std::int64_t> valueOf(const std::optional<Offset>& offset)
-{
-    return offset ? std::optional(offset->value) : std::nullopt;
 }
 
 std::optional<std::string> keepOf(const Comparison& comparison)
@@ -356,7 +351,7 @@ std::vector<std::string> comparisonLines(const Comparison& comparison, const std
 
 std::span<const Column> rangeColumns()
 {
-    return kColumns;
+    return kCompareColumns;
 }
 
 void fillRangeRow(Row& row, const ComparedRange& range)

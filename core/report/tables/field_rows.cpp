@@ -8,7 +8,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kFieldColumns[] = {
     {"", "POSITION"}, {"", "BYTES"}, {"", "FIELD", Align::Left}, {"", "VALUE", Align::Left}, {"", "NOTE", Align::Left},
 };
 constexpr std::size_t kNameWidth = 28;
@@ -175,7 +175,7 @@ void writeGap(JsonWriter& json, std::uint64_t pos, std::uint64_t length, std::st
 
 std::span<const Column> fieldColumns()
 {
-    return kColumns;
+    return kFieldColumns;
 }
 
 void appendFieldLines(std::string& out, const RowFormat& format, Row& row, const Field& field,

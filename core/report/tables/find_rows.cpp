@@ -8,7 +8,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kFindColumns[] = {
     {"path", "PATH", Align::Left, true},
     {"dir", "PARTITION", Align::Left, true},
     {"segment", "SEGMENT"},
@@ -119,7 +119,7 @@ void writeSteps(JsonWriter& json, const std::vector<LookupStep>& steps, bool pas
 
 std::span<const Column> placeColumns()
 {
-    return kColumns;
+    return kFindColumns;
 }
 
 void fillPlaceRow(Row& row, const RowOrigin& origin, const RecordPlace& place)

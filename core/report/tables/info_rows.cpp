@@ -10,16 +10,6 @@ namespace core {
 
 namespace {
 
-std::optional<std::int64_t> valueOf(const std::optional<Offset>& offset)
-{
-    return offset ? std::optional(offset->value) : std::nullopt;
-}
-
-std::optional<std::int64_t> valueOf(const std::optional<TimestampMs>& time)
-{
-    return time ? std::optional(time->value) : std::nullopt;
-}
-
 std::optional<std::uint64_t> sizeOf(const std::optional<DirEntry>& entry)
 {
     return entry ? std::optional(entry->size) : std::nullopt;

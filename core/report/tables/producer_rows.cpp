@@ -9,7 +9,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kProducerColumns[] = {
     {"path", "PATH", Align::Left, true},
     {"dir", "PARTITION", Align::Left, true},
     {"producerId", "PRODUCER"},
@@ -34,11 +34,6 @@ constexpr Column kColumns[] = {
 
 constexpr std::size_t kMostDayLines = 10;
 constexpr std::int64_t kMsPerDay = 86'400'000;
-
-std::optional<std::int64_t> valueOf(const std::optional<Offset>& offset)
-{
-    return offset ? std::optional(offset->value) : std::nullopt;
-}
 
 std::string styleWords(const ProducerUse& use)
 {
@@ -92,7 +87,7 @@ std::string dayName(std::int64_t day)
 
 std::span<const Column> producerColumns()
 {
-    return kColumns;
+    return kProducerColumns;
 }
 
 void fillProducerRow(Row& row, const RowOrigin& origin, const ProducerUse& use, TimestampMs now)

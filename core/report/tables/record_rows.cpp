@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/payload/record_sentence.h"
+#include "core/report/tables/batch_rows.h"
 #include "core/report/text/append.h"
 #include "core/report/text/control_text.h"
 #include "core/report/text/decoded_json.h"
@@ -11,7 +12,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kRecordColumns[] = {
     {"path", ""},
     {"dir", ""},
     {"segment", ""},
@@ -34,7 +35,6 @@ constexpr Column kColumns[] = {
 };
 constexpr std::size_t kBeforeKey = 16; // columns before "key"
 
-constexpr std::size_t kTimeWidth = 27;
 constexpr std::size_t kHashWidth = 9;
 constexpr std::size_t kKindWidth = 21; // of most kinds of records
 
@@ -147,7 +147,7 @@ void fillSentence(Row& row, const InternalRecord& record)
 
 std::span<const Column> recordColumns()
 {
-    return kColumns;
+    return kRecordColumns;
 }
 
 void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, const Record& record,

@@ -10,7 +10,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kColumns[] = {
+constexpr Column kRetentionColumns[] = {
     {"", "SEGMENT"},
     {"", "BYTES"},
     {"", "NEWEST RECORD", Align::Left},
@@ -19,16 +19,6 @@ constexpr Column kColumns[] = {
     {"", "ROLLED", Align::Left},
     {"", "WHY", Align::Left},
 };
-
-std::optional<std::int64_t> valueOf(const std::optional<Offset>& offset)
-{
-    return offset ? std::optional(offset->value) : std::nullopt;
-}
-
-std::optional<std::int64_t> valueOf(const std::optional<TimestampMs>& time)
-{
-    return time ? std::optional(time->value) : std::nullopt;
-}
 
 const SegmentRoll* rollOf(const std::vector<SegmentRoll>& rolls, Offset segment)
 {
@@ -103,7 +93,7 @@ std::vector<std::string> retentionLines(const RetentionForecast& forecast, const
 
 std::span<const Column> fateColumns()
 {
-    return kColumns;
+    return kRetentionColumns;
 }
 
 void fillFateRow(Row& row, const SegmentFate& fate, const std::vector<SegmentRoll>& rolls)

@@ -10,12 +10,6 @@ namespace core {
 
 namespace {
 
-template <class IdValue>
-std::optional<std::int64_t> valueOf(const std::optional<IdValue>& id)
-{
-    return id ? std::optional(id->value) : std::nullopt;
-}
-
 std::optional<std::int64_t> offsetOf(const Largest& largest)
 {
     return largest.bytes > 0 ? std::optional(largest.offset.value) : std::nullopt;

@@ -21,4 +21,10 @@ inline void appendBool(std::string& out, bool value)
     out += value ? std::string_view("true") : std::string_view("false");
 }
 
+inline void appendField(std::string& out, std::string_view label, std::int64_t value)
+{
+    out += label;
+    appendNumber(out, value);
+}
+
 } // namespace core

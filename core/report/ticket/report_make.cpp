@@ -13,11 +13,6 @@ namespace {
 
 constexpr std::uint64_t kExcerptBytes = 64;
 
-Text plain(const char* english, std::vector<TextArg> args = {})
-{
-    return {{english, ""}, std::move(args), {}};
-}
-
 bool holdsPayloads(FileKind kind)
 {
     switch (kind) {
@@ -98,8 +93,8 @@ private:
     {
         Result<PartitionDir> glanced = glancePartition(opened_.directory, dir, root);
         if (!glanced) {
-            report_.notLookedAt.push_back(plain(CORE_TEXT("core", "%1 cannot be read: %2."),
-                                                {arg::name(escapeName(dir)), arg::words(glanced.error().detail)}));
+            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "%1 cannot be read: %2."),
+                                                   {arg::name(escapeName(dir)), arg::words(glanced.error().detail)}));
             return;
         }
         ReportPartition partition{std::make_shared<const PartitionDir>(std::move(glanced).value())};
@@ -130,7 +125,7 @@ private:
         events.failed = [this](const std::string&, const Error& error) {
             if (error.code != Errc::Cancelled) {
                 report_.notLookedAt.push_back(
-                    plain(CORE_TEXT("core", "This could not be read to its end: %1."), {arg::words(error.detail)}));
+                    sentence(CORE_TEXT("core", "This could not be read to its end: %1."), {arg::words(error.detail)}));
             }
         };
         CheckOptions options = options_.check;
@@ -194,8 +189,8 @@ private:
             if (prediction.error().code == Errc::Cancelled) {
                 return prediction.error();
             }
-            report_.notLookedAt.push_back(plain(CORE_TEXT("core", "The next start cannot be predicted: %1."),
-                                                {arg::words(prediction.error().detail)}));
+            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "The next start cannot be predicted: %1."),
+                                                   {arg::words(prediction.error().detail)}));
             return Done{};
         }
         report_.start = std::make_shared<const StartPrediction>(std::move(prediction).value());
@@ -239,26 +234,26 @@ private:
     {
         if (options_.onlyDirs && report_.partitions.size() < inLogDir_) {
             report_.notLookedAt.push_back(
-                plain(CORE_TEXT("core", "%1 of the %2 partitions of this log dir are in this report."),
-                      {arg::count(static_cast<std::int64_t>(report_.partitions.size())),
-                       arg::count(static_cast<std::int64_t>(inLogDir_))}));
+                sentence(CORE_TEXT("core", "%1 of the %2 partitions of this log dir are in this report."),
+                         {arg::count(static_cast<std::int64_t>(report_.partitions.size())),
+                          arg::count(static_cast<std::int64_t>(inLogDir_))}));
         }
         if (options_.check.depth == Depth::Glance) {
-            report_.notLookedAt.push_back(plain(CORE_TEXT("core", "The logs were not read, only names, sizes, heads "
-                                                                  "of files and ends of indexes.")));
+            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "The logs were not read, only names, sizes, heads "
+                                                                     "of files and ends of indexes.")));
         } else if (options_.check.depth == Depth::Walk) {
-            report_.notLookedAt.push_back(plain(
+            report_.notLookedAt.push_back(sentence(
                 CORE_TEXT("core", "Headers and checksums of all batches were read, the records in them were not.")));
         }
         if (!opened_.directory->hasRootFiles()) {
-            report_.notLookedAt.push_back(plain(
+            report_.notLookedAt.push_back(sentence(
                 CORE_TEXT("core", "The root files of the log dir are not here: recovery point, high watermark, log "
                                   "start and the clean-shutdown marker are unknown.")));
         }
         for (const ReportPartition& partition : report_.partitions) {
             for (const NamedFile& file : partition.partition->files) {
                 if (!file.entry.readable) {
-                    report_.notLookedAt.push_back(plain(
+                    report_.notLookedAt.push_back(sentence(
                         CORE_TEXT("core", "%1 in %2 cannot be read by this user."),
                         {arg::name(escapeName(file.entry.name)), arg::name(escapeName(partition.partition->dir))}));
                 }

@@ -10,14 +10,9 @@ namespace core {
 
 namespace {
 
-Text plain(const char* english, std::vector<TextArg> args = {})
-{
-    return {{english, ""}, std::move(args), {}};
-}
-
 Text offsetText(const std::optional<Offset>& offset)
 {
-    return offset ? valueText(arg::offset(offset->value)) : plain(CORE_TEXT("core", "unknown"));
+    return offset ? valueText(arg::offset(offset->value)) : sentence(CORE_TEXT("core", "unknown"));
 }
 
 Text timeText(const std::optional<TimestampMs>& time)
@@ -27,7 +22,7 @@ Text timeText(const std::optional<TimestampMs>& time)
 
 Text sizeText(const std::optional<DirEntry>& entry)
 {
-    return entry ? valueText(arg::size(static_cast<std::int64_t>(entry->size))) : plain(CORE_TEXT("core", "absent"));
+    return entry ? valueText(arg::size(static_cast<std::int64_t>(entry->size))) : sentence(CORE_TEXT("core", "absent"));
 }
 
 Text nameText(const std::string& name)
@@ -101,18 +96,18 @@ const char* deedOf(const StartAction& action)
 Text sizesOf(const StartAction& action)
 {
     if (action.op == StartOp::Truncate && action.fromBytes && action.toBytes) { // a few bytes count there
-        return plain(CORE_TEXT("core", "%1 to %2 bytes"), {arg::count(static_cast<std::int64_t>(*action.fromBytes)),
-                                                           arg::count(static_cast<std::int64_t>(*action.toBytes))});
+        return sentence(CORE_TEXT("core", "%1 to %2 bytes"), {arg::count(static_cast<std::int64_t>(*action.fromBytes)),
+                                                              arg::count(static_cast<std::int64_t>(*action.toBytes))});
     }
     if (action.fromBytes && action.toBytes) {
-        return plain(CORE_TEXT("core", "%1 to %2"), {arg::size(static_cast<std::int64_t>(*action.fromBytes)),
-                                                     arg::size(static_cast<std::int64_t>(*action.toBytes))});
+        return sentence(CORE_TEXT("core", "%1 to %2"), {arg::size(static_cast<std::int64_t>(*action.fromBytes)),
+                                                        arg::size(static_cast<std::int64_t>(*action.toBytes))});
     }
     if (action.toBytes) {
         return valueText(arg::size(static_cast<std::int64_t>(*action.toBytes)));
     }
     if (action.offset) {
-        return plain(CORE_TEXT("core", "offset %1"), {arg::offset(action.offset->value)});
+        return sentence(CORE_TEXT("core", "offset %1"), {arg::offset(action.offset->value)});
     }
     return valueText(arg::words(""));
 }
@@ -121,26 +116,26 @@ Text depthText(Depth depth)
 {
     switch (depth) {
     case Depth::Glance:
-        return plain(CORE_TEXT("core", "glance: no log was read"));
+        return sentence(CORE_TEXT("core", "glance: no log was read"));
     case Depth::Walk:
-        return plain(CORE_TEXT("core", "walk: headers and checksums of all batches"));
+        return sentence(CORE_TEXT("core", "walk: headers and checksums of all batches"));
     case Depth::Decode:
         break;
     }
-    return plain(CORE_TEXT("core", "decode: every record"));
+    return sentence(CORE_TEXT("core", "decode: every record"));
 }
 
 Text sourceText(SettingSource source)
 {
     switch (source) {
     case SettingSource::ClusterMetadata:
-        return plain(CORE_TEXT("core", "cluster metadata"));
+        return sentence(CORE_TEXT("core", "cluster metadata"));
     case SettingSource::Given:
-        return plain(CORE_TEXT("core", "given"));
+        return sentence(CORE_TEXT("core", "given"));
     case SettingSource::Default:
         break;
     }
-    return plain(CORE_TEXT("core", "default"));
+    return sentence(CORE_TEXT("core", "default"));
 }
 
 Text outcomeText(const StartPrediction& start, bool next, const ReportLanguage& language)
@@ -150,30 +145,30 @@ Text outcomeText(const StartPrediction& start, bool next, const ReportLanguage& 
     if (next) {
         switch (start.outcome) {
         case StartPrediction::Outcome::StartAborted:
-            return plain(CORE_TEXT("core", "The start after it fails too: %1"), {reason});
+            return sentence(CORE_TEXT("core", "The start after it fails too: %1"), {reason});
         case StartPrediction::Outcome::DirOffline:
-            return plain(CORE_TEXT("core", "The start after it takes the log dir offline: %1"), {reason});
+            return sentence(CORE_TEXT("core", "The start after it takes the log dir offline: %1"), {reason});
         case StartPrediction::Outcome::Started:
-            return plain(CORE_TEXT("core", "The start after it succeeds."));
+            return sentence(CORE_TEXT("core", "The start after it succeeds."));
         }
     }
     switch (start.outcome) {
     case StartPrediction::Outcome::StartAborted:
-        return start.clean ? plain(CORE_TEXT("core", "A broker of release %1 does not start (clean start): %2"),
-                                   {release, reason})
-                           : plain(CORE_TEXT("core", "A broker of release %1 does not start (unclean start): %2"),
-                                   {release, reason});
+        return start.clean ? sentence(CORE_TEXT("core", "A broker of release %1 does not start (clean start): %2"),
+                                      {release, reason})
+                           : sentence(CORE_TEXT("core", "A broker of release %1 does not start (unclean start): %2"),
+                                      {release, reason});
     case StartPrediction::Outcome::DirOffline:
         return start.clean
-                   ? plain(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (clean start): %2"),
-                           {release, reason})
-                   : plain(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (unclean start): %2"),
-                           {release, reason});
+                   ? sentence(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (clean start): %2"),
+                              {release, reason})
+                   : sentence(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (unclean start): %2"),
+                              {release, reason});
     case StartPrediction::Outcome::Started:
         break;
     }
-    return start.clean ? plain(CORE_TEXT("core", "A broker of release %1 starts (clean start)."), {release})
-                       : plain(CORE_TEXT("core", "A broker of release %1 starts (unclean start)."), {release});
+    return start.clean ? sentence(CORE_TEXT("core", "A broker of release %1 starts (clean start)."), {release})
+                       : sentence(CORE_TEXT("core", "A broker of release %1 starts (unclean start)."), {release});
 }
 
 /// Ranges of several segments that follow each other are told as one.
@@ -203,19 +198,19 @@ Text severityTitle(Severity severity)
 {
     switch (severity) {
     case Severity::Fatal:
-        return plain(CORE_TEXT("core", "Broker will not start"));
+        return sentence(CORE_TEXT("core", "Broker will not start"));
     case Severity::Offline:
-        return plain(CORE_TEXT("core", "Log dir goes offline"));
+        return sentence(CORE_TEXT("core", "Log dir goes offline"));
     case Severity::Loss:
-        return plain(CORE_TEXT("core", "Loses data"));
+        return sentence(CORE_TEXT("core", "Loses data"));
     case Severity::Wrong:
-        return plain(CORE_TEXT("core", "Gives wrong answers"));
+        return sentence(CORE_TEXT("core", "Gives wrong answers"));
     case Severity::Degraded:
-        return plain(CORE_TEXT("core", "Holds up"));
+        return sentence(CORE_TEXT("core", "Holds up"));
     case Severity::Info:
         break;
     }
-    return plain(CORE_TEXT("core", "Information"));
+    return sentence(CORE_TEXT("core", "Information"));
 }
 
 std::vector<Text> placeOf(const Finding& finding)
@@ -224,17 +219,18 @@ std::vector<Text> placeOf(const Finding& finding)
     if (!finding.file.empty()) {
         parts.push_back(nameText(finding.file));
     } else if (finding.segment) {
-        parts.push_back(plain(CORE_TEXT("core", "segment %1"), {arg::offset(finding.segment->value)}));
+        parts.push_back(sentence(CORE_TEXT("core", "segment %1"), {arg::offset(finding.segment->value)}));
     }
     if (!finding.places.empty()) {
         const FindingPlace& place = finding.places.front();
-        parts.push_back(plain(CORE_TEXT("core", "byte %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
+        parts.push_back(sentence(CORE_TEXT("core", "byte %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
         if (place.offset) {
-            parts.push_back(plain(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)}));
+            parts.push_back(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)}));
         }
     }
     if (finding.count > 1) {
-        parts.push_back(plain(CORE_TEXT("core", "%1 times"), {arg::count(static_cast<std::int64_t>(finding.count))}));
+        parts.push_back(
+            sentence(CORE_TEXT("core", "%1 times"), {arg::count(static_cast<std::int64_t>(finding.count))}));
     }
     parts.push_back(valueText(arg::name(finding.id)));
     return parts;
@@ -254,7 +250,7 @@ std::vector<ReportLine> consequencesOf(const Finding& finding)
     std::vector<ReportLine> lines;
     const auto add = [&lines](const char* label, const Text& value) {
         if (!value.empty()) {
-            lines.push_back({plain(label), value});
+            lines.push_back({sentence(label), value});
         }
     };
     add(CORE_TEXT("core", "Likely cause"), finding.cause);
@@ -278,19 +274,19 @@ std::vector<Text> answerSentences(const Report& report, const ReportLanguage& la
     sentences.push_back(report.answers.lossSentence);
     sentences.push_back(report.answers.readersSentence);
     if (report.answers.fetchFirst) {
-        sentences.push_back(plain(kFetchFirstAdvice));
+        sentences.push_back(sentence(kFetchFirstAdvice));
     }
     return sentences;
 }
 
 ReportTable actionTable(const std::vector<StartAction>& actions)
 {
-    ReportTable table = {{plain(CORE_TEXT("core", "Broker does")), plain(CORE_TEXT("core", "File or segment")),
-                          plain(CORE_TEXT("core", "Size or offset")), plain(CORE_TEXT("core", "Why")),
-                          plain(CORE_TEXT("core", "Rule"))},
+    ReportTable table = {{sentence(CORE_TEXT("core", "Broker does")), sentence(CORE_TEXT("core", "File or segment")),
+                          sentence(CORE_TEXT("core", "Size or offset")), sentence(CORE_TEXT("core", "Why")),
+                          sentence(CORE_TEXT("core", "Rule"))},
                          {}};
     for (const StartAction& action : actions) {
-        table.rows.push_back({plain(deedOf(action)), valueText(arg::name(subjectOf(action))), sizesOf(action),
+        table.rows.push_back({sentence(deedOf(action)), valueText(arg::name(subjectOf(action))), sizesOf(action),
                               action.reason, valueText(arg::name(action.section))});
     }
     return table;
@@ -301,30 +297,30 @@ std::vector<Text> startResult(const PartitionStart& start, const ReportLanguage&
     std::vector<Text> lines;
     if (start.failure) {
         lines.push_back(
-            plain(CORE_TEXT("core", "It is not loaded: %1"), {arg::words(language.text(start.failure->reason))}));
+            sentence(CORE_TEXT("core", "It is not loaded: %1"), {arg::words(language.text(start.failure->reason))}));
     }
     if (start.result) {
-        lines.push_back(plain(CORE_TEXT("core", "Then: log start %1, log end %2, recovery point %3, segments %4."),
-                              {arg::offset(start.result->logStart.value), arg::offset(start.result->logEnd.value),
-                               arg::offset(start.result->recoveryPoint.value),
-                               arg::count(static_cast<std::int64_t>(start.result->segments.size()))}));
+        lines.push_back(sentence(CORE_TEXT("core", "Then: log start %1, log end %2, recovery point %3, segments %4."),
+                                 {arg::offset(start.result->logStart.value), arg::offset(start.result->logEnd.value),
+                                  arg::offset(start.result->recoveryPoint.value),
+                                  arg::count(static_cast<std::int64_t>(start.result->segments.size()))}));
     }
     for (const LostRange& lost : joined(start.lost)) {
         const TextArg bytes = arg::size(static_cast<std::int64_t>(lost.bytes));
         lines.push_back(lost.to > lost.from
-                            ? plain(CORE_TEXT("core", "Lost: offsets %1 to %2, %3."),
-                                    {arg::offset(lost.from.value), arg::offset(lost.to.value - 1), bytes})
-                            : plain(CORE_TEXT("core", "Cut: %1 that hold no whole batch."), {bytes}));
+                            ? sentence(CORE_TEXT("core", "Lost: offsets %1 to %2, %3."),
+                                       {arg::offset(lost.from.value), arg::offset(lost.to.value - 1), bytes})
+                            : sentence(CORE_TEXT("core", "Cut: %1 that hold no whole batch."), {bytes}));
     }
     return lines;
 }
 
 ReportTable segmentTable(const ReportPartition& partition)
 {
-    ReportTable table = {{plain(CORE_TEXT("core", "Segment")), plain(CORE_TEXT("core", "Size")),
-                          plain(CORE_TEXT("core", "First time")), plain(CORE_TEXT("core", "Last time known")),
-                          plain(CORE_TEXT("core", "Offset index")), plain(CORE_TEXT("core", "Time index")),
-                          plain(CORE_TEXT("core", "Transaction index")), plain(CORE_TEXT("core", "Snapshot"))},
+    ReportTable table = {{sentence(CORE_TEXT("core", "Segment")), sentence(CORE_TEXT("core", "Size")),
+                          sentence(CORE_TEXT("core", "First time")), sentence(CORE_TEXT("core", "Last time known")),
+                          sentence(CORE_TEXT("core", "Offset index")), sentence(CORE_TEXT("core", "Time index")),
+                          sentence(CORE_TEXT("core", "Transaction index")), sentence(CORE_TEXT("core", "Snapshot"))},
                          {}};
     const std::vector<Segment>& segments = partition.partition->segments;
     for (std::size_t i = 0; i < segments.size(); ++i) {
@@ -343,33 +339,34 @@ std::vector<ReportLine> factsOf(const ReportPartition& partition)
     std::vector<ReportLine> lines;
     if (files.name) {
         lines.push_back(
-            {plain(CORE_TEXT("core", "Topic, partition")),
+            {sentence(CORE_TEXT("core", "Topic, partition")),
              valueText(arg::name(escapeName(files.name->topic) + ", " + std::to_string(files.name->partition)))});
     }
     if (files.metadata && !files.metadata->topicId.empty()) {
-        lines.push_back({plain(CORE_TEXT("core", "Topic id")), nameText(files.metadata->topicId)});
+        lines.push_back({sentence(CORE_TEXT("core", "Topic id")), nameText(files.metadata->topicId)});
     }
-    lines.push_back({plain(CORE_TEXT("core", "Log start")), offsetText(files.logStart())});
-    lines.push_back({plain(CORE_TEXT("core", "Log end")), offsetText(partition.logEnd)});
-    lines.push_back({plain(CORE_TEXT("core", "Recovery point")), offsetText(files.recoveryPoint)});
-    lines.push_back({plain(CORE_TEXT("core", "High watermark")), offsetText(files.highWatermark)});
+    lines.push_back({sentence(CORE_TEXT("core", "Log start")), offsetText(files.logStart())});
+    lines.push_back({sentence(CORE_TEXT("core", "Log end")), offsetText(partition.logEnd)});
+    lines.push_back({sentence(CORE_TEXT("core", "Recovery point")), offsetText(files.recoveryPoint)});
+    lines.push_back({sentence(CORE_TEXT("core", "High watermark")), offsetText(files.highWatermark)});
     if (files.root->known) {
-        lines.push_back({plain(CORE_TEXT("core", "Clean-shutdown marker")), files.root->cleanMarker
-                                                                                ? plain(CORE_TEXT("core", "present"))
-                                                                                : plain(CORE_TEXT("core", "absent"))});
+        lines.push_back(
+            {sentence(CORE_TEXT("core", "Clean-shutdown marker")),
+             files.root->cleanMarker ? sentence(CORE_TEXT("core", "present")) : sentence(CORE_TEXT("core", "absent"))});
     }
-    lines.push_back({plain(CORE_TEXT("core", "Size of the logs")),
+    lines.push_back({sentence(CORE_TEXT("core", "Size of the logs")),
                      valueText(arg::size(static_cast<std::int64_t>(files.logBytes())))});
     return lines;
 }
 
 ReportTable settingTable(const Settings& settings)
 {
-    ReportTable table = {
-        {plain(CORE_TEXT("core", "Setting")), plain(CORE_TEXT("core", "Value")), plain(CORE_TEXT("core", "From"))}, {}};
+    ReportTable table = {{sentence(CORE_TEXT("core", "Setting")), sentence(CORE_TEXT("core", "Value")),
+                          sentence(CORE_TEXT("core", "From"))},
+                         {}};
     for (const SettingValue& setting : settingValues(settings)) {
         table.rows.push_back({valueText(arg::name(setting.name)),
-                              setting.value.empty() ? plain(CORE_TEXT("core", "unknown"))
+                              setting.value.empty() ? sentence(CORE_TEXT("core", "unknown"))
                                                     : valueText(arg::name(escapeName(setting.value))),
                               sourceText(setting.source)});
     }
@@ -378,18 +375,19 @@ ReportTable settingTable(const Settings& settings)
 
 std::vector<ReportLine> makingOf(const Report& report)
 {
-    return {{plain(CORE_TEXT("core", "Made by")), valueText(arg::name("Seglens " SEGLENS_VERSION))},
-            {plain(CORE_TEXT("core", "Made at")), valueText(arg::time(report.madeMs))},
-            {plain(CORE_TEXT("core", "Path")), valueText(arg::name(report.path))},
-            {plain(CORE_TEXT("core", "Broker release")), valueText(arg::name(releaseText(report.settings.release)))},
-            {plain(CORE_TEXT("core", "Depth")), depthText(report.depth)},
-            {plain(CORE_TEXT("core", "Read")), plain(CORE_TEXT("core", "%1, batches %2, records %3"),
-                                                     {arg::size(static_cast<std::int64_t>(report.scanned.bytes)),
-                                                      arg::count(static_cast<std::int64_t>(report.scanned.batches)),
-                                                      arg::count(static_cast<std::int64_t>(report.scanned.records))})},
-            {plain(CORE_TEXT("core", "Keys, values and headers")),
-             report.payload == PayloadForm::Hidden ? plain(CORE_TEXT("core", "not shown"))
-                                                   : plain(CORE_TEXT("core", "shown, as was asked for"))}};
+    return {{sentence(CORE_TEXT("core", "Made by")), valueText(arg::name("Seglens " SEGLENS_VERSION))},
+            {sentence(CORE_TEXT("core", "Made at")), valueText(arg::time(report.madeMs))},
+            {sentence(CORE_TEXT("core", "Path")), valueText(arg::name(report.path))},
+            {sentence(CORE_TEXT("core", "Broker release")), valueText(arg::name(releaseText(report.settings.release)))},
+            {sentence(CORE_TEXT("core", "Depth")), depthText(report.depth)},
+            {sentence(CORE_TEXT("core", "Read")),
+             sentence(CORE_TEXT("core", "%1, batches %2, records %3"),
+                      {arg::size(static_cast<std::int64_t>(report.scanned.bytes)),
+                       arg::count(static_cast<std::int64_t>(report.scanned.batches)),
+                       arg::count(static_cast<std::int64_t>(report.scanned.records))})},
+            {sentence(CORE_TEXT("core", "Keys, values and headers")),
+             report.payload == PayloadForm::Hidden ? sentence(CORE_TEXT("core", "not shown"))
+                                                   : sentence(CORE_TEXT("core", "shown, as was asked for"))}};
 }
 
 std::string excerptText(const ReportExcerpt& excerpt, PayloadForm form)

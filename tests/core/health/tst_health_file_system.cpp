@@ -45,10 +45,10 @@ std::string found(const FileMap& files, const core::CheckOptions& options = {})
 }
 
 /// Files in memory that claim to stand where no byte can be written.
-class DirectoryWithoutRoom : public OwnedDirectory {
+class DirectoryWithoutRoom : public OwnedMemoryDirectory {
 public:
     explicit DirectoryWithoutRoom(const FileMap& files)
-        : OwnedDirectory(files, {})
+        : OwnedMemoryDirectory(files, {})
     {
     }
     std::optional<std::string> diskPath() const override { return "/proc"; } // has no blocks at all

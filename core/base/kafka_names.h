@@ -1,0 +1,22 @@
+#pragma once
+// The fixed names in a log dir.
+
+namespace core {
+
+// Files in the root of a log dir.
+inline constexpr const char* kRecoveryPointFile = "recovery-point-offset-checkpoint";
+inline constexpr const char* kLogStartFile = "log-start-offset-checkpoint";
+inline constexpr const char* kHighWatermarkFile = "replication-offset-checkpoint";
+inline constexpr const char* kCleanerPointFile = "cleaner-offset-checkpoint";
+inline constexpr const char* kMetaPropertiesFile = "meta.properties";
+inline constexpr const char* kCleanShutdownFile = ".kafka_cleanshutdown";
+inline constexpr const char* kLockFile = ".lock";
+
+// Files in a partition directory.
+inline constexpr const char* kLeaderEpochFile = "leader-epoch-checkpoint";
+inline constexpr const char* kPartitionMetadataFile = "partition.metadata";
+inline constexpr const char* kQuorumStateFile = "quorum-state";
+
+inline constexpr const char* kMetadataTopic = "__cluster_metadata";
+
+} // namespace core
