@@ -4,6 +4,7 @@ project(seglens VERSION 0.1.0 LANGUAGES CXX)
 option(SEGLENS_GUI "Build the desktop program (needs Qt 6)" ON)
 option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" ON)
 option(SEGLENS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
+option(SEGLENS_UNITY "Compile each folder as one translation unit" ON)
 set(SEGLENS_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
 set(SEGLENS_TEST_PREFIX "" CACHE STRING "What the names of all tests begin with")
 
@@ -14,14 +15,38 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
 find_program(SEGLENS_CCACHE ccache)
 if(SEGLENS_CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${SEGLENS_CCACHE})
+  # With paths relative to the checkout, all checkouts share the cache.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_ctime,include_file_mtime ${SEGLENS_CCACHE})
 endif()
+
+# Compiles the sources of each folder as one translation unit. Headers and their templates cost more than our own
+# code, and this way they are compiled once per folder.
+function(seglens_unity target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${SEGLENS_UNITY} UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  foreach(source IN LISTS sources)
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET folder FILENAME group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+endfunction()
+
+set(SEGLENS_STANDARD_HEADERS
+  <algorithm> <chrono> <functional> <map> <memory> <optional> <set> <span> <stop_token> <string> <variant> <vector>)
+# Qt's keyword "slots" would clash with the slots of an index in core's headers. These are options, not definitions,
+# so that only the compiler sees them: moc would lose all signals.
+set(SEGLENS_QT_KEYWORDS -DQT_NO_KEYWORDS -Dsignals=Q_SIGNALS -Demit=Q_EMIT)
 
 # What every target of the project is compiled with.
 add_library(seglens_options INTERFACE)
 target_include_directories(seglens_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_options(seglens_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast -Werror)
+  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast -Werror
+  -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
+  # In a unity build GCC takes every source file for a header.
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 target_compile_definitions(seglens_options INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH SEGLENS_VERSION="${PROJECT_VERSION}")
 if(SEGLENS_SANITIZE)
@@ -37,7 +62,7 @@ endif()
 
 add_subdirectory(core)
 if(SEGLENS_GUI)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Concurrent Charts Svg PrintSupport LinguistTools)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Concurrent Charts Svg LinguistTools)
   add_subdirectory(ui)
 endif()
 add_subdirectory(app)

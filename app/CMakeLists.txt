@@ -1,17 +1,25 @@
-file(GLOB_RECURSE SEGLENS_CLI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli*.cpp)
-list(FILTER SEGLENS_CLI_SOURCES EXCLUDE REGEX "cli_main\\.cpp$")
+file(GLOB_RECURSE SEGLENS_CLI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp)
+list(FILTER SEGLENS_CLI_SOURCES EXCLUDE REGEX "_main\\.cpp$")
 find_package(CLI11 REQUIRED)
 find_package(fmt REQUIRED)
-find_package(nlohmann_json REQUIRED)
 add_library(seglens_cli STATIC ${SEGLENS_CLI_SOURCES})
-target_link_libraries(seglens_cli PUBLIC seglens_core PRIVATE CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
+seglens_unity(seglens_cli)
+# CLI11 is slow to compile, and the one file that includes it rarely changes.
+set_source_files_properties(cli/frame/cli_arguments.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+target_compile_options(seglens_cli PRIVATE $<$<CONFIG:Release>:-O1>) # the loops are in core
+target_link_libraries(seglens_cli PUBLIC seglens_core PRIVATE CLI11::CLI11 fmt::fmt)
 add_executable(seglens cli/cli_main.cpp)
 target_link_libraries(seglens PRIVATE seglens_cli)
 
-# Writes shell completions and the man page anew from the tables of commands and options.
-add_executable(seglens_docs EXCLUDE_FROM_ALL cli/docs_main.cpp)
+# The man page and the shell completions are generated from the tables of commands and options.
+add_executable(seglens_docs cli/docs_main.cpp)
 target_link_libraries(seglens_docs PRIVATE seglens_cli)
-add_custom_target(docs COMMAND seglens_docs ${PROJECT_SOURCE_DIR}/packaging VERBATIM)
+set(share ${PROJECT_BINARY_DIR}/share)
+add_custom_command(TARGET seglens_docs POST_BUILD
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${share}/man ${share}/completions
+  COMMAND seglens_docs ${share}
+  VERBATIM)
+add_dependencies(seglens seglens_docs)
 
 if(SEGLENS_GUI)
   add_executable(seglens-gui gui/gui_main.cpp)

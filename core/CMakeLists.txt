@@ -11,6 +11,8 @@ find_library(SNAPPY_LIBRARY snappy REQUIRED)
 
 file(GLOB_RECURSE SEGLENS_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 add_library(seglens_core STATIC ${SEGLENS_CORE_SOURCES})
+seglens_unity(seglens_core)
+target_precompile_headers(seglens_core PRIVATE ${SEGLENS_STANDARD_HEADERS} <fmt/format.h>)
 target_link_libraries(seglens_core
   PUBLIC seglens_options
   PRIVATE PkgConfig::LZ4 PkgConfig::ZSTD PkgConfig::ISAL PkgConfig::ARCHIVE ${SNAPPY_LIBRARY} ZLIB::ZLIB fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)

@@ -10,9 +10,7 @@ foreach(file
   list(GET file 0 source)
   list(GET file 1 directory)
   list(GET file 2 name)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${source})
-    install(FILES ${source} DESTINATION ${directory} RENAME ${name} COMPONENT cli)
-  endif()
+  install(FILES ${PROJECT_BINARY_DIR}/share/${source} DESTINATION ${directory} RENAME ${name} COMPONENT cli)
 endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${PROJECT_SOURCE_DIR}/CHANGELOG.md
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/seglens COMPONENT cli)

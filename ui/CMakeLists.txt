@@ -1,13 +1,29 @@
 file(GLOB_RECURSE SEGLENS_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-qt_add_library(seglens_ui STATIC ${SEGLENS_UI_SOURCES} ${PROJECT_SOURCE_DIR}/resources/resources.qrc)
-set_target_properties(seglens_ui PROPERTIES AUTOMOC ON AUTORCC ON)
-target_link_libraries(seglens_ui PUBLIC seglens_core Qt6::Widgets Qt6::Concurrent Qt6::Charts Qt6::Svg Qt6::PrintSupport)
+qt_add_library(seglens_ui STATIC ${SEGLENS_UI_SOURCES})
+file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
+qt_add_resources(seglens_ui "icons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${icons})
+# AUTOMOC would have moc parse Qt's headers once for each of ours, which takes half a minute and adds nothing.
+file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.h)
+foreach(header IN LISTS headers)
+  set(moc ${CMAKE_CURRENT_BINARY_DIR}/${header}.moc.cpp)
+  cmake_path(GET moc PARENT_PATH folder)
+  file(MAKE_DIRECTORY ${folder})
+  add_custom_command(OUTPUT ${moc}
+    COMMAND Qt6::moc --no-notes -f ui/${header} ${CMAKE_CURRENT_SOURCE_DIR}/${header} -o ${moc}
+    DEPENDS ${header} VERBATIM)
+  target_sources(seglens_ui PRIVATE ${moc})
+endforeach()
+seglens_unity(seglens_ui)
+target_link_libraries(seglens_ui PUBLIC seglens_core Qt6::Widgets Qt6::Concurrent Qt6::Charts Qt6::Svg)
 # Where the demo partition is when the program runs from its build tree.
 set_source_files_properties(document/demo.cpp PROPERTIES COMPILE_DEFINITIONS
   SEGLENS_DEMO_SOURCE="${PROJECT_SOURCE_DIR}/resources/demo")
-# Qt's keyword "slots" would clash with the slots of an index in core's headers. The compiler alone is told: moc loses
-# all signals when it is.
-target_compile_options(seglens_ui PUBLIC "SHELL:-include ${CMAKE_CURRENT_SOURCE_DIR}/keywords.h")
+target_compile_options(seglens_ui PUBLIC ${SEGLENS_QT_KEYWORDS})
+# The window's time is spent in Qt and in core, so -O2 would only slow the build down.
+target_compile_options(seglens_ui PRIVATE $<$<CONFIG:Release>:-O1>)
+target_precompile_headers(seglens_ui PRIVATE ${SEGLENS_STANDARD_HEADERS}
+  <QAccessible> <QApplication> <QBoxLayout> <QDateTime> <QDir> <QFutureWatcher> <QHeaderView> <QKeyEvent> <QLabel>
+  <QLineEdit> <QPainter> <QPushButton> <QTableView> <QTimer> <QtConcurrentRun>)
 
 # The catalogues. `cmake --build --preset dev --target translations` brings them up to date with the sources: all
 # sentences for Chinese; for English those of the window that have a count (core has its own forms for one and many).

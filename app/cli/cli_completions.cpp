@@ -26,7 +26,7 @@ std::string choicesOf(const OptionSpec& option)
 }
 
 /// For a word in single quotes.
-std::string quoted(std::string_view text)
+std::string singleQuoted(std::string_view text)
 {
     std::string out = "'";
     for (const char c : text) {
@@ -64,7 +64,7 @@ std::string zshOption(const OptionSpec& option)
             spec += "(" + choicesOf(option) + ")";
         }
     }
-    return quoted(spec);
+    return singleQuoted(spec);
 }
 
 std::string fishOption(const CommandSpec& command, const OptionSpec& option)
@@ -74,11 +74,11 @@ std::string fishOption(const CommandSpec& command, const OptionSpec& option)
     if (option.path) {
         line += " -r -F";
     } else if (!option.choices.empty()) {
-        line += " -x -a " + quoted(choicesOf(option));
+        line += " -x -a " + singleQuoted(choicesOf(option));
     } else if (!option.isFlag()) {
         line += " -x";
     }
-    return line + " -d " + quoted(option.help) + "\n";
+    return line + " -d " + singleQuoted(option.help) + "\n";
 }
 
 } // namespace
@@ -156,7 +156,7 @@ std::string zshCompletion()
     std::string commands;
     std::string cases;
     for (const CommandSpec& command : commandSpecs()) {
-        commands += "        " + quoted(std::string(command.name) + ":" + zshText(command.help)) + "\n";
+        commands += "        " + singleQuoted(std::string(command.name) + ":" + zshText(command.help)) + "\n";
         cases += std::string("        ") + command.name + ")\n            _arguments \\\n";
         cases += "                '(- *)--help[Print this help and exit]' \\\n";
         for (const OptionSpec& option : command.options) {
@@ -203,7 +203,7 @@ std::string fishCompletion()
     for (const CommandSpec& command : commandSpecs()) {
         names += std::string(names.empty() ? "" : " ") + command.name;
         text += std::string("complete -c seglens -n __fish_use_subcommand -a ") + command.name + " -d " +
-                quoted(command.help) + "\n";
+                singleQuoted(command.help) + "\n";
     }
     text += "complete -c seglens -n '__fish_seen_subcommand_from " + names + "' -F\n";
     for (const CommandSpec& command : commandSpecs()) {

@@ -1,4 +1,4 @@
-// Writes the shell completions and the man page below a directory: seglens_docs packaging
+// Writes the shell completions and the man page below a directory: seglens_docs DIRECTORY
 
 #include <cstdio>
 #include <fstream>

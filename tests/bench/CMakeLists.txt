@@ -7,9 +7,9 @@ find_library(SNAPPY_LIBRARY snappy REQUIRED)
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 add_executable(seglens_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/tests/support/batch_builder.cpp
   ${PROJECT_SOURCE_DIR}/tests/living/living_broker.cpp)
-target_compile_definitions(seglens_bench PRIVATE SEGLENS_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+seglens_unity(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
-  seglens_core CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY})
+  seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY})
 
 add_test(NAME ${SEGLENS_TEST_PREFIX}bench.runs
   COMMAND seglens_bench --size 4 --repeats 1 --seglens $<TARGET_FILE:seglens> --kafka "")

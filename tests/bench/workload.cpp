@@ -23,7 +23,7 @@ constexpr int kTemplates = 32;
 constexpr std::size_t kBaseTimestampPos = 27;
 constexpr std::size_t kMaxTimestampPos = 35;
 constexpr std::size_t kCrcPos = 17;
-constexpr std::size_t kCoveredPos = 21;
+constexpr std::size_t kCrcCoveredPos = 21;
 constexpr std::size_t kBaseSequencePos = 53;
 constexpr std::int64_t kProducerId = 4000;
 
@@ -96,7 +96,7 @@ void place(test::ByteVector& batch, std::int64_t baseOffset, std::int64_t baseTi
     if (shape.producer) {
         core::storeBe<std::int32_t>(batch.data() + kBaseSequencePos, static_cast<std::int32_t>(baseOffset & INT32_MAX));
     }
-    core::storeBe<std::uint32_t>(batch.data() + kCrcPos, core::crc32c(core::Bytes(batch).subspan(kCoveredPos)));
+    core::storeBe<std::uint32_t>(batch.data() + kCrcPos, core::crc32c(core::Bytes(batch).subspan(kCrcCoveredPos)));
 }
 
 class Writer {

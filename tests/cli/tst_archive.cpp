@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Archives where a PATH is taken: every looking command says of one what it says of the directory.
 
 #include <QTemporaryDir>
@@ -15,6 +14,7 @@
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 
 namespace {
 
@@ -256,7 +256,7 @@ void TestArchive::whatIsNoArchiveIsSaid()
 
 void TestArchive::aStartNeedsOneLogDir()
 {
-    const std::string replicas = std::string(SEGLENS_TEST_DATA) + "/partitions/replicas.tar.zst";
+    const std::string replicas = test::dataDir() + "/partitions/replicas.tar.zst";
     const CliRun run = test::runCli({"preview", replicas});
     QCOMPARE(run.exitCode, 3);
     QVERIFY2(run.err.find("holds 3 log dirs; a start loads one") != std::string::npos, run.err.c_str());

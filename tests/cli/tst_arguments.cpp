@@ -17,7 +17,7 @@ using test::runCli;
 class TestArguments : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void helpListsTheCommands();
     void helpOfEachCommandListsItsOptions_data();
     void helpOfEachCommandListsItsOptions();

@@ -94,7 +94,7 @@ Json expectedRecord(const GoldenBatch& batch, const GoldenRecord& record)
 class TestBatches : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void batchesOfGoldens_data() { addLogGoldens(); }
     void batchesOfGoldens();
     void recordsOfGoldens_data() { addLogGoldens(); }

@@ -39,7 +39,7 @@ std::map<std::string, std::pair<std::string, std::int64_t>> snapshotOf(const fs:
 class TestChange : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void init();
     void checkOfAHealthyPartition();
     void checkTellsFindings();

@@ -24,7 +24,7 @@ std::string replica(int broker)
 class TestCompareCommand : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void sentencesComeFirst();
     void theDocument();
     void jsonLines();

@@ -1,20 +1,20 @@
-// Completions and man page: they are what the tables of options say, they name every option, and bash can use its own.
+// Completions and man page: they name every option, and bash can use its own.
 
 #include <QProcess>
 #include <QStandardPaths>
 #include <QtTest>
 
-#include "app/cli/cli_docs.h"
 #include "app/cli/frame/cli_options.h"
 #include "tests/support/bytes.h"
+#include "tests/support/paths.h"
 
 namespace {
 
-const std::string kPackaging = std::string(SEGLENS_SOURCE_DIR) + "/packaging/";
+const std::string kShare = test::buildDir() + "/share/";
 
-std::string kept(const char* file)
+std::string generated(const char* file)
 {
-    return test::asText(test::readFile(kPackaging + file));
+    return test::asText(test::readFile(kShare + file));
 }
 
 /// What bash offers for the last of the words.
@@ -25,7 +25,7 @@ QStringList offered(const QStringList& words)
                        "printf '%s\\n' \"${COMPREPLY[@]}\"");
     QProcess bash;
     bash.start(QStringLiteral("bash"), QStringList{QStringLiteral("-c"), script, QStringLiteral("bash"),
-                                                   QString::fromStdString(kPackaging + "completions/seglens.bash")} +
+                                                   QString::fromStdString(kShare + "completions/seglens.bash")} +
                                            words);
     bash.waitForFinished();
     return QString::fromUtf8(bash.readAllStandardOutput()).split(QChar(u'\n'), Qt::SkipEmptyParts);
@@ -41,29 +41,19 @@ QStringList words(const char* text)
 class TestDocs : public QObject {
     Q_OBJECT
 
-private slots:
-    void theKeptFilesAreTheGeneratedOnes();
+private Q_SLOTS:
     void everyLongOptionIsEverywhere();
     void bashCompletes_data();
     void bashCompletes();
     void theManPageHasNoFaults();
 };
 
-void TestDocs::theKeptFilesAreTheGeneratedOnes()
-{
-    const char* const advice = "build the target docs to write the files below packaging/ anew";
-    QVERIFY2(kept("completions/seglens.bash") == app::bashCompletion(), advice);
-    QVERIFY2(kept("completions/seglens.zsh") == app::zshCompletion(), advice);
-    QVERIFY2(kept("completions/seglens.fish") == app::fishCompletion(), advice);
-    QVERIFY2(kept("man/seglens.1") == app::manPage(), advice);
-}
-
 void TestDocs::everyLongOptionIsEverywhere()
 {
-    const std::string bash = kept("completions/seglens.bash");
-    const std::string zsh = kept("completions/seglens.zsh");
-    const std::string fish = kept("completions/seglens.fish");
-    QString man = QString::fromStdString(kept("man/seglens.1"));
+    const std::string bash = generated("completions/seglens.bash");
+    const std::string zsh = generated("completions/seglens.zsh");
+    const std::string fish = generated("completions/seglens.fish");
+    QString man = QString::fromStdString(generated("man/seglens.1"));
     man.replace(QStringLiteral("\\-"), QStringLiteral("-"));
     for (const app::CommandSpec& command : app::commandSpecs()) {
         QVERIFY2(man.contains(QStringLiteral(".SS %1\n").arg(QString::fromLatin1(command.name))), command.name);
@@ -104,9 +94,8 @@ void TestDocs::theManPageHasNoFaults()
         QSKIP("groff is not installed");
     }
     QProcess groff;
-    groff.start(QStringLiteral("groff"),
-                {QStringLiteral("-man"), QStringLiteral("-ww"), QStringLiteral("-z"), QStringLiteral("-Tutf8"),
-                 QString::fromStdString(kPackaging + "man/seglens.1")});
+    groff.start(QStringLiteral("groff"), {QStringLiteral("-man"), QStringLiteral("-ww"), QStringLiteral("-z"),
+                                          QStringLiteral("-Tutf8"), QString::fromStdString(kShare + "man/seglens.1")});
     groff.waitForFinished();
     QCOMPARE(QString::fromUtf8(groff.readAllStandardError()), QString());
 }

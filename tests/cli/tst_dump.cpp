@@ -22,7 +22,7 @@ std::string golden(const std::string& name)
 class TestDump : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void initTestCase() { std::filesystem::current_path(test::fixture("dump/odd") + "/data"); }
     void optionsOfKafkasTool_data();
     void optionsOfKafkasTool();

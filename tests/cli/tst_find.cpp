@@ -63,7 +63,7 @@ void verifyIs(const Json& found, const Known& known)
 class TestFind : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void initTestCase();
     void offsets();
     void timestamps();

@@ -67,7 +67,7 @@ const Json* childNamed(const Json& field, const std::string& name)
 class TestLook : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void infoOfAPartition();
     void infoOfALogDir();
     void infoOfAFile();

@@ -40,7 +40,7 @@ std::vector<std::vector<std::string>> lookingCommands(const std::string& dir, co
 class TestOutput : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void payloadsAreNeverShownUnasked();
     void everyDocumentSaysWhatWroteIt();
     void linesAreTheRowsOfTheDocument();

@@ -45,7 +45,7 @@ std::vector<std::string> opsOf(const Json& actions)
 class TestPreview : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void aCleanStart();
     void aCutIsALoss();
     void anAbortedStartTellsTheNext();

@@ -14,6 +14,7 @@
 #include "tests/cli/cli_run.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/partition_builder.h"
+#include "tests/support/paths.h"
 
 namespace {
 
@@ -31,7 +32,7 @@ ProcessRun runShell(const std::string& script)
     return {shell.exitCode(), shell.readAllStandardOutput(), shell.readAllStandardError()};
 }
 
-const std::string kProgram = SEGLENS_PROGRAM;
+const std::string kProgram = test::buildDir() + "/bin/seglens";
 
 /// A log that takes far longer to print than any test waits. Holes cost no disk.
 void writeBigLog(const std::filesystem::path& file, int copies)
@@ -73,7 +74,7 @@ QStringList manyLikeIt(const QString& partition, int count)
 class TestProcess : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void initTestCase();
     void aPipeThatClosesEndsQuietly_data();
     void aPipeThatClosesEndsQuietly();

@@ -36,7 +36,7 @@ QString sentence(const Json& finding)
 class TestProducerCases : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void init() { temporary_ = std::make_unique<QTemporaryDir>(); }
     void hangingTransaction();
     void transactionOfDeletedRecords();

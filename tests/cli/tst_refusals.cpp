@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What keeps a change from being made: each is one sentence and exit code 4, and no byte moves. Places that need mounts
 // are made in a mount namespace of a child process; where that is not allowed, their tests are skipped.
 

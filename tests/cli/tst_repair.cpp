@@ -46,7 +46,7 @@ bool has(const Json& findings, const std::string& id)
 class TestRepair : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void init();
     void recoverDoesWhatPreviewTells();
     void recoverSaysThatItCutsALog();

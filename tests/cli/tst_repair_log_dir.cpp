@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // `repair` of what `check` finds: of a whole log dir, of its root files, and of each finding by its id.
 
 #include <QTemporaryDir>

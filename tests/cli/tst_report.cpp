@@ -25,7 +25,7 @@ std::string logDir()
 
 class TestReport : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void writesWhatTheNameAsksFor_data();
     void writesWhatTheNameAsksFor();
     void jsonIsOneDocument();

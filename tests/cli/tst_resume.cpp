@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // `resume`, `place` and `history --drop`.
 
 #include <QTemporaryDir>

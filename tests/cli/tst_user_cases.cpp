@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What people doing this job ask, 55 cases: each as a small directory, and what the command line says about it at first
 // sight. A finding is looked for at the top of the output: id and place in the first line, the sentence in the second.
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The demo partition tells the story that resources/demo.md and the readme tell of it.
 
 #include <QTest>
@@ -12,12 +11,13 @@
 #include "core/segment/walk.h"
 #include "core/start/rebuild.h"
 #include "tests/support/bytes.h"
+#include "tests/support/paths.h"
 
 using core::Offset;
 
 namespace {
 
-const std::string kDemo = SEGLENS_SOURCE_DIR "/resources/demo";
+const std::string kDemo = test::sourceDir() + "/resources/demo";
 constexpr Offset kDamaged{1700};
 
 core::PartitionDir partition(const std::string& dir)

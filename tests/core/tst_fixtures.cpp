@@ -34,7 +34,7 @@ std::int64_t mtimeMs(const struct stat& file)
 class TestFixtures : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void partitionsKeepSizesAndTimes_data();
     void partitionsKeepSizesAndTimes();
     void everyInternalFixtureUnpacks();

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include "tests/support/paths.h"
 #include "tests/support/source_rules.h"
 
 using test::brokenRules;
@@ -11,7 +12,7 @@ using test::SourceFile;
 
 namespace {
 
-constexpr const char* kRoot = SEGLENS_SOURCE_DIR;
+const std::string kRoot = test::sourceDir();
 
 std::string joined(const std::vector<std::string>& lines)
 {
@@ -32,7 +33,7 @@ SourceFile withInclude(const std::string& path, const std::string& include)
 class TestSourceRules : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void theTreeKeepsTheRules();
     void theModulesFormNoCircle();
     void theTopLevelHoldsNothingElse();

@@ -16,6 +16,8 @@
 #include <unistd.h>
 #include <utility>
 
+#include "tests/support/paths.h"
+
 namespace fs = std::filesystem;
 using namespace std::chrono_literals;
 
@@ -304,7 +306,7 @@ std::string LivingBroker::output() const
 
 std::string LivingBroker::feed(const std::string& topics, const std::vector<std::string>& arguments) const
 {
-    std::vector<std::string> command = {SEGLENS_SOURCE_DIR "/tests/living/Feeder.java", bootstrap()};
+    std::vector<std::string> command = {test::sourceDir() + "/tests/living/Feeder.java", bootstrap()};
     command.insert(command.end(), arguments.begin(), arguments.end());
     const std::string output = home_ + "/feeder.log";
     Child feeder(java(command), output, topics);

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 #include "tests/support/change_bench.h"
 
 #include <filesystem>

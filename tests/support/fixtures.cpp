@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "tests/support/bytes.h"
+#include "tests/support/paths.h"
 
 namespace test {
 namespace fs = std::filesystem;
@@ -36,12 +37,12 @@ std::string withoutSuffix(const std::string& fileName)
 fs::path archiveOf(std::string_view name)
 {
     for (const std::string_view suffix : kSuffixes) {
-        fs::path path = fs::path(SEGLENS_TEST_DATA) / fmt::format("{}{}", name, suffix);
+        fs::path path = fs::path(test::dataDir()) / fmt::format("{}{}", name, suffix);
         if (fs::exists(path)) {
             return path;
         }
     }
-    throw std::runtime_error(fmt::format("no fixture {} in {}", name, SEGLENS_TEST_DATA));
+    throw std::runtime_error(fmt::format("no fixture {} in {}", name, test::dataDir()));
 }
 
 void run(const char* program, const QStringList& arguments)
@@ -122,8 +123,8 @@ std::string fixture(std::string_view name)
         return found->second;
     }
     const fs::path archive = archiveOf(name);
-    const fs::path place =
-        fs::path(SEGLENS_FIXTURE_DIR) / fmt::format("{}-{}", name, hashOf(textOf(archive)).toStdString());
+    const fs::path place = fs::path(test::buildDir() + "/tests/fixtures") /
+                           fmt::format("{}-{}", name, hashOf(textOf(archive)).toStdString());
     if (!fs::exists(place)) {
         unpack(archive, place);
     }
@@ -134,7 +135,7 @@ std::string fixture(std::string_view name)
 std::vector<std::string> fixtureNames(std::string_view group)
 {
     std::vector<std::string> names;
-    for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(SEGLENS_TEST_DATA) / group)) {
+    for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(test::dataDir()) / group)) {
         const std::string name = withoutSuffix(entry.path().filename().string());
         if (!name.empty()) {
             names.push_back(fmt::format("{}/{}", group, name));

@@ -7,6 +7,7 @@
 #include "core/health/check_log_dir.h"
 #include "core/io/lock.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 #include "ui/document/document.h"
 
 using namespace ui;
@@ -97,7 +98,7 @@ private:
     QString copyOfDemo()
     {
         const QString target = folder_.filePath(QString::number(++copies_));
-        test::copyTree(SEGLENS_SOURCE_DIR "/resources/demo", target.toStdString());
+        test::copyTree(test::sourceDir() + "/resources/demo", target.toStdString());
         return target;
     }
 

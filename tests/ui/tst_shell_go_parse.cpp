@@ -8,8 +8,6 @@ using namespace ui;
 using namespace Qt::StringLiterals;
 using Kind = GoTarget::Kind;
 
-Q_DECLARE_METATYPE(ui::GoTarget::Kind)
-
 class TestShellGoParse : public QObject {
     Q_OBJECT
 private Q_SLOTS:

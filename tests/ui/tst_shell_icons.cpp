@@ -29,7 +29,6 @@ int inked(const QImage& image)
 class TestShellIcons : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { Q_INIT_RESOURCE(resources); }
     void everyIconOfAnActionExists();
     void drawingsKeepTheRules_data();
     void drawingsKeepTheRules();

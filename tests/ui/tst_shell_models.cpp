@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 #include "ui/document/recent.h"
 #include "ui/partitions/partitions_model.h"
 #include "ui/window/files_model.h"
@@ -17,7 +18,7 @@ namespace {
 
 QString demo()
 {
-    return QStringLiteral(SEGLENS_SOURCE_DIR "/resources/demo");
+    return QString::fromStdString(test::sourceDir() + "/resources/demo");
 }
 
 void settle(const Document& document)

@@ -3,6 +3,8 @@
 #include <QXmlStreamReader>
 #include <QtTest>
 
+#include "tests/support/paths.h"
+
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -51,7 +53,7 @@ QList<Message> readCatalogue(const QString& path)
 
 QString catalogue(const char* language)
 {
-    return QStringLiteral(SEGLENS_SOURCE_DIR "/resources/i18n/app_%1.ts").arg(QLatin1String(language));
+    return QString::fromStdString(test::sourceDir() + "/resources/i18n/app_%1.ts").arg(QLatin1String(language));
 }
 
 /// %1 ... %9 that a sentence has, each once; "%n" for either kind of count.
@@ -131,7 +133,7 @@ void TestShellTranslations::everySentenceIsThere()
     const QString copy = folder.filePath(u"app_zh_CN.ts"_s);
     QVERIFY(QFile::copy(catalogue("zh_CN"), copy));
     QProcess lupdate;
-    const QString root = QStringLiteral(SEGLENS_SOURCE_DIR);
+    const QString root = QString::fromStdString(test::sourceDir());
     lupdate.start(tool, {u"-silent"_s, u"-I"_s, root, u"-extensions"_s, u"h,cpp"_s, u"-locations"_s, u"none"_s,
                          u"-no-ui-lines"_s, u"-tr-function-alias"_s, u"QT_TRANSLATE_NOOP+=CORE_TEXT"_s,
                          u"-tr-function-alias"_s, u"QT_TRANSLATE_N_NOOP+=CORE_TEXT_N"_s, root + u"/core"_s,

@@ -31,7 +31,6 @@ private Q_SLOTS:
 
 void TestShellWords::initTestCase()
 {
-    Q_INIT_RESOURCE(resources);
     ui::setLanguage(u"en"_s);
 }
 

@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 #include "ui/window/main_window.h"
 #include "ui/window/program.h"
 
@@ -21,7 +22,7 @@ public:
         settings.clear();
         settings.setValue(QStringLiteral("language"), QStringLiteral("en"));
         settings.setValue(QStringLiteral("theme"), 1); // light
-        copyTree(SEGLENS_SOURCE_DIR "/resources/demo", demo().toStdString());
+        copyTree(test::sourceDir() + "/resources/demo", demo().toStdString());
         program_ = std::make_unique<ui::Program>();
     }
     ~WindowBench() { delete window_; }

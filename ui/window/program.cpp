@@ -8,17 +8,10 @@
 #include "ui/look/words.h"
 #include "ui/window/main_window.h"
 
-/// A resource file in a static library is only linked in when somebody asks for it; outside any namespace by Qt's rule.
-static void initResources()
-{
-    Q_INIT_RESOURCE(resources);
-}
-
 namespace ui {
 
 Program::Program()
 {
-    initResources();
     applyStyle();
     applyPreferences();
     connect(&preferences_, &Preferences::changed, this, &Program::applyPreferences);

@@ -9,7 +9,7 @@ namespace core {
 
 namespace {
 
-constexpr Column kProducerColumns[] = {
+constexpr Column kProducerListColumns[] = {
     {"path", "PATH", Align::Left, true},
     {"dir", "PARTITION", Align::Left, true},
     {"producerId", "PRODUCER"},
@@ -87,7 +87,7 @@ std::string dayName(std::int64_t day)
 
 std::span<const Column> producerColumns()
 {
-    return kProducerColumns;
+    return kProducerListColumns;
 }
 
 void fillProducerRow(Row& row, const RowOrigin& origin, const ProducerUse& use, TimestampMs now)

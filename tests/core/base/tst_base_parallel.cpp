@@ -40,7 +40,7 @@ bool cancelled(const Status& status)
 
 class TestBaseParallel : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void ordered_data();
     void ordered();
     void valuesAreHandedOn();

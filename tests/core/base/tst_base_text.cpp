@@ -20,7 +20,7 @@ constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
 
 class TestBaseText : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void argumentsFillPlaces();
     void countsChooseTheForm();
     void argumentsOfEachKind();

@@ -27,7 +27,7 @@ constexpr std::int64_t kMax64 = std::numeric_limits<std::int64_t>::max();
 
 class TestBaseValues : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void varints_data();
     void varints();
     void varlongs_data();

@@ -136,7 +136,7 @@ ArchiveMember file(const std::string& path, const std::string& words)
 class TestIoArchive : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void everyFormatGivesTheBytes_data();
     void everyFormatGivesTheBytes();
     void whatIsNotPackedIsReadInPlace_data();

@@ -43,7 +43,7 @@ private:
     const std::vector<std::byte> old_ = test::ofText("old content");
     const std::vector<std::byte> new_ = std::vector<std::byte>(700'000, std::byte{5});
 
-private slots:
+private Q_SLOTS:
     void init()
     {
         temporary_ = std::make_unique<QTemporaryDir>();

@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 class TestIoCopy : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void init();
     void contentsTimesAndModesAreKept();
     void holesStayHoles();

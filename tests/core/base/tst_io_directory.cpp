@@ -99,7 +99,7 @@ private:
         return std::ranges::all_of(made, [](const core::Status& status) { return bool(status); }) ? overlay : nullptr;
     }
 
-private slots:
+private Q_SLOTS:
     void initTestCase()
     {
         files_["meta.properties"] = test::ofText("version=1\n");

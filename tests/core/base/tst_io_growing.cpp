@@ -22,7 +22,7 @@ std::vector<std::byte> noise(std::size_t size, std::uint32_t seed)
 class GrowingContentTest : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     static void comesBack_data()
     {
         QTest::addColumn<quint64>("size");

@@ -68,7 +68,7 @@ private:
     std::string dir_;
     std::string file_;
 
-private slots:
+private Q_SLOTS:
     void init()
     {
         temporary_ = std::make_unique<QTemporaryDir>();

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <fcntl.h>
 #include <fstream>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <thread>
@@ -52,7 +53,7 @@ private:
     QTemporaryDir temporary_;
     std::string path(const std::string& name) const { return temporary_.path().toStdString() + "/" + name; }
 
-private slots:
+private Q_SLOTS:
     void aFileThatShrinksWhileReadGivesZeros()
     {
         const std::string file = path("shrinks");
@@ -167,7 +168,7 @@ private slots:
         const pid_t child = ::fork();
         if (child == 0) {
             ::setenv("SEGLENS_TEST_FAULT", handled ? "handled" : "plain", 1);
-            ::execl("/proc/self/exe", "tst_io_mapping", file.c_str(), nullptr);
+            ::execl("/proc/self/exe", "core_tests", "io_mapping", file.c_str(), nullptr);
             ::_exit(98);
         }
         int status = 0;
@@ -181,8 +182,6 @@ private slots:
         }
     }
 };
-
-#include <sys/mman.h>
 
 // The process that otherFaultsReachThePreviousHandler() starts.
 static int faultOutside(const char* file, bool handled)

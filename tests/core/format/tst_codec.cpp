@@ -116,7 +116,7 @@ void codecRows()
 class TestCodec : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     // Every client wrote the same 200 records, one batch each; the batch without a codec holds the answer.
     void everyClientsEncoderGivesTheSameRecords()
     {

@@ -21,7 +21,7 @@ void setSize(std::vector<std::byte>& entry, std::int32_t size)
 
 class TestFormatBatch : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void recordBatch();
     void abortMarkerHeader();
     void emptyBatchHeader();

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What files are by their content: every file that a broker wrote, and files that were mixed up.
 
 #include <QtTest>

@@ -44,7 +44,7 @@ Field controlTree(int type, const Blob& value)
 
 class TestFormatControl : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void kraftControlRecords();
     void kraftSnapshotAsDumped();
     void leaderChangeOfVersion1();

@@ -67,7 +67,7 @@ Field treeOf(const Blob& entry)
 
 class TestFormatFields : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void tablesTileTheirStructures();
     void recordBatch();
     void recordsOfABatch();

@@ -8,10 +8,6 @@
 
 using namespace core;
 
-Q_DECLARE_METATYPE(core::FileKind)
-Q_DECLARE_METATYPE(core::FileState)
-Q_DECLARE_METATYPE(std::optional<std::int64_t>)
-
 namespace {
 
 using Base = std::optional<std::int64_t>;
@@ -23,7 +19,7 @@ constexpr bool kBreaks = true;
 
 class TestFormatFileName : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void names_data();
     void names();
     void snapshotEpochs();

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Index files and producer snapshots.
 
 #include <QDirIterator>

@@ -92,7 +92,7 @@ std::string textOf(const std::optional<Bytes>& bytes)
 
 class TestFormatRecord : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void threeRecords();
     void markers();
     void controlTypes();

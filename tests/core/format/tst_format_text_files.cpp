@@ -43,7 +43,7 @@ std::string valueOf(const char* file, const char* key)
 
 class TestFormatTextFiles : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void offsetCheckpoint();
     void leaderEpochCheckpoint();
     void checkpointFaults_data();

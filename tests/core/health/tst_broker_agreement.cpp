@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What findings say the broker will do, against the predicted start, and against what brokers of eight releases did.
 
 #include <QTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // A small partition cut at every byte and flipped at every byte: nothing crashes, and no damage that a checksum or a
 // length shows passes for health.
 

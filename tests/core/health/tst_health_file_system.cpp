@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Findings about leftovers and the file system (health checks 11): each row by its own damage, and nothing else with
 // it.
 

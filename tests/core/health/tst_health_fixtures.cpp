@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Healthy data of real brokers, 0.9 to 4.4: nothing worse than information is found, and what is odd is named normal.
 // Then the same data, damaged.
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Leader epochs of batches against each other and against leader-epoch-checkpoint.
 
 #include <QtTest/QtTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Damage of logs: each case gives exactly its finding, at its byte, with the severity that the start gives it.
 
 #include <QTemporaryDir>

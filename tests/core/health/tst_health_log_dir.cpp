@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Findings about topic ids, root files, the names of directories, (health checks 9 and 10):
 // each row by its own damage, and nothing else with it.
 

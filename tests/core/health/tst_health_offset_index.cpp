@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Damage of offset indexes: each case gives exactly its finding, at its byte. A built partition of three segments has
 // an index with several entries in each.
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The offset ledger, the segment set and what a batch header says alone: each damage gives exactly its finding.
 
 #include <QtTest/QtTest>

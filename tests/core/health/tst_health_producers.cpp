@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Batches of producers and transactions that are not as they should be, made in the log of a real broker.
 
 #include <QtTest/QtTest>

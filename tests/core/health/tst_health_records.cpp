@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Checks that read records: batches whose checksum is right and whose records are not.
 
 #include <QtTest/QtTest>

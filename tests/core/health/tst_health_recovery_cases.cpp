@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Findings about logs against what brokers did with the same files: what is said to keep a broker from starting did so,
 // and what nobody damaged raises nothing.
 

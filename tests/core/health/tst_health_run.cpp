@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // How a check runs: what streams when, what is left out, what an unreadable file or a stop leads to.
 
 #include <QtTest/QtTest>

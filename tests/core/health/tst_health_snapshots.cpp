@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Damage of producer snapshots, made in the files of a real broker: each gives exactly its finding, at its place.
 
 #include <QtTest/QtTest>

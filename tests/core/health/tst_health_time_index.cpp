@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Damage of time indexes: each case gives exactly its finding, at its byte.
 
 #include <QTemporaryDir>

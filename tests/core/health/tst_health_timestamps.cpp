@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Timestamps against time retention: which segment is named, which record decides, and from when it goes.
 
 #include <QtTest/QtTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What people meet is told at first sight: the finding that explains it comes first.
 
 #include <QtTest/QtTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Words and orders: severities, verdict, the registry of checks.
 
 #include <QtTest/QtTest>

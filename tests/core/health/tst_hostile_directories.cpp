@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Directories as nobody wants to meet them: very many segments, names and kinds of entries that Kafka never makes,
 // files that may not be read, files that are mostly holes. Each does what the person who opens it would expect.
 

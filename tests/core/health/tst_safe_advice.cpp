@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Advice that would lose data if it were wrong: aborting a transaction, emptying a KRaft node, starting a short
 // replica.
 
@@ -11,6 +10,7 @@
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 
 using core::Offset;
 using core::Severity;
@@ -135,8 +135,8 @@ void TestSafeAdvice::missingProducerCountsOnlyInACompleteTopic()
 // Kafka 4.4.0 rolled this transaction back ten seconds after it started on these files.
 void TestSafeAdvice::demoTransactionIsLeftToTheCoordinator()
 {
-    FileMap files = test::loadLogDir(SEGLENS_SOURCE_DIR "/resources/demo", "orders-0");
-    files.merge(test::loadLogDir(SEGLENS_SOURCE_DIR "/resources/demo", "__transaction_state-0"));
+    FileMap files = test::loadLogDir(test::sourceDir() + "/resources/demo", "orders-0");
+    files.merge(test::loadLogDir(test::sourceDir() + "/resources/demo", "__transaction_state-0"));
     const auto result = test::checked(files, "orders-0", {.now = core::TimestampMs{1'800'000'000'000}});
     QVERIFY(result.only(kOpenTransaction).harmless);
     QVERIFY(!offersAbort(result.only(kOpenTransaction)));

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Two copies of a log held against each other: replicas of a real cluster, and copies built to part in every way.
 
 #include <QtTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Copies of a log of which one is damaged, or both; whatever is in them, a comparison ends, and says so.
 
 #include <QtTest>

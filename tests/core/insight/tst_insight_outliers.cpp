@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Records unlike the others: named where the others agree, and never on data that is merely mixed.
 
 #include <QtTest>

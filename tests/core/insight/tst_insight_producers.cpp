@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Who wrote into a log: producer ids and styles of real and built partitions.
 
 #include <QtTest>

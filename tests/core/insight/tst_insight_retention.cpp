@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What retention deletes and why segments were closed: built partitions by arithmetic, real ones by what their brokers
 // were told and did.
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Counting different values, and statistics of built partitions.
 
 #include <QtTest>

@@ -120,7 +120,7 @@ DumpOptions optionsOf(const std::string& text)
 class TestReportDump : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void goldens_data();
     void goldens();
     void internalTopics_data();

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Reports as pages: what is in them, that nothing in the files can break them, and that every word of theirs can be put
 // into another language.
 

@@ -51,7 +51,7 @@ std::string written(OutputFormat format, const std::function<void(DocumentWriter
 class TestReportText : public QObject {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void bytesAsJavaReadsThem_data();
     void bytesAsJavaReadsThem();
     void jsonStrings_data();

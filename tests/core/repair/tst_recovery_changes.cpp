@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The plan of any change of a log dir: its steps, their order, the hand-over to the next start; and that carrying it
 // out gives the overlay, and taking it back what was there.
 

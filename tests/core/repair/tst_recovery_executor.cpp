@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Carrying out a plan and taking it back: refusals, attributes, and what undo will not do.
 
 #include <QTemporaryDir>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Failures and kills at every system call of a repair and of its undoing, and two repairs at once.
 
 #include <QTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The journal of a change: what is written is read again, by this version and every later one; damage is noticed.
 
 #include <QTemporaryDir>

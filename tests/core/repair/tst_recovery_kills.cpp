@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // A repair with every kind of step, failing or killed at each of its system calls: what is left can be taken back, and,
 // once all new contents are written, ended. Undo and resume are killed likewise.
 

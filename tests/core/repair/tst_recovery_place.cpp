@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // A copy takes the place of the original, and gives it back.
 
 #include <QTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Planning a rebuild: which files it would write, which it leaves alone, and why.
 
 #include <QTemporaryDir>

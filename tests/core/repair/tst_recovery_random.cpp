@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Random damage, a random repair of it, and the process killed at a random call: afterwards the log dir is what it was,
 // or what was planned. SEGLENS_ROUNDS sets the number of rounds (200), SEGLENS_SEED the first round's seed, so that a
 // failure can be seen again: it is printed.

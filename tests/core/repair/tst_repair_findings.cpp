@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // One repair out of findings, on every damaged log dir that was seen at a broker's start: what it mends is not found
 // again, and no start is worse off afterwards.
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Repairs of header fields, permissions, times, names and sizes, on disk: found, planned, carried out, not found again,
 // and taken back byte for byte.
 

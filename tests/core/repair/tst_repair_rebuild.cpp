@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Transaction indexes and producer snapshots made anew, against what the brokers' own recoveries left.
 
 #include <QTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // A swap that a crash left is finished as brokers finished it when they started.
 
 #include <QTest>

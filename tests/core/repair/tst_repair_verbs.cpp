@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Verbs that change logs and what hangs on them: each result is checked again, and a broker's next start must lose
 // nothing more of it.
 

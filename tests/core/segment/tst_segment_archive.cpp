@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Which log dir, partition dir or file an archive means; and that every real fixture reads as its unpacked self.
 
 #include <QTemporaryDir>

@@ -32,7 +32,7 @@ BuiltBatch sized(std::size_t size, std::int64_t base, std::int64_t last, std::in
 
 class TestSegmentBuilder : public QObject {
     Q_OBJECT
-private slots:
+private Q_SLOTS:
     void encodesTheVectorOfMagic2();
     void encodesMarkersAndEmptyBatches();
     void encodesLegacyMessages();

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // What a path names: log dir, partition dir or file, by content and name.
 
 #include <QTemporaryDir>

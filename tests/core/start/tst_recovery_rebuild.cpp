@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // Rebuilt indexes against what brokers of 0.11 to 4.4 wrote in recovery, byte for byte.
 
 #include <QTest>

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The predicted start beyond the observed cases: what is asked for, what a log dir can hold besides, and bytes that
 // nobody wrote in good faith.
 

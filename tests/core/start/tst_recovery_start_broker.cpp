@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The predicted start of a log dir: who the broker is, what it may write, and how much room it has (spec: start-up 2,
 // 2.6, 3.4).
 

@@ -1,4 +1,3 @@
-#define QT_NO_KEYWORDS // an index has slots
 // The predicted start of a broker in its cluster: its metadata log, its other log dirs, partitions that the cluster
 // does not want, and settings of topics (spec: start-up 2.2f, 2.7, 3.10, 10).
 

@@ -1,0 +1,16 @@
+# Writes the translation unit UNIT for the suites SOURCES (see suites.cmake).
+set(includes "#include <QTest>" "#include <memory>" "#include \"tests/suites.h\"")
+set(suites "")
+foreach(source IN LISTS SOURCES)
+  file(READ ${source} text)
+  string(REGEX MATCHALL "\n#include (<[^>]+>|\"[^\"]+\\.h\")" own "\n${text}")
+  list(APPEND includes ${own})
+  get_filename_component(stem ${source} NAME_WE)
+  string(REGEX REPLACE "^tst_" "" name ${stem})
+  file(RELATIVE_PATH path ${ROOT} ${source})
+  string(APPEND suites
+    "namespace ${stem} {\n#include \"${path}\"\nconst test::Suite kThisSuite(\"${name}\", main);\n}\n")
+endforeach()
+list(REMOVE_DUPLICATES includes)
+list(JOIN includes "\n" includes)
+file(WRITE ${UNIT} "${includes}\n\n${suites}")
