@@ -5,6 +5,8 @@
 #include <functional>
 #include <stop_token>
 
+#include "core/base/clock.h"
+
 namespace core {
 
 struct RunContext {
@@ -12,6 +14,7 @@ struct RunContext {
     std::function<void(std::uint64_t done, std::uint64_t total)> progress =
         {};               // bytes; may be empty; called by one thread at a time
     unsigned threads = 0; // 0: all cores. Output never depends on it
+    Clock clock = systemTime;
 
     bool stopRequested() const { return stop.stop_requested(); }
     void report(std::uint64_t done, std::uint64_t total) const

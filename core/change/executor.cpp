@@ -1,6 +1,5 @@
 #include "core/change/executor.h"
 
-#include <chrono>
 #include <filesystem>
 
 #include "core/base/escape.h"
@@ -13,12 +12,6 @@
 namespace core {
 
 namespace {
-
-std::int64_t nowMs()
-{
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-}
 
 class Execution {
 public:
@@ -193,7 +186,7 @@ Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRo
             return refusalOf(line);
         }
     }
-    Result<Journal> journal = describeChange(plan, root, nowMs(), context);
+    Result<Journal> journal = describeChange(plan, root, context.clock().value, context);
     if (!journal) {
         return journal.error();
     }

@@ -194,7 +194,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
         effective.transactionLog =
             std::make_shared<TransactionLog>(std::vector{partition.directory}, options.cluster.get(), runContext);
     }
-    CheckContext context(partition, effective, sink);
+    CheckContext context(partition, effective, runContext.clock(), sink);
     const bool recordsOnly = effective.depth == Depth::Decode && options.recordsOnly;
     if (!recordsOnly) {
         glanceAtFiles(context);

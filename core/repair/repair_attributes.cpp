@@ -1,7 +1,6 @@
 // Owner, mode and time of files (health checks 10 and 11); bytes stay.
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -82,8 +81,6 @@ void lockPermissionsStep(RepairWork& work)
 
 void modifiedTimesStep(RepairWork& work)
 {
-    using namespace std::chrono;
-    const auto nowMs = [] { return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count(); };
     for (const Segment& segment : work.partition().segments) {
         bool legacy = false;
         const WalkSummary summary =
@@ -97,7 +94,7 @@ void modifiedTimesStep(RepairWork& work)
             work.omit(segment.base, segment.log.name,
                       {{CORE_TEXT("core", "No record of segment %1 has a timestamp, so nothing tells its time.")},
                        {arg::offset(segment.base.value)}});
-        } else if (legacy && newest > nowMs()) { // nor can every file system hold it
+        } else if (legacy && newest > work.run().clock().value) { // nor can every file system hold it
             work.omit(segment.base, segment.log.name,
                       {{CORE_TEXT("core", "The newest record of segment %1 is of the future, %2, so its time is of no "
                                           "use.")},

@@ -81,10 +81,11 @@ bool Checked::has(const std::string& id) const
     return std::ranges::find(findings, id, &core::Finding::id) != findings.end();
 }
 
-Checked checked(const core::PartitionDir& partition, const core::CheckOptions& options)
+Checked checked(const core::PartitionDir& partition, const core::CheckOptions& options, const core::Clock& clock)
 {
     Checked out;
     core::RunContext context;
+    context.clock = clock;
     context.threads = 1;
     const core::Result<core::CheckScanned> scanned = core::checkPartition(
         partition, options, context, [&](core::Finding finding) { out.findings.push_back(std::move(finding)); });

@@ -28,7 +28,8 @@ struct Checked {
 };
 
 /// Throws std::runtime_error where the check ends with an error.
-Checked checked(const core::PartitionDir& partition, const core::CheckOptions& options = {});
+Checked checked(const core::PartitionDir& partition, const core::CheckOptions& options = {},
+                const core::Clock& clock = core::systemTime);
 Checked checked(const FileMap& files, const std::string& dir, const core::CheckOptions& options = {});
 
 /// Options with settings by Kafka's names: {{"index.interval.bytes", "512"}}.

@@ -14,7 +14,7 @@ class HealthText {
     Q_DECLARE_TR_FUNCTIONS(ui::HealthWords)
 };
 
-//: stands between facts of one line
+// stands between facts of one line
 const QString kDot = QStringLiteral(" · ");
 
 QString fileOf(const core::Finding& finding)

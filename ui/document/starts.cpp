@@ -5,7 +5,6 @@
 #include <QSettings>
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/io/disk_place.h"
 #include "core/start/release_rules.h"
@@ -41,9 +40,7 @@ core::StartOptions optionsFor(const core::Directory& logDir, const std::string& 
     options.settings = settings;
     options.kind = kind;
     options.onlyDir = dir;
-    options.now = core::TimestampMs{
-        std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
-            .count()};
+    options.now = core::systemTime();
     return options;
 }
 

@@ -1,7 +1,6 @@
 #include "ui/plan/plan_work.h"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <map>
 
@@ -33,9 +32,7 @@ core::StartOptions startOptions(const PlanSource& source)
     options.settings = source.settings;
     options.kind = source.start;
     options.onlyDir = source.partition->dir;
-    options.now = core::TimestampMs{
-        std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
-            .count()};
+    options.now = core::systemTime();
     return options;
 }
 

@@ -365,13 +365,22 @@ CommandSpec checkSpec()
                                output(), threads()})};
 }
 
+Options startupTime()
+{
+    return {
+        {.name = "now",
+         .value = "T",
+         .target = &Arguments::now,
+         .help = "The time of the startup, which decides whether producers have expired (default: the current time)"}};
+}
+
 CommandSpec previewSpec()
 {
     return {.name = "preview",
             .help = "Tell what a broker does to the files at its next start",
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({brokerStart(), failOn(), release(), config(), output(), threads()})};
+            .options = joined({brokerStart(), startupTime(), failOn(), release(), config(), output(), threads()})};
 }
 
 CommandSpec reportSpec()
@@ -420,7 +429,8 @@ CommandSpec recoverSpec()
             .help = "Do now what a broker would do to the files at its next start",
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({brokerStart(), intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined(
+                {brokerStart(), startupTime(), intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec repairSpec()

@@ -1,6 +1,5 @@
 #include "app/cli/frame/cli_start_options.h"
 
-#include <chrono>
 #include <sstream>
 
 #include "app/cli/frame/cli_settings.h"
@@ -54,9 +53,10 @@ std::optional<core::StartOptions> startOptionsOf(Session& session)
     core::StartOptions options;
     options.settings = *settings;
     options.kind = startKindOf(arguments.start);
-    options.now = core::TimestampMs{
-        std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
-            .count()};
+    options.now = core::systemTime();
+    if (!readNow(session, options.now)) {
+        return std::nullopt;
+    }
     if (!arguments.topicIds.empty()) {
         options.topicIds = topicIdsOf(session, arguments.topicIds);
         if (!options.topicIds) {

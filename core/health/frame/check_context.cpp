@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <utility>
 
 #include "core/base/kafka_names.h"
@@ -62,11 +61,13 @@ Tri usesKraftBy(const RootState& root, const Release& release)
     return release >= Release{4, 0, 0, 0} ? Tri::Yes : release < Release{3, 3, 0, 0} ? Tri::No : Tri::Unknown;
 }
 
-CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& options, const FindingSink& sink)
+CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
+                           const FindingSink& sink)
     : partition_(partition)
     , options_(options)
     , sink_(sink)
     , start_(startKind(partition, options))
+    , wallClock_(wallClock.value)
 {
     brokerUid_ = options.brokerUid;
     const std::optional<std::string> path =
@@ -76,8 +77,6 @@ CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& op
             brokerUid_ = status->uid;
         }
     }
-    using namespace std::chrono;
-    wallClock_ = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
     if (options.now) {
         now_ = *options.now;
         return;

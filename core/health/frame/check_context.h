@@ -38,7 +38,8 @@ Tri usesKraftBy(const RootState& root, const Release& release);
 
 class CheckContext {
 public:
-    CheckContext(const PartitionDir& partition, const CheckOptions& options, const FindingSink& sink);
+    CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
+                 const FindingSink& sink);
 
     const PartitionDir& partition() const { return partition_; }
     const Settings& settings() const { return options_.settings; }

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <chrono>
 #include <map>
 #include <span>
 
@@ -40,9 +39,7 @@ public:
     Result<Report> make(const std::string& path)
     {
         report_.path = escapeName(path);
-        report_.madeMs =
-            std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
-                .count();
+        report_.madeMs = context_.clock().value;
         report_.depth = options_.check.depth;
         report_.settings = options_.check.settings;
         report_.payload = options_.payload;

@@ -97,7 +97,8 @@ test::Checked checkedAfter(const RepairOutcome& outcome, const std::string& dir,
     if (!partition) {
         throw std::runtime_error(partition.error().detail);
     }
-    return test::checked(partition.value(), options);
+    // 2026-11-30, the day on which the broker wrote these cases. Their records carry timestamps of the next day.
+    return test::checked(partition.value(), options, [] { return core::TimestampMs{1'796'079'600'000}; });
 }
 
 /// Offsets that can be read, batch by batch.
