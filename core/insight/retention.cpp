@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/insight/given_setting.h"
 #include "core/segment/walk.h"
 
@@ -130,7 +131,7 @@ private:
             }
             return;
         }
-        const bool sizeFirst = settings_.release >= Release{3, 0, 0, 0};
+        const bool sizeFirst = rulesOf(settings_.release).sizeRetentionFirst;
         if (sizeFirst) {
             deleteWhile(RetentionRule::LogStart, [&](const SegmentFate& fate) { return isBelowStart(fate); });
             deleteBySize();

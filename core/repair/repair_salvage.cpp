@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/release_rules.h"
 #include "core/format/file_name.h"
 #include "core/format/record.h"
 #include "core/io/growing_content.h"
@@ -279,12 +280,12 @@ private:
         RebuildRequest request;
         request.settings = request_.settings;
         for (const IndexKind kind : {IndexKind::TxnIndex, IndexKind::Snapshot}) {
-            if (request.settings.release >= Release{0, 11, 0, 0}) {
+            if (rulesOf(request.settings.release).producerStates) {
                 request.kinds.insert(kind);
             }
         }
         rebuildStep(work_, request);
-        if (request.settings.release >= Release{0, 11, 0, 0}) {
+        if (rulesOf(request.settings.release).producerStates) {
             leaderEpochsStep(work_, EpochSource::Batches);
         }
         if (!firstChanged_) {

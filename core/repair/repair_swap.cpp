@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/release_rules.h"
 #include "core/format/file_name.h"
 #include "core/repair/one_partition.h"
 #include "core/repair/repair_steps.h"
@@ -13,7 +14,6 @@ namespace core {
 
 namespace {
 
-constexpr Release kRenamesAlone{3, 0, 0, 0};
 constexpr Sentence kByRecover{
     CORE_TEXT("core", "Release %1 recovers what it swaps in; recover does that, with the rest of a start.")};
 
@@ -26,7 +26,7 @@ bool isOfSwap(const StartAction& action)
 
 void finishSwapStep(RepairWork& work)
 {
-    if (work.settings().release < kRenamesAlone) {
+    if (rulesOf(work.settings().release).swaps != ReleaseRules::Swaps::RenameAll) {
         refuse({kByRecover, {arg::words(releaseText(work.settings().release))}});
     }
     StartOptions options;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_finder.h"
@@ -124,7 +125,7 @@ void rebuildSnapshots(RepairWork& work, Offset from)
     RebuildRequest request;
     request.kinds = {IndexKind::Snapshot};
     request.settings = work.settings();
-    if (request.settings.release >= Release{0, 11, 0, 0}) {
+    if (rulesOf(request.settings.release).producerStates) {
         rebuildStep(work, request, from);
     }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/release_rules.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk.h"
 
@@ -11,8 +12,6 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kMostLogBytes = std::numeric_limits<std::int32_t>::max(); // what a broker can open
-constexpr Release kTimeIndexSince{0, 10, 1, 0};
-constexpr Release kProducersSince{0, 11, 0, 0};
 
 constexpr IndexKindInfo kKinds[] = {
     {IndexKind::OffsetIndex,
@@ -99,12 +98,12 @@ bool hasIndexKind(IndexKind kind, const Release& release)
     case IndexKind::OffsetIndex:
         return true;
     case IndexKind::TimeIndex:
-        return release >= kTimeIndexSince;
+        return rulesOf(release).timeIndexes;
     case IndexKind::TxnIndex:
     case IndexKind::Snapshot:
         break;
     }
-    return release >= kProducersSince;
+    return rulesOf(release).producerStates;
 }
 
 Result<SegmentIndexes> segmentIndexes(const PartitionDir& partition, const Segment& segment, const Settings& settings,

@@ -7,11 +7,11 @@
 #include <unordered_map>
 #include <vector>
 
+#include "core/base/release_rules.h"
 #include "core/format/batch.h"
 #include "core/format/index.h"
 #include "core/format/producer_snapshot.h"
 #include "core/segment/decode.h"
-#include "core/start/release_rules.h"
 
 namespace core {
 

@@ -1,12 +1,11 @@
 #include "core/start/segment_rebuild.h"
 
+#include "core/base/release_rules.h"
 #include "core/format/index.h"
 
 namespace core {
 
 namespace {
-
-constexpr Release kLastOffsetsSince{2, 0, 0, 0}; // before, entries held first offsets and nothing checked their range
 
 } // namespace
 
@@ -43,7 +42,7 @@ IndexWriter::Stop IndexWriter::offerTime(TimestampMs timestamp, Offset offset, C
 SegmentRebuild::SegmentRebuild(Bytes log, Offset base, const Settings& settings)
     : log_(log)
     , base_(base)
-    , lastOffsets_(settings.release >= kLastOffsetsSince)
+    , lastOffsets_(rulesOf(settings.release).entriesHoldLastOffsets)
     , interval_(settings.indexIntervalBytes > 0 ? static_cast<std::uint64_t>(settings.indexIntervalBytes) : 0)
     , writer_(base, settings.segmentIndexBytes)
     , end_(base)

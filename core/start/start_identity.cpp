@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/payload/cluster_settings.h"
 
 namespace core {
@@ -10,8 +11,6 @@ namespace core {
 namespace {
 
 constexpr const char* kIdentitySection = "2.2";
-constexpr Release kKraftAlone{3, 3, 0, 0}; // what a log dir without meta.properties is taken for
-constexpr Release kZookeeperGone{4, 0, 0, 0};
 
 StartFailure stops(Text reason)
 {
@@ -35,7 +34,7 @@ void readFile(const Directory& logDir, const Release& release, StartIdentity& id
     identity.kraft = version == "1";
     if (!version.empty()) {
         identity.zookeeper =
-            version == "0" && release < kZookeeperGone; // a cluster that came from there keeps its files
+            version == "0" && !rulesOf(release).kraftOnly; // a cluster that came from there keeps its files
     }
     identity.nodeId = nodeIdOf(meta);
     identity.clusterId = textOf("cluster.id");
@@ -54,7 +53,7 @@ bool isReserved(const std::string& directoryId)
 StartIdentity identityOf(const Directory& logDir, const Release& release)
 {
     StartIdentity identity;
-    identity.zookeeper = release < kKraftAlone;
+    identity.zookeeper = !rulesOf(release).kraftReady;
     const Result<std::vector<DirEntry>> entries = logDir.list("");
     if (!entries) {
         return identity;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/start/release_rules.h"
+#include "core/base/release_rules.h"
 #include "core/start/start.h"
 
 namespace core {

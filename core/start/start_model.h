@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/release_rules.h"
 #include "core/io/path_status.h"
-#include "core/start/release_rules.h"
 #include "core/start/start.h"
 
 namespace core {

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "core/base/release_rules.h"
 #include "core/io/disk_place.h"
-#include "core/start/release_rules.h"
 #include "ui/document/document.h"
 
 namespace ui {
@@ -17,8 +17,6 @@ namespace {
 constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
 constexpr std::uint64_t kLargeBytes = std::uint64_t{1} << 30;
 constexpr int kMostRemembered = 50;
-/// Before, a broker is of ZooKeeper's kind unless its files say otherwise.
-constexpr core::Release kKraftAlone{4, 0, 0, 0};
 
 const core::PartitionStart* partitionOf(const core::StartPrediction* prediction)
 {
@@ -28,7 +26,7 @@ const core::PartitionStart* partitionOf(const core::StartPrediction* prediction)
 /// Whether both start alike whatever they find.
 bool startAlike(const core::Release& a, const core::Release& b)
 {
-    return (a < kKraftAlone) == (b < kKraftAlone) && core::rulesOf(a) == core::rulesOf(b);
+    return core::rulesOf(a) == core::rulesOf(b);
 }
 
 core::StartOptions optionsFor(const core::Directory& logDir, const std::string& dir, const core::Settings& settings,

@@ -100,7 +100,7 @@ private:
         if (!status || permits(status->uid, status->mode, user_, Access::Write | Access::Search)) {
             return;
         }
-        const bool empties = context_.release() >= Release{4, 0, 0, 0} && context_.start() == StartKind::Unclean;
+        const bool empties = context_.rules().ioIsInvalidOffset && context_.start() == StartKind::Unclean;
         Finding finding =
             context_.make("fs-dir-not-writable", empties ? Severity::Loss : Severity::Offline, nullptr, {});
         finding.sentence =

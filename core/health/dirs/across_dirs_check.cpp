@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_state.h"
@@ -12,8 +13,6 @@
 namespace core {
 
 namespace {
-
-constexpr Release kKraftAlone{4, 0, 0, 0};
 
 struct Where {
     std::size_t logDir = 0;
@@ -35,7 +34,7 @@ public:
         mismatchedMeta();
         duplicateIds();
         duplicatePartitions();
-        if (options_.settings.release >= kTopicIds) {
+        if (rulesOf(options_.settings.release).topicIds) {
             copiedPartitions();
             topicIds();
         }
@@ -72,7 +71,7 @@ private:
             std::ranges::any_of(logDirs_, [](const LogDirFacts& each) { return each.root->meta.has_value(); });
         for (std::size_t i = 0; i < logDirs_.size(); ++i) {
             if (!logDirs_[i].root->known || logDirs_[i].root->meta ||
-                (!others && options_.settings.release < kKraftAlone)) {
+                (!others && !rulesOf(options_.settings.release).kraftOnly)) {
                 continue;
             }
             const bool isThere = std::ranges::any_of(logDirs_[i].root->files, [](const NamedFile& file) {
@@ -269,7 +268,7 @@ private:
             return;
         }
         const Release& release = options_.settings.release;
-        const bool stray = release >= kStrayRenamed;
+        const bool stray = rulesOf(release).strays == ReleaseRules::Strays::Renamed;
         Finding finding = makeRootFinding("pmeta-id-mismatch", stray ? Severity::Loss : Severity::Wrong, partition.dir,
                                           kPartitionMetadataFile);
         const ClusterTopic* const named = options_.cluster->topicNamed(partition.name->topic);

@@ -13,8 +13,4 @@ void glanceAccess(CheckContext& context);
 /// Where nothing is walked: the log end as a glance finds it, against the checkpoints and the marker.
 void glanceCheckpoints(CheckContext& context);
 
-inline constexpr Release kTopicIds{2, 8, 0, 0};
-
-inline constexpr Release kStrayRenamed{3, 7, 1, 0};
-
 } // namespace core

@@ -11,18 +11,16 @@ namespace core {
 
 namespace {
 
-constexpr Release kStrayFails{3, 3, 0, 0};
-constexpr Release kMissingStops{3, 7, 0, 0};
-
 Severity severityOfMissing(const CheckContext& context)
 {
-    if (context.usesKraft() != Tri::Yes || context.release() < kStrayFails) {
+    if (context.usesKraft() != Tri::Yes || context.rules().missingTopicId == ReleaseRules::MissingTopicId::IsNothing) {
         return Severity::Info;
     }
-    if (context.release() >= kStrayRenamed) {
+    if (context.rules().missingTopicId == ReleaseRules::MissingTopicId::IsStray) {
         return Severity::Loss;
     }
-    return context.release() >= kMissingStops ? Severity::Fatal : Severity::Degraded;
+    return context.rules().missingTopicId == ReleaseRules::MissingTopicId::StopsStart ? Severity::Fatal
+                                                                                      : Severity::Degraded;
 }
 
 void reportMissing(CheckContext& context)
@@ -124,7 +122,7 @@ void reportEmpty(CheckContext& context)
 void glancePartitionMetadata(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
-    if (!partition.name || context.release() < kTopicIds) {
+    if (!partition.name || !context.rules().topicIds) {
         return;
     }
     const auto find = [&](FileState state) {

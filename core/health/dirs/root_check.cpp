@@ -9,6 +9,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/health/frame/index_findings.h"
 #include "core/io/path_status.h"
 
@@ -16,9 +17,6 @@ namespace core {
 
 namespace {
 
-constexpr Release kMarkerHasEpoch{3, 7, 0, 0};
-constexpr Release kFaultTakesOffline{1, 0, 0, 0};
-constexpr Release kNumberFormatLeaks{3, 1, 0, 0};
 constexpr std::uint64_t kSlackBytes = std::uint64_t{16} << 20;
 constexpr std::uint64_t kUnknownRoom = std::numeric_limits<std::uint64_t>::max();
 constexpr std::size_t kMany = 3;
@@ -91,8 +89,8 @@ private:
 
     void malformed(const CheckpointFile& each, const NamedFile& found, const TextFileFault& fault)
     {
-        const bool swallowed = release() < kFaultTakesOffline ||
-                               (each.readAtStart && fault.numberFormat && release() >= kNumberFormatLeaks);
+        const bool swallowed = !rulesOf(release()).ioTakesDirOffline ||
+                               (each.readAtStart && fault.numberFormat && rulesOf(release()).numberFormatLeaks);
         Finding finding =
             makeRootFinding("ck-malformed", swallowed ? Severity::Degraded : Severity::Offline, {}, each.name);
         finding.sentence = sentence(CORE_TEXT("core", "Line %1 of %2 cannot be read: %3"),
@@ -162,7 +160,7 @@ private:
 
     void marker()
     {
-        if (!root_.marker || root_.marker->brokerEpoch || release() < kMarkerHasEpoch ||
+        if (!root_.marker || root_.marker->brokerEpoch || !rulesOf(release()).markerHasBrokerEpoch ||
             usesKraftBy(root_, release()) != Tri::Yes) {
             return;
         }
@@ -267,7 +265,7 @@ private:
         }
         // The index files have holes: what lacks room for all of them can still start, what has no room at all cannot.
         const bool full = room < kSlackBytes;
-        const bool empties = full && release() >= Release{4, 0, 0, 0} && !root_.cleanMarker;
+        const bool empties = full && rulesOf(release()).ioIsInvalidOffset && !root_.cleanMarker;
         const Severity severity = empties ? Severity::Loss : full ? Severity::Offline : Severity::Info;
         Finding finding = makeRootFinding("fs-disk-full", severity, {}, {});
         finding.sentence =

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
 #include "core/io/path_status.h"
 
 namespace core {
@@ -58,7 +59,8 @@ Tri usesKraftBy(const RootState& root, const Release& release)
     if (version != nullptr) {
         return *version == "0" ? Tri::No : Tri::Yes;
     }
-    return release >= Release{4, 0, 0, 0} ? Tri::Yes : release < Release{3, 3, 0, 0} ? Tri::No : Tri::Unknown;
+    const ReleaseRules rules = rulesOf(release);
+    return rules.kraftOnly ? Tri::Yes : rules.kraftReady ? Tri::Unknown : Tri::No;
 }
 
 CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
@@ -116,7 +118,7 @@ Tri CheckContext::recovers(const Segment& segment) const
 
 bool CheckContext::startRecoversMissingIndex() const
 {
-    return release() < Release{1, 1, 0, 0} || release() >= Release{2, 3, 0, 0};
+    return rules_.missingIndexRecovers;
 }
 
 bool CheckContext::isMarkedDelete() const

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/release_rules.h"
 #include "core/health/frame/check_options.h"
 #include "core/segment/walk.h"
 
@@ -44,6 +45,7 @@ public:
     const PartitionDir& partition() const { return partition_; }
     const Settings& settings() const { return options_.settings; }
     const Release& release() const { return options_.settings.release; }
+    const ReleaseRules& rules() const { return rules_; }
     Depth depth() const { return options_.depth; }
 
     /// The setting was given, by any of its names; otherwise it is Kafka's default.
@@ -53,7 +55,7 @@ public:
     /// The next start validates the segment's log and rebuilds its indexes (start-up 3.3, 3.4).
     Tri recovers(const Segment& segment) const;
     /// Up to 2.2 a start looks at index contents and rebuilds what it finds wrong (indexes 1.3).
-    bool startChecksIndexes() const { return release() < Release{2, 3, 0, 0}; }
+    bool startChecksIndexes() const { return rules_.indexCheck != ReleaseRules::IndexCheck::TxnIndexOnly; }
     /// A log without .index is recovered at load; 1.1 to 2.2 make an empty index instead (start-up 10).
     bool startRecoversMissingIndex() const;
     bool isMarkedDelete() const;
@@ -140,6 +142,7 @@ private:
     const PartitionDir& partition_;
     const CheckOptions& options_;
     const FindingSink& sink_;
+    ReleaseRules rules_ = rulesOf(release());
     StartKind start_ = StartKind::Unknown;
     bool compactionSeen_ = false;
     std::optional<std::uint32_t> brokerUid_;

@@ -36,7 +36,7 @@ void reportSize(CheckContext& context, const Segment& segment, const OffsetIndex
 
 void reportFullEmpty(CheckContext& context, const Segment& segment, std::uint64_t indexBytes)
 {
-    const bool blocksRolls = context.release() < Release{1, 1, 0, 0};
+    const bool blocksRolls = context.rules().rollsEmptySegment;
     Finding finding =
         indexFinding(context, "idx-full-empty-segment", blocksRolls ? Severity::Degraded : Severity::Info, segment);
     addEvidence(finding, CORE_TEXT("core", "Index size"), "fileSize", arg::size(static_cast<std::int64_t>(indexBytes)));
@@ -88,7 +88,7 @@ void reportLastEntry(CheckContext& context, const Segment& segment, const Offset
     addEvidence(finding, CORE_TEXT("core", "Byte of the entry"), "entryPosition", arg::byte(last.position));
     addEvidence(finding, CORE_TEXT("core", "Base offset"), "baseOffset", arg::offset(segment.base.value));
     // Since 2.0 the check of old releases takes an equal offset for good (KAFKA-7076).
-    const bool seenByOld = below || context.release() < Release{2, 0, 0, 0};
+    const bool seenByOld = below || !context.rules().lastEntryMayEqualBase;
     tellBrokerAboutIndex(context, segment, seenByOld ? OldStart::Repairs : OldStart::Ignores, finding);
     context.report(std::move(finding));
 }
@@ -353,7 +353,7 @@ void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetI
         context.report(std::move(finding));
         return;
     }
-    const OldStart oldStart = context.release() < Release{2, 0, 0, 0} ? OldStart::Repairs : OldStart::Ignores;
+    const OldStart oldStart = !context.rules().lastEntryMayEqualBase ? OldStart::Repairs : OldStart::Ignores;
     if (!segment.isActive()) {
         Finding finding = indexFinding(context, "idx-zero-tail-inactive", Severity::Degraded, segment);
         finding.sentence =

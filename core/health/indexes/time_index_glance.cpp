@@ -98,7 +98,7 @@ void glanceTimeIndex(CheckContext& context, const Segment& segment)
 
 bool knowsTimeIndex(const CheckContext& context)
 {
-    return context.release() >= Release{0, 10, 1, 0};
+    return context.rules().timeIndexes;
 }
 
 void glanceTimeIndexes(CheckContext& context)

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/release_rules.h"
 #include "core/health/frame/index_findings.h"
-#include "core/start/release_rules.h"
 
 namespace core {
 
@@ -88,7 +88,7 @@ void reportBelowStart(CheckContext& context, const EpochEntry& first)
 
 bool knowsLeaderEpochs(const CheckContext& context)
 {
-    return context.release() >= Release{0, 11, 0, 0};
+    return context.rules().producerStates;
 }
 
 bool isLeaderEpochFileUsable(const PartitionDir& partition)

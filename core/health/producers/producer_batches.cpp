@@ -169,7 +169,7 @@ void ProducerBatches::reportEpochs()
     if (fault.places.empty()) {
         return;
     }
-    const bool throws = context_.release() < Release{2, 5, 0, 0};
+    const bool throws = context_.rules().oldMarkerEpochThrows;
     const bool aborts = throws && context_.recovers(*segment_) == Tri::Yes;
     const TextArg before = arg::number(fault.was);
     Finding finding =

@@ -15,7 +15,6 @@ namespace {
 
 constexpr std::size_t kHeaderBytes = fixedBytes(kSnapshotHeader);
 constexpr std::size_t kEntryBytes = fixedBytes(kSnapshotEntry);
-constexpr Release kOneForEachSegment{2, 8, 0, 0};
 
 Finding snapshotFinding(const CheckContext& context, const char* id, Severity severity, const SnapshotFile& file)
 {
@@ -93,7 +92,7 @@ bool isNotNeeded(CheckContext& context, const SnapshotFile& file, bool newest, O
                      {name, arg::offset(logStart.value)});
         return true;
     }
-    if (!newest && context.release() >= kOneForEachSegment && context.partition().segment(file.offset) == nullptr) {
+    if (!newest && context.rules().straySnapshotsPruned && context.partition().segment(file.offset) == nullptr) {
         reportNormal(context, "psnap-stray", file,
                      CORE_TEXT("core", "Normal: the producer snapshot %1 is that of an earlier stop, and belongs to no "
                                        "segment."),
@@ -105,7 +104,7 @@ bool isNotNeeded(CheckContext& context, const SnapshotFile& file, bool newest, O
 
 void checkMissing(CheckContext& context, const std::vector<SnapshotFile>& files, Offset logStart)
 {
-    if (files.empty() || context.release() < kOneForEachSegment || context.isMarkedDelete()) {
+    if (files.empty() || !context.rules().straySnapshotsPruned || context.isMarkedDelete()) {
         return;
     }
     const auto has = [&](Offset base) { return std::ranges::find(files, base, &SnapshotFile::offset) != files.end(); };

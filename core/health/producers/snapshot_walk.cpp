@@ -340,7 +340,7 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
         return;
     }
     // From 2.8 on snapshots that belong to no segment go first, but for the newest one at the end of the log.
-    const bool pruned = context_.release() >= Release{2, 8, 0, 0};
+    const bool pruned = context_.rules().straySnapshotsPruned;
     const bool any = std::ranges::any_of(files_, [&](const SnapshotFile& file) {
         return !pruned || context_.partition().segment(file.offset) != nullptr ||
                (&file == &files_.back() && file.offset >= segments.back().base);

@@ -30,7 +30,7 @@ void reportSize(CheckContext& context, const Segment& segment, const TxnIndexVie
 void reportVersion(CheckContext& context, const Segment& segment, TxnEntryList list)
 {
     const bool highByte = static_cast<std::int8_t>(static_cast<std::uint16_t>(list.first.entry.version) >> 8) > 0;
-    const bool isRead = highByte || context.release() >= Release{4, 4, 0, 0};
+    const bool isRead = highByte || context.rules().txnVersionIsTwoBytes;
     const bool recoveredFirst = !segment.index && context.startRecoversMissingIndex();
     const bool aborts = isRead && !recoveredFirst;
     Finding finding = txnIndexFinding(context, "xidx-bad-version", aborts ? Severity::Fatal : Severity::Wrong, segment);
@@ -179,7 +179,7 @@ TxnEntryFault txnEntryFault(const TxnEntry& entry, const Segment& segment)
 
 bool knowsProducers(const CheckContext& context)
 {
-    return context.release() >= Release{0, 11, 0, 0};
+    return context.rules().producerStates;
 }
 
 Finding txnIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)

@@ -125,7 +125,7 @@ void TxnIndexWalk::compareStable(const Slot& slot, const TxnEntry& expected)
     }
     if (stored < expected.lastStableOffset) {
         // Up to 1.1 a recovery could store the offset of a transaction that was long finished (start-up 10).
-        if (context_.compacted() != Tri::Yes && context_.release() >= Release{2, 0, 0, 0}) {
+        if (context_.compacted() != Tri::Yes && context_.rules().stableOffsetOfOthers) {
             addStable(at_.stableLow, slot, expected.lastStableOffset);
         }
         return;

@@ -1,4 +1,4 @@
-#include "core/start/release_rules.h"
+#include "core/base/release_rules.h"
 
 namespace core {
 
@@ -33,6 +33,14 @@ ReleaseRules rulesOf(const Release& release)
     rules.producerStates = since(0, 11);
     rules.topicIds = since(2, 8);
 
+    rules.kraftReady = since(3, 3);
+    rules.kraftOnly = since(4, 0);
+
+    rules.rollsEmptySegment = !since(1, 1);
+    rules.oldMarkerEpochThrows = !since(2, 5);
+    rules.sizeRetentionFirst = since(3, 0);
+
+    rules.markerHasBrokerEpoch = since(3, 7);
     rules.markerConsumedFirst = since(2, 8);
     rules.failedStart = !since(2, 8) || since(4, 0) ? ReleaseRules::FailedStart::LeavesAsIs
                         : since(3, 6)               ? ReleaseRules::FailedStart::RestoresMarker
@@ -68,6 +76,7 @@ ReleaseRules rulesOf(const Release& release)
     rules.warmIndexSearch = since(2, 1);
     rules.searchByBaseOffset = since(4, 1);
 
+    rules.entriesHoldLastOffsets = since(2, 0);
     rules.overflowSplits = since(2, 0);
     rules.epochsInEveryRecovery = since(3, 0);
     rules.indexEntriesPerBatch = indexesEachBatch(release);

@@ -13,7 +13,17 @@ struct ReleaseRules {
     bool producerStates = true; // .txnindex, .snapshot, leader-epoch-checkpoint, log-start-offset-checkpoint
     bool topicIds = true;       // partition.metadata
 
+    // Cluster metadata.
+    bool kraftReady = true; // KRaft is meant for production
+    bool kraftOnly = true;  // there is no ZooKeeper mode
+
+    // In service.
+    bool rollsEmptySegment = false;    // a full index rolls even an empty segment
+    bool oldMarkerEpochThrows = false; // replaying a transaction marker with an old epoch fails
+    bool sizeRetentionFirst = true;    // retention.bytes is applied before retention.ms
+
     // Log dir.
+    bool markerHasBrokerEpoch = true;
     bool markerConsumedFirst = true; // else it goes after everything was loaded
     enum class FailedStart : std::uint8_t {
         WritesMarker,   // ZooKeeper: it shuts down in order and writes the marker, had there been one or not
@@ -68,6 +78,7 @@ struct ReleaseRules {
     bool searchByBaseOffset = true;
 
     // Recovery.
+    bool entriesHoldLastOffsets = true; // else first offsets, and nothing checks their range
     bool overflowSplits = true;
     bool epochsInEveryRecovery = true; // else only in that of unflushed segments
     bool indexEntriesPerBatch = true;  // of an append; else one for all its batches
