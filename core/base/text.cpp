@@ -1,5 +1,6 @@
 #include "core/base/text.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <fmt/format.h>
@@ -131,28 +132,37 @@ std::string english(const TextArg& arg)
     return {};
 }
 
+std::string fillIn(std::string_view pattern, const Text& text, const std::function<std::string(const TextArg&)>& format)
+{
+    std::string out;
+    while (!pattern.empty()) {
+        const char next = pattern[0] == '%' && pattern.size() > 1 ? pattern[1] : '\0';
+        const std::size_t close = pattern[0] == '{' ? pattern.find('}', 2) : std::string_view::npos;
+        const auto named = close == std::string_view::npos
+                               ? text.args.end()
+                               : std::ranges::find(text.args, pattern.substr(1, close - 1), &TextArg::key);
+        std::size_t used = 2;
+        if (named != text.args.end()) {
+            out += format(*named);
+            used = close + 1;
+        } else if (next == 'n' && text.count) {
+            out += format(arg::count(*text.count));
+        } else if (next >= '1' && next <= '9' && static_cast<std::size_t>(next - '1') < text.args.size()) {
+            out += format(text.args[static_cast<std::size_t>(next - '1')]);
+        } else {
+            out += pattern[0];
+            used = 1;
+        }
+        pattern.remove_prefix(used);
+    }
+    return out;
+}
+
 std::string english(const Text& text)
 {
     const bool one = text.count == 1 && text.sentence.one[0] != '\0';
-    std::string out;
-    for (std::string_view rest = one ? text.sentence.one : text.sentence.many; !rest.empty();) {
-        if (rest[0] == '%' && rest.size() > 1) {
-            const char what = rest[1];
-            if (what == 'n' && text.count) {
-                out += fmt::format("{}", *text.count);
-                rest.remove_prefix(2);
-                continue;
-            }
-            if (what >= '1' && what <= '9' && static_cast<std::size_t>(what - '1') < text.args.size()) {
-                out += english(text.args[static_cast<std::size_t>(what - '1')]);
-                rest.remove_prefix(2);
-                continue;
-            }
-        }
-        out += rest[0];
-        rest.remove_prefix(1);
-    }
-    return out;
+    return fillIn(one ? text.sentence.one : text.sentence.many, text,
+                  [](const TextArg& each) { return english(each); });
 }
 
 } // namespace core

@@ -6,11 +6,13 @@
 // Sentences are marked where they are written, so that lupdate finds them:
 //     CORE_TEXT("core", "The last batch is torn: %1 of %2 bytes were written.")
 //     Sentence{CORE_TEXT_N("core", "%n records are lost."), "%n record is lost."}   // many, one
-// %1..%9 are the arguments in order; %n is the count.
+// %1..%9 are the arguments in order, {key} is the argument with that key, and %n is the count.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #define CORE_TEXT(context, sentence) sentence
@@ -39,6 +41,7 @@ struct TextArg {
     Kind kind = Kind::Number;
     std::int64_t number = 0;
     std::string text = {};
+    std::string_view key = {}; // of a named placeholder; a literal
     friend bool operator==(const TextArg&, const TextArg&) = default;
 };
 
@@ -71,6 +74,11 @@ TextArg path(const std::string& raw); // a name that is not escaped yet
 TextArg fileSize(std::uint64_t bytes);
 TextArg words(std::string value);
 } // namespace arg
+
+/// `pattern`, the text's sentence in any language, with its placeholders replaced. What is inserted is not scanned
+/// again.
+std::string fillIn(std::string_view pattern, const Text& text,
+                   const std::function<std::string(const TextArg&)>& format);
 
 /// The sentence in English, arguments in the C locale: digits without grouping, sizes as "N bytes", times as
 /// "2023-11-14 22:13:20.000 UTC".

@@ -8089,6 +8089,50 @@
         <source>%1 is not inside a log directory, so it is left in place.</source>
         <translation>%1 不在日志目录中，因此保留原位。</translation>
     </message>
+    <message>
+        <source>Startup fails on this.</source>
+        <translation>此问题会导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Startup takes the log dir offline.</source>
+        <translation>启动时该日志目录会离线。</translation>
+    </message>
+    <message>
+        <source>Startup discards data because of this.</source>
+        <translation>启动时会因此丢弃数据。</translation>
+    </message>
+    <message>
+        <source>Startup after a clean shutdown does not check this.</source>
+        <translation>正常关闭后的启动不会检查此项。</translation>
+    </message>
+    <message>
+        <source>Startup leaves this unchanged.</source>
+        <translation>启动不会改变此状态。</translation>
+    </message>
+    <message>
+        <source>Startup repairs this.</source>
+        <translation>启动时会自动修复。</translation>
+    </message>
+    <message>
+        <source>The broker expects this state.</source>
+        <translation>对 broker 而言这是正常状态。</translation>
+    </message>
+    <message>
+        <source>A broker wrote, truncated or deleted the file during the check. This is not a sign of corruption.</source>
+        <translation>检查期间 broker 写入、截断或删除了该文件。这并不表示文件已损坏。</translation>
+    </message>
+    <message>
+        <source>{file} changed while it was read. Findings about it may be out of date.</source>
+        <translation>{file} 在读取期间发生了变化，相关检查结果可能已过时。</translation>
+    </message>
+    <message>
+        <source>The running broker is not affected.</source>
+        <translation>运行中的 broker 不受影响。</translation>
+    </message>
+    <message>
+        <source>Run the check again.</source>
+        <translation>请重新检查。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

@@ -56,14 +56,13 @@ QString catalogue(const char* language)
     return QString::fromStdString(test::sourceDir() + "/resources/i18n/app_%1.ts").arg(QLatin1String(language));
 }
 
-/// %1 ... %9 that a sentence has, each once; "%n" for either kind of count.
+/// %1 ... %9 and {key} that a sentence has, each once; "%n" for either kind of count.
 QStringList placeholders(const QString& sentence)
 {
-    static const QRegularExpression form(u"%(L?n|[1-9])"_s);
+    static const QRegularExpression form(u"(?|%L?(n|[1-9])|(\\{\\w+\\}))"_s);
     QStringList found;
     for (auto match = form.globalMatch(sentence); match.hasNext();) {
         QString one = match.next().captured(1);
-        one.remove(u'L');
         if (!found.contains(one)) {
             found.push_back(one);
         }

@@ -110,28 +110,9 @@ QString Wording::text(const core::Text& text) const
     if (text.empty()) {
         return {};
     }
-    const QString sentence = this->sentence(text);
-    QString filled;
-    filled.reserve(sentence.size() + 32);
-    // One pass, so that a file name with "%1" in it is not taken for a placeholder.
-    for (qsizetype at = 0; at < sentence.size(); ++at) {
-        const QChar next = at + 1 < sentence.size() ? sentence[at + 1] : QChar();
-        if (sentence[at] == QLatin1Char('%') && next == QLatin1Char('n')) {
-            filled += count(text.count.value_or(0));
-            ++at;
-            continue;
-        }
-        if (sentence[at] == QLatin1Char('%') && next >= QLatin1Char('1') && next <= QLatin1Char('9')) {
-            const auto number = static_cast<std::size_t>(next.digitValue() - 1);
-            if (number < text.args.size()) {
-                filled += this->text(text.args[number]);
-            }
-            ++at;
-            continue;
-        }
-        filled += sentence[at];
-    }
-    return filled;
+    return QString::fromStdString(core::fillIn(sentence(text).toStdString(), text, [this](const core::TextArg& arg) {
+        return this->text(arg).toStdString();
+    }));
 }
 
 QString Wording::count(std::int64_t count) const

@@ -2,6 +2,7 @@
 // One row of the catalogue of health checks: what does not depend on the case at hand. A family of checks keeps its
 // rows in one table; check_registry.cpp joins the tables.
 
+#include <initializer_list>
 #include <span>
 
 #include "core/health/catalogue/finding.h"
@@ -22,6 +23,34 @@ struct CheckInfo {
 std::span<const CheckInfo> allChecks();
 const CheckInfo* findCheck(std::string_view id);
 
+using FactKind = TextArg::Kind;
+
+/// A value that the check supplies. The row's texts refer to it as {key}.
+struct FactSpec {
+    const char* key = "";
+    FactKind kind = FactKind::Number;
+    const char* label = nullptr; // CORE_TEXT. With a label the fact is listed as evidence, in JSON under its key
+};
+
+struct FixSpec {
+    RepairVerb verb = RepairVerb::None;
+    bool automatic = false;    // deterministic and lossless
+    const char* how = nullptr; // CORE_TEXT
+    const char* loses = "";    // CORE_TEXT
+};
+
+/// What a finding says. A variant replaces the members that it sets.
+struct FindingText {
+    const char* variant = "";
+    Sentence message = {};
+    const char* cause = nullptr; // CORE_TEXT
+    /// Expected until the startup prediction says otherwise. Normal marks a healthy state, which needs no fix.
+    std::optional<BrokerEffect> effect = {};
+    /// CORE_TEXT: what happens while the broker runs. What happens at startup comes from the prediction.
+    const char* inService = nullptr;
+    FixSpec fix = {};
+};
+
 struct CheckRow {
     CheckInfo info;
     const char* cause = "";             // CORE_TEXT: likely causes
@@ -29,6 +58,9 @@ struct CheckRow {
     bool automatic = false;
     const char* how = "";   // CORE_TEXT
     const char* loses = ""; // CORE_TEXT
+    std::initializer_list<FactSpec> facts = {};
+    FindingText text = {};
+    std::initializer_list<FindingText> variants = {};
 };
 
 std::span<const CheckRow> readingRows();

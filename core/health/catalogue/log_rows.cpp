@@ -133,14 +133,17 @@ const CheckRow kLogRows[] = {
 };
 
 const CheckRow kReadingRows[] = {
-    {{"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
-      CORE_TEXT("core", "A broker was writing, truncating or deleting the file meanwhile, so what was found may not be "
-                        "how it is now. It says nothing about the data."),
-      "health checks 0"},
-     CORE_TEXT("core", "A broker is running on this directory."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Read it again.")},
+    {.info = {"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
+              CORE_TEXT(
+                  "core",
+                  "A broker wrote, truncated or deleted the file during the check. This is not a sign of corruption."),
+              "health checks 0"},
+     .facts = {{"bytes", FactKind::Size, CORE_TEXT("core", "Bytes read")}},
+     .text = {.message = {CORE_TEXT("core", "{file} changed while it was read. Findings about it may be out of date.")},
+              .cause = CORE_TEXT("core", "A broker is running on this directory."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The running broker is not affected."),
+              .fix = {.how = CORE_TEXT("core", "Run the check again.")}}},
 };
 
 } // namespace

@@ -241,6 +241,25 @@ Finding CheckContext::makeOfRoot(std::string_view id, Severity severity, const s
     return finding;
 }
 
+FindingDraft CheckContext::draft(std::string_view id, Severity severity, const Segment* segment,
+                                 const std::string& file) const
+{
+    FindingDraft finding(id, severity);
+    if (segment != nullptr) {
+        finding.segment = segment->base;
+    }
+    finding.dir = partition_.dir;
+    finding.file = file;
+    return finding;
+}
+
+FindingDraft CheckContext::draftOfRoot(std::string_view id, Severity severity, const std::string& file) const
+{
+    FindingDraft finding = draft(id, severity, nullptr, file);
+    finding.lineOf = std::exchange(finding.dir, {});
+    return finding;
+}
+
 void CheckContext::report(Finding finding)
 {
     reported_.emplace(finding.id, finding.file); // also where nobody asked: another row may hang on it

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/release_rules.h"
+#include "core/health/catalogue/finding_draft.h"
 #include "core/health/frame/check_options.h"
 #include "core/segment/walk.h"
 
@@ -132,6 +133,11 @@ public:
     /// The same about a file of the root; the sentence has to name the partition.
     Finding makeOfRoot(std::string_view id, Severity severity, const std::string& file) const;
     void report(Finding finding);
+    /// Starts a finding about a file of the partition, or about the whole partition where `file` is empty.
+    FindingDraft draft(std::string_view id, Severity severity, const Segment* segment, const std::string& file) const;
+    /// Starts a finding about this partition's line in a file of the log dir.
+    FindingDraft draftOfRoot(std::string_view id, Severity severity, const std::string& file) const;
+    void report(FindingDraft finding) { report(std::move(finding).finish()); }
 
     /// Opens a file of the partition dir; nothing when it cannot be read, which firstError() keeps.
     std::optional<FileContent> open(const std::string& file);

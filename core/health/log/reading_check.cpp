@@ -1,6 +1,5 @@
 // What reading itself ran into.
 
-#include "core/base/escape.h"
 #include "core/health/frame/walk_check.h"
 
 namespace core {
@@ -26,13 +25,8 @@ void ReadingCheck::endSegment(const WalkSummary& summary)
     if (!summary.fileChanged) {
         return;
     }
-    Finding finding = context_.make("file-changed-while-reading", Severity::Info, segment_, segment_->log.name);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "%1 changed while it was read; findings about it may be out of date."),
-                 {arg::name(escapeName(segment_->log.name))});
-    addEvidence(finding, CORE_TEXT("core", "Bytes read"), "bytes", arg::size(static_cast<std::int64_t>(summary.bytes)));
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "A running broker goes on with its file."));
+    FindingDraft finding = context_.draft("file-changed-while-reading", Severity::Info, segment_, segment_->log.name);
+    finding.fact("bytes", summary.bytes);
     context_.report(std::move(finding));
 }
 

@@ -1,0 +1,150 @@
+#include "core/health/catalogue/finding_draft.h"
+
+#include <algorithm>
+#include <cassert>
+
+namespace core {
+
+namespace {
+
+/// Stands until the startup prediction has the details, and where nothing can be predicted.
+const char* expectedAtStartup(BrokerEffect effect)
+{
+    switch (effect) {
+    case BrokerEffect::WillNotStart:
+        return CORE_TEXT("core", "Startup fails on this.");
+    case BrokerEffect::DirOffline:
+        return CORE_TEXT("core", "Startup takes the log dir offline.");
+    case BrokerEffect::MakesWorse:
+        return CORE_TEXT("core", "Startup discards data because of this.");
+    case BrokerEffect::DoesNotNotice:
+        return CORE_TEXT("core", "Startup after a clean shutdown does not check this.");
+    case BrokerEffect::LeavesIt:
+        return CORE_TEXT("core", "Startup leaves this unchanged.");
+    case BrokerEffect::Repairs:
+        return CORE_TEXT("core", "Startup repairs this.");
+    case BrokerEffect::Normal:
+        break;
+    }
+    return CORE_TEXT("core", "The broker expects this state.");
+}
+
+} // namespace
+
+std::vector<std::string_view> placeholdersOf(std::string_view pattern)
+{
+    std::vector<std::string_view> keys;
+    for (std::size_t open = pattern.find('{'); open != std::string_view::npos; open = pattern.find('{', open + 1)) {
+        keys.push_back(pattern.substr(open + 1, pattern.find('}', open) - open - 1));
+    }
+    return keys;
+}
+
+FindingDraft::FindingDraft(std::string_view checkId, Severity level)
+    : row_(&checkRow(checkId))
+{
+    id = checkId;
+    severity = level;
+    apply(row_->text);
+}
+
+FindingDraft::FindingDraft(Finding finished)
+    : Finding(std::move(finished))
+    , row_(&checkRow(id))
+    , plural_(sentence.count)
+{
+}
+
+FindingDraft& FindingDraft::add(std::string_view key, TextArg value)
+{
+    const FactSpec* const spec =
+        std::ranges::find_if(row_->facts, [&](const FactSpec& each) { return key == each.key; });
+    assert(spec != row_->facts.end() && "the row does not declare this fact");
+    if (spec != row_->facts.end()) {
+        value.kind = spec->kind;
+        if (spec->label != nullptr) {
+            evidence.push_back({{{spec->label}}, value, spec->key});
+        }
+        value.key = spec->key;
+        facts_.push_back(std::move(value));
+    }
+    return *this;
+}
+
+FindingDraft& FindingDraft::variant(std::string_view name)
+{
+    const FindingText* const text =
+        std::ranges::find_if(row_->variants, [&](const FindingText& each) { return name == each.variant; });
+    assert(text != row_->variants.end() && "the row has no such variant");
+    if (text != row_->variants.end()) {
+        apply(*text);
+    }
+    return *this;
+}
+
+FindingDraft& FindingDraft::plural(std::int64_t number)
+{
+    plural_ = number;
+    return *this;
+}
+
+void FindingDraft::apply(const FindingText& text)
+{
+    if (*text.message.many != '\0') {
+        sentence = {text.message};
+    }
+    if (text.cause != nullptr) {
+        cause = {{text.cause}};
+    }
+    if (text.effect) {
+        effect = *text.effect;
+        broker = {}; // it described the previous effect
+        harmless = effect == BrokerEffect::Normal;
+    }
+    if (text.inService != nullptr) {
+        broker = {{text.inService}};
+    }
+    if (text.fix.how != nullptr) {
+        repair = {text.fix.verb, text.fix.automatic, {{text.fix.how}}, {{text.fix.loses}}};
+    } else if (text.effect == BrokerEffect::Normal) {
+        repair = {RepairVerb::None, false, {{CORE_TEXT("core", "Nothing to do.")}}, {}};
+    }
+}
+
+void FindingDraft::bind(Text& text) const
+{
+    for (const char* const pattern : {text.sentence.many, text.sentence.one}) {
+        for (const std::string_view key : placeholdersOf(pattern)) {
+            if (std::ranges::find(text.args, key, &TextArg::key) != text.args.end()) {
+                continue;
+            }
+            if (const auto given = std::ranges::find(facts_, key, &TextArg::key); given != facts_.end()) {
+                text.args.push_back(*given);
+            } else if (key == "segment" && segment) {
+                text.args.push_back(arg::offset(segment->value));
+            } else if (key == "file" || key == "dir") {
+                text.args.push_back(arg::path(key == "file" ? file : dir.empty() ? lineOf : dir));
+            } else {
+                assert(false && "the check did not supply this fact");
+                continue;
+            }
+            text.args.back().key = key;
+        }
+    }
+}
+
+Finding FindingDraft::finish() &&
+{
+    if (broker.empty()) {
+        broker = {{expectedAtStartup(effect)}};
+    }
+    if (*sentence.sentence.one != '\0') {
+        sentence.count = plural_.value_or(static_cast<std::int64_t>(count));
+    }
+    for (Text* const text : {&sentence, &cause, &broker, &repair.how, &repair.loses}) {
+        bind(*text);
+    }
+    return std::move(*static_cast<Finding*>(this));
+}
+
+} // namespace core
