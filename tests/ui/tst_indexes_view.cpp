@@ -136,7 +136,7 @@ private Q_SLOTS:
     void missingIndexesOfferARebuild();
     void planNamesTheFiles();
     void emptyIndexSaysSo();
-    void textsGrow();
+    void chartsGrowWithTheView();
 };
 
 void TestIndexesView::contentsAreTheEntries()
@@ -514,7 +514,8 @@ void TestIndexesView::planNamesTheFiles()
     QVERIFY(shown.view.findChild<ui::AnswerLine*>()->sentence().startsWith(u"Broken: 1 of 2 offset indexes."_s));
     QTest::mouseClick(plan, Qt::LeftButton);
     QCOMPARE(shown.opened.pages.repairWays().front().rebuild.segments, (std::set<core::Offset>{{0}}));
-    QCOMPARE(shown.opened.pages.repairWays().front().rebuild.kinds, (std::set<core::IndexKind>{core::IndexKind::OffsetIndex}));
+    QCOMPARE(shown.opened.pages.repairWays().front().rebuild.kinds,
+             (std::set<core::IndexKind>{core::IndexKind::OffsetIndex}));
 }
 
 void TestIndexesView::emptyIndexSaysSo()
@@ -527,12 +528,22 @@ void TestIndexesView::emptyIndexSaysSo()
     QVERIFY(!shown.view.spacing()->plot()->isVisible());
 }
 
-void TestIndexesView::textsGrow()
+void TestIndexesView::chartsGrowWithTheView()
 {
     Shown shown(builder().files());
+    QSize before;
     for (const QSize& size : {QSize(760, 300), QSize(1160, 600), QSize(2400, 1400)}) {
         shown.view.resize(size);
         shown.view.grab();
+        const auto inView = [&](const QWidget* part) {
+            return QRect(part->mapTo(&shown.view, QPoint()), part->size());
+        };
+        const QRect chart = inView(shown.view.spacing());
+        const QRect side = inView(shown.view.side());
+        QVERIFY(chart.width() > before.width() && chart.height() >= before.height());
+        QVERIFY(!chart.intersects(side));
+        QVERIFY(side.right() < shown.view.width());
+        before = chart.size();
     }
 }
 

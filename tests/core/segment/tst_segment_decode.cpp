@@ -290,8 +290,19 @@ void TestSegmentDecode::everyFlippedByteIsSafe()
                     test::ByteVector log = whole;
                     test::flipBit(log, at, bit);
                     if (const std::optional<BatchHeader> header = readBatchHeader(log, 0)) {
-                        decoder.decode(log, *header, [](const Record&) { return true; });
+                        std::int64_t delivered = 0;
+                        const DecodeOutcome outcome =
+                            decoder.decode(log, *header, [&](const Record&) { return ++delivered > 0; });
+                        QVERIFY(delivered <= outcome.records);
+                        if (outcome.state == DecodeOutcome::State::Whole && !header->isLegacy()) {
+                            QCOMPARE(delivered, std::int64_t{header->count});
+                        }
                     }
+                    // Corrupt input leaves nothing behind in the decoder.
+                    const DecodeOutcome next =
+                        decoder.decode(whole, *readBatchHeader(whole, 0), [](const Record&) { return true; });
+                    QCOMPARE(next.state, DecodeOutcome::State::Whole);
+                    QCOMPARE(next.records, magic < 2 && codec == CodecId::None ? 1 : 3);
                 }
             }
         }
