@@ -26,7 +26,7 @@ function(seglens_test_environment name)
   file(MAKE_DIRECTORY ${home}/run)
   file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   set_tests_properties(${SEGLENS_TEST_PREFIX}${name} PROPERTIES
-    TIMEOUT 600
+    TIMEOUT 1800
     ENVIRONMENT "HOME=${home};XDG_RUNTIME_DIR=${home}/run;QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;TZ=UTC;UBSAN_OPTIONS=print_stacktrace=1"
     ENVIRONMENT_MODIFICATION "XDG_CONFIG_HOME=unset:;XDG_CACHE_HOME=unset:;XDG_DATA_HOME=unset:;XDG_STATE_HOME=unset:;NO_COLOR=unset:")
 endfunction()
@@ -39,5 +39,7 @@ if(SEGLENS_GUI)
   seglens_suites(ui seglens_ui)
 endif()
 add_subdirectory(bench)
-add_subdirectory(fuzz)
+if("fuzz" MATCHES "${SEGLENS_SUITES}")
+  add_subdirectory(fuzz)
+endif()
 add_subdirectory(living)

@@ -11,6 +11,10 @@ seglens_unity(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
   seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY})
 
-add_test(NAME ${SEGLENS_TEST_PREFIX}bench.runs
-  COMMAND seglens_bench --size 4 --repeats 1 --seglens $<TARGET_FILE:seglens> --kafka "")
-seglens_test_environment(bench.runs)
+if("bench" MATCHES "${SEGLENS_SUITES}" AND NOT SEGLENS_SANITIZE)
+  add_test(NAME ${SEGLENS_TEST_PREFIX}bench.runs
+    COMMAND seglens_bench --size 4 --repeats 1 --seglens $<TARGET_FILE:seglens> --kafka "")
+  seglens_test_environment(bench.runs)
+else()
+  set_target_properties(seglens_bench PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()

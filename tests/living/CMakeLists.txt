@@ -7,6 +7,9 @@ set(SEGLENS_LIVING_ROUNDS 1 CACHE STRING "How often each of them, with another s
 add_executable(seglens_living living_main.cpp living_broker.cpp living_broker.h living_damage.cpp living_damage.h)
 target_link_libraries(seglens_living PRIVATE seglens_test_support seglens_cli)
 target_compile_options(seglens_living PRIVATE -O0) # it mostly waits for the broker
+if(NOT SEGLENS_LIVING_RELEASES)
+  set_target_properties(seglens_living PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()
 foreach(release IN LISTS SEGLENS_LIVING_RELEASES)
   foreach(round RANGE 1 ${SEGLENS_LIVING_ROUNDS})
     set(name ${SEGLENS_TEST_PREFIX}living.${release}.${round})

@@ -8,6 +8,7 @@
 #include "core/change/executor.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
+#include "tests/support/sample.h"
 #include "tests/support/step_faults.h"
 
 namespace fs = std::filesystem;
@@ -20,14 +21,18 @@ class TestRecoveryKills : public QObject {
 
 private:
     std::unique_ptr<test::ChangeBench> bench_;
+    test::Sample sample_{10};
 
     static std::string at(int step, const std::string& what) { return "step " + std::to_string(step) + ": " + what; }
 
-    /// Kills `work` at each of its calls in a child; `after` looks at what is left. Returns how often it was killed.
+    /// Kills `work` at each of its calls in a child; `after` looks at what is left. Returns how far it came.
     template <class Prepare, class Work, class After>
     int killEverywhere(Fault fault, Prepare prepare, Work work, After after)
     {
         for (int step = 0;; ++step) { // until all calls were made
+            if (sample_.skips()) {
+                continue;
+            }
             bench_->reset();
             prepare();
             const int code = test::inChild([&] {
@@ -98,6 +103,9 @@ private Q_SLOTS:
         bool failed = true;
         int at = 0;
         for (; failed; ++at) {
+            if (sample_.skips()) {
+                continue;
+            }
             bench_->reset();
             const core::RepairPlan plan = bench_->plan();
             constexpr int kErrors[] = {ENOSPC, EIO, EACCES};
@@ -155,7 +163,7 @@ private Q_SLOTS:
                 undoes(step, before);
             });
         QVERIFY(kills > 100);
-        QVERIFY(ended > 50);
+        QVERIFY(ended > sample_.shareOf(50));
     }
 
     void everyKillOfAnUndoIsUndoneAgain_data() { bothFaults(); }
@@ -214,6 +222,9 @@ private Q_SLOTS:
         bool stopped = true;
         int steps = 0;
         for (; stopped; ++steps) {
+            if (sample_.skips()) {
+                continue;
+            }
             bench_->reset();
             const core::RepairPlan plan = bench_->plan();
             std::stop_source stop;

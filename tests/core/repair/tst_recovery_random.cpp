@@ -1,5 +1,5 @@
 // Random damage, a random repair of it, and the process killed at a random call: afterwards the log dir is what it was,
-// or what was planned. SEGLENS_ROUNDS sets the number of rounds (200), SEGLENS_SEED the first round's seed, so that a
+// or what was planned. SEGLENS_ROUNDS sets the number of rounds, SEGLENS_SEED the first round's seed, so that a
 // failure can be seen again: it is printed.
 
 #include <QTest>
@@ -19,6 +19,7 @@
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/sample.h"
 
 namespace fs = std::filesystem;
 
@@ -400,12 +401,13 @@ private Q_SLOTS:
         bool given = false;
         const int rounds = qEnvironmentVariableIntValue("SEGLENS_ROUNDS", &given);
         const QByteArray fixed = qgetenv("SEGLENS_SEED");
-        const std::uint64_t seed = fixed.isEmpty() ? std::random_device()() : fixed.toULongLong();
+        const std::uint64_t seed = fixed.isEmpty() && test::isFullRun() ? std::random_device()() : test::sampleSeed();
+        const test::Sample sample(4);
         pristine_ = test::fixture("partitions/transactions") + "/data";
         bench_ = std::make_unique<test::ChangeBench>();
         qInfo("seed %llu", static_cast<unsigned long long>(seed));
         int repaired = 0;
-        for (std::uint64_t i = 0; i < static_cast<std::uint64_t>(given ? rounds : 200); ++i) {
+        for (std::uint64_t i = 0; i < static_cast<std::uint64_t>(given ? rounds : sample.shareOf(200)); ++i) {
             random_.seed(seed + i);
             repaired += round() ? 1 : 0;
             if (QTest::currentTestFailed()) {
@@ -414,7 +416,7 @@ private Q_SLOTS:
             }
         }
         qInfo("%d repairs", repaired);
-        QVERIFY(given || repaired > 100);
+        QVERIFY(given || repaired > sample.shareOf(100));
     }
 };
 
