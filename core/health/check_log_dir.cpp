@@ -208,19 +208,13 @@ private:
         }
         const ClusterTopic* const known =
             options_.cluster != nullptr ? options_.cluster->topicNamed(partition.name->topic) : nullptr;
+        FindingDraft draft(std::move(finding));
         if (known != nullptr) {
-            addEvidence(finding, CORE_TEXT("core", "Topic id of the cluster"), "proposedTopicId", arg::name(known->id));
-            finding.repair.how = sentence(CORE_TEXT("core", "Before the start, write the file again with the topic id "
-                                                            "%1, under which the metadata log knows the topic."),
-                                          {arg::name(known->id)});
+            draft.variant("id-from-cluster").fact("proposedTopicId", known->id);
         } else if (const std::optional<std::string> id = siblingTopicId(logDirs_, partition.name->topic)) {
-            addEvidence(finding, CORE_TEXT("core", "Topic id of the others"), "proposedTopicId", arg::name(*id));
-            finding.repair.how = sentence(
-                CORE_TEXT("core",
-                          "Before the start, write the file again with the topic id %1, which the topic's other "
-                          "partitions here have."),
-                {arg::name(*id)});
+            draft.variant("id-from-siblings").fact("proposedTopicId", *id);
         }
+        finding = std::move(draft).finish();
     }
 
     void keep(const std::string& dir, const Error& error)

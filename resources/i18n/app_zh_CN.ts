@@ -1330,16 +1330,8 @@
         <translation>文件在读取时有变化</translation>
     </message>
     <message>
-        <source>A broker was writing, truncating or deleting the file meanwhile, so what was found may not be how it is now. It says nothing about the data.</source>
-        <translation>期间有 broker 在写入、截断或删除该文件，因此所见可能不是现在的状态。这与数据好坏无关。</translation>
-    </message>
-    <message>
         <source>A broker is running on this directory.</source>
         <translation>有 broker 正在使用此目录。</translation>
-    </message>
-    <message>
-        <source>Read it again.</source>
-        <translation>重新读取。</translation>
     </message>
     <message>
         <source>The offset index of segment %1 has %2 bytes, which is %3 more than whole entries of 8 bytes take.</source>
@@ -1936,16 +1928,8 @@
         <translation>恢复该段的启动会因索引已满而失败。</translation>
     </message>
     <message>
-        <source>%1 changed while it was read; findings about it may be out of date.</source>
-        <translation>%1 在读取时有变化；关于它的发现可能已过时。</translation>
-    </message>
-    <message>
         <source>Bytes read</source>
         <translation>已读的字节数</translation>
-    </message>
-    <message>
-        <source>A running broker goes on with its file.</source>
-        <translation>运行中的 broker 会继续使用其文件。</translation>
     </message>
     <message>
         <source>Largest timestamp of the segment</source>
@@ -3011,143 +2995,17 @@
         <source>Its number lies in the range that swapped-in segments cover, %1 to %2.</source>
         <translation>其编号落在换入的段所覆盖的范围 %1 至 %2 内。</translation>
     </message>
-    <message numerus="yes">
-        <source>The broker&apos;s user %1 may not read %n files, the first being %2.</source>
-        <translation>
-            <numerusform>broker 的用户 %1 无权读取 %n 个文件，第一个是 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The next start takes the log dir offline.</source>
-        <translation>下次启动会使该日志目录离线。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The broker&apos;s user %1 may not write %n logs, the first being %2.</source>
-        <translation>
-            <numerusform>broker 的用户 %1 无权写入 %n 个日志，第一个是 %2。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The broker&apos;s user %1 may not write %n index files, the first being %2.</source>
-        <translation>
-            <numerusform>broker 的用户 %1 无权写入 %n 个索引文件，第一个是 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when the broker opens the index: at the start for the last segment and for those that it recovers, else at the first read.</source>
-        <translation>broker 打开索引时日志目录离线：最后一段和要恢复的段在启动时，其余在首次读取时。</translation>
-    </message>
     <message>
         <source>Owner</source>
         <translation>所有者</translation>
-    </message>
-    <message>
-        <source>Mode</source>
-        <translation>权限</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s user %1 may not make files in this directory, which belongs to user %2.</source>
-        <translation>broker 的用户 %1 无权在此目录中创建文件，该目录属于用户 %2。</translation>
-    </message>
-    <message>
-        <source>The next start empties the first segment that it recovers, and then takes the log dir offline.</source>
-        <translation>下次启动会清空它恢复的第一个段，然后使日志目录离线。</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when the broker makes a file here.</source>
-        <translation>broker 在此创建文件时，日志目录离线。</translation>
-    </message>
-    <message>
-        <source>The log dir has no meta.properties, so it names neither its cluster nor its node.</source>
-        <translation>日志目录没有 meta.properties，因此没有指明所属集群和节点。</translation>
-    </message>
-    <message>
-        <source>The broker aborts its start before it opens a log.</source>
-        <translation>broker 在打开任何日志之前就中止启动。</translation>
-    </message>
-    <message>
-        <source>%1 is %2 here, and %3 in %4.</source>
-        <translation>%1 在此处是 %2，在 %4 中是 %3。</translation>
-    </message>
-    <message>
-        <source>Here</source>
-        <translation>此处</translation>
-    </message>
-    <message>
-        <source>There</source>
-        <translation>另一处</translation>
-    </message>
-    <message>
-        <source>This log dir has the same directory.id %1 as %2.</source>
-        <translation>此日志目录的 directory.id %1 与 %2 相同。</translation>
-    </message>
-    <message>
-        <source>Partition %1 of topic %2 is in two directories: here and in %3.</source>
-        <translation>主题 %2 的分区 %1 在两个目录中：此处和 %3。</translation>
-    </message>
-    <message>
-        <source>Log end here</source>
-        <translation>此处的日志末端</translation>
-    </message>
-    <message>
-        <source>Log end there</source>
-        <translation>另一处的日志末端</translation>
-    </message>
-    <message>
-        <source>Topic id here</source>
-        <translation>此处的主题 id</translation>
-    </message>
-    <message>
-        <source>Topic id there</source>
-        <translation>另一处的主题 id</translation>
-    </message>
-    <message>
-        <source>The broker aborts its start: duplicate log directories.</source>
-        <translation>broker 中止启动：日志目录重复。</translation>
-    </message>
-    <message>
-        <source>This directory has the topic id and the partition number of %1: it is a copy of it under another name.</source>
-        <translation>此目录的主题 id 和分区号与 %1 相同：它是后者换了名字的复制。</translation>
     </message>
     <message>
         <source>Topic id</source>
         <translation>主题 id</translation>
     </message>
     <message>
-        <source>The broker loads it as a log of topic %1.</source>
-        <translation>broker 把它作为主题 %1 的日志加载。</translation>
-    </message>
-    <message>
-        <source>The topic id here is %1, but the cluster knows topic %2 under %3.</source>
-        <translation>此处的主题 id 是 %1，但集群中主题 %2 的 id 是 %3。</translation>
-    </message>
-    <message>
-        <source>The cluster knows neither the topic id %1 nor a topic %2.</source>
-        <translation>集群中既没有主题 id %1，也没有主题 %2。</translation>
-    </message>
-    <message>
-        <source>Topic id of the cluster</source>
-        <translation>集群中的主题 id</translation>
-    </message>
-    <message>
         <source>The next start renames the directory to -stray, and the replica starts empty.</source>
         <translation>下次启动会把该目录改名为 -stray，副本从空开始。</translation>
-    </message>
-    <message>
-        <source>The broker deletes the directory, or does not replicate it.</source>
-        <translation>broker 会删除该目录，或不复制该分区。</translation>
-    </message>
-    <message>
-        <source>The topic id here is %1, but %2 of the same topic has %3.</source>
-        <translation>此处的主题 id 是 %1，但同一主题的 %2 是 %3。</translation>
-    </message>
-    <message>
-        <source>Topic id of the others</source>
-        <translation>其他分区的主题 id</translation>
-    </message>
-    <message>
-        <source>If the cluster does not know this id, the broker renames the directory to -stray since 3.7.1; before, it refuses to replicate the partition, or deletes it.</source>
-        <translation>若集群没有此 id，自 3.7.1 起 broker 把目录改名为 -stray；此前则拒绝复制该分区，或将其删除。</translation>
     </message>
     <message>
         <source>The broker will not start.</source>
@@ -3360,108 +3218,16 @@
         <translation>下次启动不处理此问题。</translation>
     </message>
     <message>
-        <source>Before the start, write the file again with the topic id %1, under which the metadata log knows the topic.</source>
-        <translation>启动前用主题 id %1 重写该文件，元数据日志中该主题用的是此 id。</translation>
-    </message>
-    <message>
-        <source>Before the start, write the file again with the topic id %1, which the topic&apos;s other partitions here have.</source>
-        <translation>启动前用主题 id %1 重写该文件，该主题在此处的其他分区用的是此 id。</translation>
-    </message>
-    <message>
-        <source>Partition dir</source>
-        <translation>分区目录</translation>
-    </message>
-    <message>
         <source>Log end</source>
         <translation>日志末端</translation>
-    </message>
-    <message>
-        <source>%3 has no line for partition %2 of topic %1, so the broker counts from 0.</source>
-        <translation>%3 中没有主题 %1 分区 %2 的行，因此 broker 从 0 算起。</translation>
-    </message>
-    <message>
-        <source>The broker writes the line with the next checkpoint.</source>
-        <translation>broker 会在下一次写检查点时写入该行。</translation>
-    </message>
-    <message>
-        <source>The recovery point of partition %2 of topic %1 is %3, but its log ends at offset %4.</source>
-        <translation>主题 %1 分区 %2 的恢复点是 %3，但其日志止于位移 %4。</translation>
     </message>
     <message>
         <source>Recovery point</source>
         <translation>恢复点</translation>
     </message>
     <message>
-        <source>The broker lowers the recovery point to the log end, and never verifies what is below it.</source>
-        <translation>broker 会把恢复点降到日志末端，并且永不校验其下的内容。</translation>
-    </message>
-    <message>
-        <source>Segment %3 of partition %2 of topic %1 is damaged, but lies below the recovery point %4.</source>
-        <translation>主题 %1 分区 %2 的段 %3 已损坏，但位于恢复点 %4 之下。</translation>
-    </message>
-    <message>
-        <source>The next start verifies the segments from the recovery point on, and does not read this one.</source>
-        <translation>下次启动从恢复点起校验段，不会读取此段。</translation>
-    </message>
-    <message>
-        <source>The high watermark of partition %2 of topic %1 is stored as 0, but its log ends at offset %3.</source>
-        <translation>主题 %1 分区 %2 存储的高水位是 0，但其日志止于位移 %3。</translation>
-    </message>
-    <message>
-        <source>No high watermark is stored for partition %2 of topic %1, whose log ends at offset %3.</source>
-        <translation>没有存储主题 %1 分区 %2 的高水位，其日志止于位移 %3。</translation>
-    </message>
-    <message>
-        <source>The replica starts with its high watermark at the log start, until it hears of a higher one.</source>
-        <translation>副本启动时高水位在日志起点，直到得知更高的值。</translation>
-    </message>
-    <message>
-        <source>The high watermark of partition %2 of topic %1 is %3, but its log ends at offset %4: %5 acknowledged offsets are missing.</source>
-        <translation>主题 %1 分区 %2 的高水位是 %3，但其日志止于位移 %4：缺少 %5 个已确认的位移。</translation>
-    </message>
-    <message>
-        <source>The broker lowers the high watermark to the log end. As a leader it makes its followers drop what is missing here.</source>
-        <translation>broker 会把高水位降到日志末端。作为 leader 时，它会让 follower 丢弃此处缺少的内容。</translation>
-    </message>
-    <message>
-        <source>The cleaner offset of partition %2 of topic %1 is %3, outside of its log from %4 to %5.</source>
-        <translation>主题 %1 分区 %2 的整理位移是 %3，不在其日志范围 %4 至 %5 内。</translation>
-    </message>
-    <message>
-        <source>Cleaner offset</source>
-        <translation>整理位移</translation>
-    </message>
-    <message>
         <source>Log start</source>
         <translation>日志起点</translation>
-    </message>
-    <message>
-        <source>The cleaner warns, and cleans everything again from the log start.</source>
-        <translation>整理器会告警，并从日志起点重新整理全部内容。</translation>
-    </message>
-    <message>
-        <source>The marker says that all logs were closed, but the end of partition %2 of topic %1 is damaged.</source>
-        <translation>标记表示所有日志都已关闭，但主题 %1 分区 %2 的末端已损坏。</translation>
-    </message>
-    <message>
-        <source>The marker says that all logs were closed, but the last indexes of partition %2 of topic %1 still end in zeros.</source>
-        <translation>标记表示所有日志都已关闭，但主题 %1 分区 %2 最后的索引仍以零结尾。</translation>
-    </message>
-    <message>
-        <source>The marker says that all logs were closed, but the recovery point of partition %2 of topic %1 is %3 and its log ends at offset %4.</source>
-        <translation>标记表示所有日志都已关闭，但主题 %1 分区 %2 的恢复点是 %3，其日志止于位移 %4。</translation>
-    </message>
-    <message>
-        <source>%3 of partition %2 of topic %1 was changed on %4, after the marker was written on %5.</source>
-        <translation>主题 %1 分区 %2 的 %3 修改于 %4，晚于标记的写入时间 %5。</translation>
-    </message>
-    <message>
-        <source>The next start believes the marker and verifies nothing.</source>
-        <translation>下次启动会相信标记，不做任何校验。</translation>
-    </message>
-    <message>
-        <source>The metadata log ends at offset %1, but its snapshot %2 holds what was committed up to offset %3.</source>
-        <translation>元数据日志止于位移 %1，但其快照 %2 含有截至位移 %3 的已提交内容。</translation>
     </message>
     <message>
         <source>Snapshot offset</source>
@@ -3728,262 +3494,12 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Bytes on disk</source>
-        <translation>磁盘上的字节数</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files wait for their deletion (%1).</source>
-        <translation>
-            <numerusform>%n 个文件等待删除（%1）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Behind the log end</source>
-        <translation>日志末端之后</translation>
-    </message>
-    <message>
-        <source>Copy %1 away first: it starts at or behind the log end %2, so its records may be nowhere else.</source>
-        <translation>先把 %1 复制到别处：它始于日志末端 %2 或其后，因此其记录可能别处都没有。</translation>
-    </message>
-    <message>
-        <source>The next start deletes the files.</source>
-        <translation>下次启动会删除这些文件。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Compaction or a split left %n unfinished files (%1).</source>
-        <translation>
-            <numerusform>整理或拆分留下 %n 个未完成的文件（%1）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The next start deletes the files, and the segments that they were made from stay.</source>
-        <translation>下次启动会删除这些文件，它们所源自的段会保留。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n .swap files are about to take the place of older segments (%1).</source>
-        <translation>
-            <numerusform>%n 个 .swap 文件即将取代较旧的段（%1）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The next start finishes the swap.</source>
-        <translation>下次启动会完成交换。</translation>
-    </message>
-    <message>
-        <source>%1 is a link to something that is not there.</source>
-        <translation>%1 是一个链接，指向不存在的目标。</translation>
-    </message>
-    <message>
-        <source>The broker takes it for no file, and skips it.</source>
-        <translation>broker 不把它当作文件，会跳过它。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 logs have no offset index (%3 of logs in all).</source>
-        <translation>%2 个日志中有 %1 个没有位移索引（日志共 %3）。</translation>
-    </message>
-    <message>
-        <source>Logs without index</source>
-        <translation>没有索引的日志</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Bytes of logs</source>
-        <translation>日志的字节数</translation>
-    </message>
-    <message>
-        <source>The next start reads all these logs and builds the indexes, which can take hours.</source>
-        <translation>下次启动会读取所有这些日志并建立索引，可能需要数小时。</translation>
-    </message>
-    <message>
-        <source>Releases 1.1 to 2.2 make empty indexes, and look-ups read the logs from their beginning.</source>
-        <translation>1.1 至 2.2 版本会创建空索引，查找从头读取日志。</translation>
-    </message>
-    <message>
-        <source>%1 is damaged from byte %2 on, and is about to take the place of the segments that it covers.</source>
-        <translation>%1 从第 %2 字节起损坏，并且即将取代它所覆盖的段。</translation>
-    </message>
-    <message>
-        <source>The next start deletes the segments that it covers, and puts the damaged log in their place.</source>
-        <translation>下次启动会删除它所覆盖的段，并换上损坏的日志。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n logs without usable timestamps were modified in the future, the first on %1.</source>
-        <translation>
-            <numerusform>%n 个没有可用时间戳的日志修改时间在未来，第一个是 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>All %n logs without usable timestamps were modified at the same moment, %1, as copies are.</source>
-        <translation>
-            <numerusform>全部 %n 个没有可用时间戳的日志修改于同一时刻 %1，复制的文件就是这样。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Modified</source>
         <translation>修改时间</translation>
     </message>
     <message>
         <source>Segments</source>
         <translation>段</translation>
-    </message>
-    <message>
-        <source>Retention and compaction count the age of these segments from that time.</source>
-        <translation>保留和整理从该时间起计算这些段的存在时长。</translation>
-    </message>
-    <message>
-        <source>A tool was run as another user, the files were copied, or a umask took the permission away.</source>
-        <translation>以其他用户运行过工具、文件是复制来的，或 umask 去掉了权限。</translation>
-    </message>
-    <message>
-        <source>Give the files back to the user who runs the broker.</source>
-        <translation>将文件的所有者改回运行 broker 的用户。</translation>
-    </message>
-    <message>
-        <source>Files waiting for deletion</source>
-        <translation>等待删除的文件</translation>
-    </message>
-    <message>
-        <source>Retention, compaction and recovery rename files to .deleted, and delete them a minute later. A start deletes what was left.</source>
-        <translation>保留、整理和恢复会把文件改名为 .deleted，一分钟后删除。启动会删除遗留的文件。</translation>
-    </message>
-    <message>
-        <source>The broker stopped before the delay was over.</source>
-        <translation>broker 在延迟结束前停止。</translation>
-    </message>
-    <message>
-        <source>Delete the files by hand to free their space, once it is clear that no other segment lacks their records.</source>
-        <translation>确认没有其他段缺少其中的记录后，人工删除这些文件以释放空间。</translation>
-    </message>
-    <message>
-        <source>What only these files hold.</source>
-        <translation>仅存于这些文件中的内容。</translation>
-    </message>
-    <message>
-        <source>Unfinished output of compaction</source>
-        <translation>未完成的整理输出</translation>
-    </message>
-    <message>
-        <source>Compaction and the split of a segment write .cleaned files first. They count for nothing until they are renamed; a start deletes them.</source>
-        <translation>整理和段的拆分先写 .cleaned 文件。改名之前它们不起作用；启动会删除它们。</translation>
-    </message>
-    <message>
-        <source>A crash during compaction or a split.</source>
-        <translation>整理或拆分期间崩溃。</translation>
-    </message>
-    <message>
-        <source>Delete the files, as the next start does.</source>
-        <translation>删除这些文件，下次启动也会这样做。</translation>
-    </message>
-    <message>
-        <source>Swap that was not finished</source>
-        <translation>未完成的交换</translation>
-    </message>
-    <message>
-        <source>The .swap files are the whole output of a compaction or a split, about to take the place of the segments that they cover. A start finishes the swap.</source>
-        <translation>.swap 文件是整理或拆分的完整输出，即将取代它们所覆盖的段。启动会完成交换。</translation>
-    </message>
-    <message>
-        <source>A crash at the end of compaction or of a split.</source>
-        <translation>在整理或拆分结束时崩溃。</translation>
-    </message>
-    <message>
-        <source>Files that the broker may not read</source>
-        <translation>broker 无权读取的文件</translation>
-    </message>
-    <message>
-        <source>A broker looks at every file of a partition dir when it starts. One that it may not read takes the log dir offline.</source>
-        <translation>broker 启动时查看分区目录中的每个文件。无权读取的文件会使日志目录离线。</translation>
-    </message>
-    <message>
-        <source>Logs that the broker may not write</source>
-        <translation>broker 无权写入的日志</translation>
-    </message>
-    <message>
-        <source>Indexes that the broker may not write</source>
-        <translation>broker 无权写入的索引</translation>
-    </message>
-    <message>
-        <source>Directory that the broker may not write</source>
-        <translation>broker 无权写入的目录</translation>
-    </message>
-    <message>
-        <source>A broker makes and renames files in every partition dir. Where it may not, the log dir goes offline; since 4.0 an unclean start empties the first segment that it recovers before that.</source>
-        <translation>broker 在每个分区目录中创建文件和改名。无权时日志目录离线；自 4.0 起，不干净启动会在此之前清空它恢复的第一个段。</translation>
-    </message>
-    <message>
-        <source>Give the directory back to the user who runs the broker before it starts.</source>
-        <translation>在 broker 启动前，将目录的所有者改回运行 broker 的用户。</translation>
-    </message>
-    <message>
-        <source>No room left on the disk</source>
-        <translation>磁盘没有剩余空间</translation>
-    </message>
-    <message>
-        <source>A start makes index files, snapshots and checkpoints. Without room the log dir goes offline; since 4.0 an unclean start can empty a segment because its snapshot could not be written.</source>
-        <translation>启动会创建索引文件、快照和检查点。没有空间时日志目录离线；自 4.0 起，不干净启动可能因无法写入快照而清空某个段。</translation>
-    </message>
-    <message>
-        <source>Retention keeps more than the disk holds.</source>
-        <translation>保留的数据超过磁盘容量。</translation>
-    </message>
-    <message>
-        <source>Free space before the start: .deleted files and -delete directories first, then files of others. Then the oldest whole segments, with all files of their number.</source>
-        <translation>启动前释放空间：先删 .deleted 文件和 -delete 目录，再删其他程序的文件。然后从最旧的段起整段删除，连同该编号的所有文件。</translation>
-    </message>
-    <message>
-        <source>Link that leads nowhere</source>
-        <translation>指向无效的链接</translation>
-    </message>
-    <message>
-        <source>What the link named was moved or deleted.</source>
-        <translation>链接的目标被移动或删除。</translation>
-    </message>
-    <message>
-        <source>Look whether data is missing behind it.</source>
-        <translation>查看其后是否缺少数据。</translation>
-    </message>
-    <message>
-        <source>Modification times that retention cannot use</source>
-        <translation>保留无法使用的修改时间</translation>
-    </message>
-    <message>
-        <source>Where records have no timestamps, retention and compaction go by the modification time of the segment&apos;s file. A copy changes it, and a time in the future keeps the segment for as long.</source>
-        <translation>记录没有时间戳时，保留和整理依据段文件的修改时间。复制会改变它，未来的时间会使段保留相应的更长时间。</translation>
-    </message>
-    <message>
-        <source>The files were copied or restored without their times.</source>
-        <translation>文件复制或恢复时没有保留时间。</translation>
-    </message>
-    <message>
-        <source>State of a running or crashed broker</source>
-        <translation>运行中或崩溃的 broker 的状态</translation>
-    </message>
-    <message>
-        <source>No marker, indexes as they are while a broker runs, all files of the same minute: a copy of a running broker looks like that, and so does a crashed one. An unclean start handles it, if the checkpoints are of the same moment as the logs.</source>
-        <translation>没有标记、索引是 broker 运行时的样子、所有文件时间在同一分钟：运行中 broker 的复制如此，崩溃的 broker 也如此。若检查点与日志属于同一时刻，不干净启动可以处理。</translation>
-    </message>
-    <message>
-        <source>A snapshot or copy of a running broker&apos;s disk, or a crash.</source>
-        <translation>运行中 broker 的磁盘快照或复制，或崩溃。</translation>
-    </message>
-    <message>
-        <source>Let an unclean start recover it. Where checkpoints are newer than the logs, take their lines out first.</source>
-        <translation>由不干净启动恢复。若检查点比日志新，先从中去掉相应的行。</translation>
-    </message>
-    <message>
-        <source>Logs without their indexes</source>
-        <translation>没有索引的日志</translation>
-    </message>
-    <message>
-        <source>A backup that left the index files out.</source>
-        <translation>备份未包含索引文件。</translation>
-    </message>
-    <message>
-        <source>Rebuild the indexes before the start.</source>
-        <translation>启动前重建索引。</translation>
     </message>
     <message>
         <source>First missing offset</source>
@@ -4246,140 +3762,8 @@
         <translation>在 broker 于此启动之前，从备份或文件系统找回 .log；否则从副本重新拉取该分区。</translation>
     </message>
     <message>
-        <source>There is no partition.metadata, so the directory has no topic id.</source>
-        <translation>没有 partition.metadata，因此目录没有主题 id。</translation>
-    </message>
-    <message>
-        <source>Release 3.7.0 does not start: the log does not have a topic id.</source>
-        <translation>3.7.0 版本无法启动：日志没有主题 id。</translation>
-    </message>
-    <message>
-        <source>The broker loads the log, and counts a fault when it looks for stray directories.</source>
-        <translation>broker 会加载日志，但在查找 stray 目录时记一次故障。</translation>
-    </message>
-    <message>
-        <source>With ZooKeeper the broker writes the file again. With KRaft it takes the directory for a stray since 3.7.1.</source>
-        <translation>使用 ZooKeeper 时 broker 会重新写入该文件。使用 KRaft 时，自 3.7.1 起会把该目录当作 stray。</translation>
-    </message>
-    <message>
-        <source>partition.metadata has %1 bytes, and its line %2 is missing.</source>
-        <translation>partition.metadata 有 %1 字节，缺少第 %2 行。</translation>
-    </message>
-    <message>
-        <source>Line %1 of partition.metadata is not what the broker reads: a version of 0 or more, then a topic id.</source>
-        <translation>partition.metadata 的第 %1 行不是 broker 要读的内容：先是不小于 0 的版本，再是主题 id。</translation>
-    </message>
-    <message>
-        <source>The broker aborts its start when it reads the file.</source>
-        <translation>broker 读取该文件时会中止启动。</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when the broker reads the file.</source>
-        <translation>broker 读取该文件时日志目录会离线。</translation>
-    </message>
-    <message>
-        <source>The directory holds no .log; the broker starts an empty log at offset %1.</source>
-        <translation>目录中没有 .log；broker 从位移 %1 启动一个空日志。</translation>
-    </message>
-    <message>
-        <source>The next start makes an empty segment.</source>
-        <translation>下次启动会创建一个空段。</translation>
-    </message>
-    <message>
-        <source>A crash left %1 behind; the broker ignores it.</source>
-        <translation>崩溃留下了 %1；broker 忽略它。</translation>
-    </message>
-    <message>
-        <source>The broker ignores the file, and writes over it some day.</source>
-        <translation>broker 忽略该文件，以后会覆盖它。</translation>
-    </message>
-    <message>
-        <source>Partition %2 of topic %1 is being moved into this directory (%3 so far).</source>
-        <translation>主题 %1 的分区 %2 正在移动到此目录（目前 %3）。</translation>
-    </message>
-    <message>
-        <source>The broker loads it as a future log and goes on with the move, if that is still wanted.</source>
-        <translation>broker 把它作为 future 日志加载，若仍需要移动则继续。</translation>
-    </message>
-    <message>
-        <source>This replica of partition %2 of topic %1 waits for its deletion (%3).</source>
-        <translation>主题 %1 的分区 %2 的这个副本正在等待删除（%3）。</translation>
-    </message>
-    <message>
-        <source>The broker loads it and deletes it when file.delete.delay.ms is over.</source>
-        <translation>broker 会加载它，并在 file.delete.delay.ms 过后删除。</translation>
-    </message>
-    <message>
-        <source>The broker set this replica of partition %2 of topic %1 aside as stray (%3).</source>
-        <translation>broker 已把主题 %1 的分区 %2 的这个副本作为 stray 搁置（%3）。</translation>
-    </message>
-    <message>
-        <source>The broker loads it and keeps it; nobody reads or writes it.</source>
-        <translation>broker 会加载并保留它；没有谁读写它。</translation>
-    </message>
-    <message>
-        <source>Before the start, write the file again with the topic id of another replica or of the metadata log.</source>
-        <translation>启动之前，用另一副本或元数据日志中的主题 id 重新写入该文件。</translation>
-    </message>
-    <message>
         <source>partition.metadata is missing</source>
         <translation>缺少 partition.metadata</translation>
-    </message>
-    <message>
-        <source>The file holds the topic id. Without it a KRaft broker does not know whose records these are: since 3.7.1 it renames the directory to -stray, and the replica starts empty.</source>
-        <translation>该文件存放主题 id。没有它，KRaft 的 broker 不知道这些记录属于谁：自 3.7.1 起会把目录改名为 -stray，副本从空开始。</translation>
-    </message>
-    <message>
-        <source>A crash right after the topic was created, or a copy of the data files alone.</source>
-        <translation>主题刚创建就崩溃，或只复制了数据文件。</translation>
-    </message>
-    <message>
-        <source>partition.metadata is empty</source>
-        <translation>partition.metadata 为空</translation>
-    </message>
-    <message>
-        <source>A power failure while the file was written.</source>
-        <translation>写入该文件时断电。</translation>
-    </message>
-    <message>
-        <source>partition.metadata cannot be read</source>
-        <translation>partition.metadata 无法读取</translation>
-    </message>
-    <message>
-        <source>The file has a line for its version and one for the topic id. Where one of them is not understood, the broker does not load the partition.</source>
-        <translation>该文件一行是版本，一行是主题 id。其中任何一行无法识别时，broker 都不加载该分区。</translation>
-    </message>
-    <message>
-        <source>The file was edited, or other bytes ended up in it.</source>
-        <translation>文件被编辑过，或混入了其他字节。</translation>
-    </message>
-    <message>
-        <source>Topic id differs</source>
-        <translation>主题 id 不一致</translation>
-    </message>
-    <message>
-        <source>A topic that is deleted and made again gets another id. A directory with an id that the cluster does not know is renamed to -stray since 3.7.1, and deleted from 3.3 to 3.7.0.</source>
-        <translation>主题删除后重新创建会得到另一个 id。id 不为集群所知的目录，自 3.7.1 起会改名为 -stray，在 3.3 至 3.7.0 中会被删除。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted and made again while the directory was offline, or data was copied between clusters.</source>
-        <translation>目录离线期间主题被删除并重新创建，或在集群之间复制了数据。</translation>
-    </message>
-    <message>
-        <source>Decide which of the topics the records belong to. To keep them on purpose, write the id that the cluster knows.</source>
-        <translation>先确定这些记录属于哪个主题。若确实要保留，写入集群所知的 id。</translation>
-    </message>
-    <message>
-        <source>Leftover of writing partition.metadata</source>
-        <translation>写入 partition.metadata 的残留</translation>
-    </message>
-    <message>
-        <source>The broker writes the file under a temporary name first. It ignores one that was left.</source>
-        <translation>broker 先用临时文件名写入该文件。残留的临时文件会被忽略。</translation>
-    </message>
-    <message>
-        <source>A crash while the file was written.</source>
-        <translation>写入该文件时崩溃。</translation>
     </message>
     <message>
         <source>Delete the file.</source>
@@ -4898,298 +4282,20 @@
         <translation>下次启动会检查日志，并在遇到的第一处损坏截断。请在 broker 启动之前抢救完好的内容。</translation>
     </message>
     <message>
-        <source>The broker warns, and counts from 0 for every partition: the next unclean start recovers all segments.</source>
-        <translation>broker 发出警告，每个分区都从 0 算起：下次不干净启动会恢复所有段。</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when loading ends.</source>
-        <translation>加载结束时日志目录会离线。</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when the file is first read, after the start.</source>
-        <translation>启动之后首次读取该文件时，日志目录会离线。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n lines of %1 name partitions without a directory, the first being partition %3 of topic %2.</source>
-        <translation>
-            <numerusform>%1 有 %n 行指向没有目录的分区，第一个是主题 %2 的分区 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker drops the lines when it writes the file.</source>
-        <translation>broker 写入该文件时会丢弃这些行。</translation>
-    </message>
-    <message>
-        <source>The clean-shutdown marker holds no broker epoch.</source>
-        <translation>正常关闭标记中没有 broker 纪元。</translation>
-    </message>
-    <message>
-        <source>The next start is clean all the same.</source>
-        <translation>下次启动仍是干净的。</translation>
-    </message>
-    <message>
-        <source>A broker holds the lock of this log dir.</source>
-        <translation>有 broker 持有此日志目录的锁。</translation>
-    </message>
-    <message>
-        <source>It is running.</source>
-        <translation>它正在运行。</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s user %1 may not write .lock, which belongs to user %2.</source>
-        <translation>broker 的用户 %1 无权写入 .lock，它属于用户 %2。</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline before anything is loaded.</source>
-        <translation>在加载任何内容之前，日志目录就会离线。</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s user %1 may not make files in the log dir, which belongs to user %2.</source>
-        <translation>broker 的用户 %1 无权在日志目录中创建文件，该目录属于用户 %2。</translation>
-    </message>
-    <message>
-        <source>The directory %1 is no partition dir: its name is not TOPIC-NUMBER.</source>
-        <translation>目录 %1 不是分区目录：其名称不是 TOPIC-NUMBER。</translation>
-    </message>
-    <message>
-        <source>The broker aborts its start, and loads nothing.</source>
-        <translation>broker 中止启动，什么都不加载。</translation>
-    </message>
-    <message>
-        <source>The disk has %1 left, and a start gives the last segments&apos; indexes up to %2.</source>
-        <translation>磁盘剩余 %1，而启动会为最后各段的索引分配最多 %2。</translation>
-    </message>
-    <message>
-        <source>The disk has %1 left; the last segments&apos; indexes can grow by up to %2.</source>
-        <translation>磁盘剩余 %1；最后各段的索引最多可增长 %2。</translation>
-    </message>
-    <message>
-        <source>Free bytes</source>
-        <translation>剩余字节数</translation>
-    </message>
-    <message>
-        <source>Bytes of indexes to come</source>
-        <translation>索引还需的字节数</translation>
-    </message>
-    <message>
-        <source>The log dir goes offline when a file cannot be written; since 4.0 an unclean start can empty a segment before.</source>
-        <translation>无法写入文件时日志目录会离线；自 4.0 起，不干净启动可能在此之前清空一个段。</translation>
-    </message>
-    <message>
-        <source>The files are sparse: they take room only as they fill.</source>
-        <translation>这些是稀疏文件：只随写入占用空间。</translation>
-    </message>
-    <message>
-        <source>The broker starts.</source>
-        <translation>broker 会启动。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 partitions have the indexes of a running broker and there is no marker; the checkpoints of %3 of them are newer than their logs.</source>
-        <translation>%2 个分区中有 %1 个带有运行中 broker 的索引，且没有标记；其中 %3 个的检查点比日志新。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 partitions have the indexes of a running broker and there is no marker: this broker crashed, or its disk was copied while it ran.</source>
-        <translation>%2 个分区中有 %1 个带有运行中 broker 的索引，且没有标记：该 broker 曾崩溃，或在其运行时复制了磁盘。</translation>
-    </message>
-    <message>
         <source>Partitions</source>
         <translation>分区</translation>
-    </message>
-    <message>
-        <source>With indexes in use</source>
-        <translation>索引在用的</translation>
     </message>
     <message>
         <source>Checkpoints ahead of the log</source>
         <translation>检查点超前于日志的</translation>
     </message>
     <message>
-        <source>The next start recovers the segments from the recovery points on, and does not verify those below them.</source>
-        <translation>下次启动会恢复恢复点之后的各段，不校验其下的段。</translation>
-    </message>
-    <message>
-        <source>The next start recovers the last segments.</source>
-        <translation>下次启动会恢复最后的各段。</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 logs of this log dir have no offset index.</source>
-        <translation>此日志目录的 %2 个日志中有 %1 个没有位移索引。</translation>
-    </message>
-    <message>
-        <source>Checkpoint cannot be read</source>
-        <translation>检查点无法读取</translation>
-    </message>
-    <message>
-        <source>A checkpoint is a version, a count and a line for each partition. Where the broker cannot read one, it takes the log dir offline.</source>
-        <translation>检查点由版本、行数和每个分区一行组成。broker 无法读取时会使日志目录离线。</translation>
-    </message>
-    <message>
-        <source>A power failure, or an edit.</source>
-        <translation>断电，或被编辑过。</translation>
-    </message>
-    <message>
-        <source>Write the file again: without lines for recovery points, high watermarks and cleaner offsets; log starts from the segments.</source>
-        <translation>重新写入该文件：恢复点、高水位和整理点不写任何行；日志起点取自各段。</translation>
-    </message>
-    <message>
-        <source>What the lines said; the next start then recovers every segment.</source>
-        <translation>这些行的内容；下次启动因此会恢复每个段。</translation>
-    </message>
-    <message>
-        <source>Partition without a line in a checkpoint</source>
-        <translation>分区在检查点中没有行</translation>
-    </message>
-    <message>
-        <source>The partition is new, or the start before did not get to its end.</source>
-        <translation>分区是新的，或之前的启动没有完成。</translation>
-    </message>
-    <message>
-        <source>Recovery point beyond the log end</source>
-        <translation>恢复点超出日志末端</translation>
-    </message>
-    <message>
-        <source>The recovery point says how far the log was on disk. Where the log ends before it, its end is missing, and the segments below it are never verified again.</source>
-        <translation>恢复点表示日志已落盘到哪里。若日志在此之前结束，则末尾缺失，其下的段也不会再被校验。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or cut, or older data was restored under a newer checkpoint.</source>
-        <translation>日志末尾丢失或被截断，或在较新的检查点下还原了较旧的数据。</translation>
-    </message>
-    <message>
-        <source>If the data was restored, set the line to the first offset of the log, so that the next unclean start verifies all of it.</source>
-        <translation>若数据是还原的，把该行设为日志的起始位移，使下次不干净启动校验全部数据。</translation>
-    </message>
-    <message>
-        <source>Damage below the recovery point</source>
-        <translation>恢复点以下有损坏</translation>
-    </message>
-    <message>
-        <source>An unclean start verifies the segments from the recovery point on. Damage in segments below it stays, and is served to whoever reads there.</source>
-        <translation>不干净启动只校验恢复点之后的段。其下各段的损坏会保留，并提供给读到该处的任何一方。</translation>
-    </message>
-    <message>
-        <source>The disk changed bytes after they were flushed, or somebody did.</source>
-        <translation>字节在刷盘之后被磁盘或人为改变。</translation>
-    </message>
-    <message>
-        <source>Lower the recovery point to the damaged segment and let an unclean start cut it there, or cut out the damaged bytes alone.</source>
-        <translation>把恢复点降到损坏的段，让不干净启动在该处截断；或只切除损坏的字节。</translation>
-    </message>
-    <message>
-        <source>High watermark beyond the log end</source>
-        <translation>高水位超出日志末端</translation>
-    </message>
-    <message>
-        <source>Records below the high watermark were acknowledged and on all replicas in sync. Where the log ends before it, acknowledged records are missing here.</source>
-        <translation>高水位以下的记录已得到确认，并存在于所有同步副本上。若日志在此之前结束，此处就缺少已确认的记录。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or cut, or the newest segment is missing.</source>
-        <translation>日志末尾丢失或被截断，或缺少最新的段。</translation>
-    </message>
-    <message>
-        <source>Fetch the end from a replica that still has it. Do not let this one become leader before.</source>
-        <translation>从仍有末尾数据的副本拉取。在此之前不要让这个副本成为 leader。</translation>
-    </message>
-    <message>
-        <source>No high watermark is stored</source>
-        <translation>没有存储高水位</translation>
-    </message>
-    <message>
-        <source>The replica starts with its high watermark at the log start. Consumers see nothing above it until the replica has caught up, and a follower without leader epochs cuts its log there.</source>
-        <translation>副本启动时高水位在日志起点。副本追上之前，消费者看不到其上的内容，没有 leader 纪元的 follower 会在该处截断日志。</translation>
-    </message>
-    <message>
-        <source>The file was lost.</source>
-        <translation>文件丢失。</translation>
-    </message>
-    <message>
-        <source>Set the line to the log end, but only if this is the one replica.</source>
-        <translation>把该行设为日志末端，但仅当这是唯一的副本时。</translation>
-    </message>
-    <message>
-        <source>Metadata log ends before its own snapshot</source>
-        <translation>元数据日志在自己的快照之前结束</translation>
-    </message>
-    <message>
-        <source>Cleaner offset outside the log</source>
-        <translation>整理点在日志之外</translation>
-    </message>
-    <message>
-        <source>The cleaner goes on where this line says. Outside of the log it warns and cleans everything again from the log start; some releases before 2.5 loop for ever.</source>
-        <translation>整理器从该行所示之处继续。若在日志之外，它会发出警告，并从日志起点重新整理全部内容；2.5 以前的一些版本会无限循环。</translation>
-    </message>
-    <message>
-        <source>The log was cut or restored.</source>
-        <translation>日志被截断或还原过。</translation>
-    </message>
-    <message>
-        <source>Take the line out.</source>
-        <translation>删去该行。</translation>
-    </message>
-    <message>
-        <source>Checkpoint lines without a directory</source>
-        <translation>检查点中的行没有对应目录</translation>
-    </message>
-    <message>
-        <source>Deleted or moved partitions.</source>
-        <translation>分区已删除或移走。</translation>
-    </message>
-    <message>
-        <source>Leftover of writing a checkpoint</source>
-        <translation>写入检查点的残留</translation>
-    </message>
-    <message>
-        <source>The broker writes checkpoints under a temporary name first. It ignores one that was left.</source>
-        <translation>broker 先用临时文件名写入检查点。残留的临时文件会被忽略。</translation>
-    </message>
-    <message>
-        <source>Clean-shutdown marker that cannot be true</source>
-        <translation>不可能属实的正常关闭标记</translation>
-    </message>
-    <message>
-        <source>The marker vouches that all logs were closed in order. The broker then verifies nothing, and takes the log ends as the indexes tell them.</source>
-        <translation>该标记保证所有日志都已按序关闭。broker 因此不做校验，日志末端以索引为准。</translation>
-    </message>
-    <message>
-        <source>Files were changed or restored behind the marker, the marker was made by hand, or a start up to 2.7 ended while it was loading.</source>
-        <translation>标记写下之后文件被更改或还原，标记是人工创建的，或 2.7 及以前版本的启动在加载时结束。</translation>
-    </message>
-    <message>
-        <source>Delete the marker. It costs a recovery of the last segments.</source>
-        <translation>删除该标记。代价是恢复最后的各段。</translation>
-    </message>
-    <message>
-        <source>Marker without a broker epoch</source>
-        <translation>标记中没有 broker 纪元</translation>
-    </message>
-    <message>
-        <source>Since 3.7 the marker holds the broker epoch. Without it the start is clean all the same; only the controller cannot tell.</source>
-        <translation>自 3.7 起该标记含有 broker 纪元。没有它启动仍是干净的，只是控制器无法得知。</translation>
-    </message>
-    <message>
-        <source>An older release wrote it.</source>
-        <translation>由旧版本写入。</translation>
-    </message>
-    <message>
         <source>A broker is running</source>
         <translation>broker 正在运行</translation>
     </message>
     <message>
-        <source>A broker holds the lock of the log dir while it lives. Files change while they are read, and nothing may be changed.</source>
-        <translation>broker 存活期间持有日志目录的锁。读取时文件会变化，且不得更改任何内容。</translation>
-    </message>
-    <message>
         <source>The broker is running.</source>
         <translation>broker 正在运行。</translation>
-    </message>
-    <message>
-        <source>Look, and change nothing.</source>
-        <translation>只查看，不更改。</translation>
-    </message>
-    <message>
-        <source>Lock that the broker may not write</source>
-        <translation>broker 无权写入锁文件</translation>
     </message>
     <message>
         <source>A tool was run as another user.</source>
@@ -5200,84 +4306,8 @@
         <translation>缺少 meta.properties</translation>
     </message>
     <message>
-        <source>The file says which cluster and which node the log dir belongs to. A KRaft broker does not start with a log dir that lacks it.</source>
-        <translation>该文件说明日志目录属于哪个集群和哪个节点。日志目录缺少它时，KRaft 的 broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>Another volume is mounted there, or the file was not copied along.</source>
-        <translation>该处挂载了另一个卷，或该文件没有一并复制。</translation>
-    </message>
-    <message>
-        <source>Restore the file. Never format the log dir anew over data.</source>
-        <translation>还原该文件。绝不要在已有数据上重新格式化日志目录。</translation>
-    </message>
-    <message>
-        <source>Log dirs of different brokers</source>
-        <translation>日志目录属于不同的 broker</translation>
-    </message>
-    <message>
-        <source>All log dirs of a broker name the same cluster and the same node. Otherwise it does not start.</source>
-        <translation>一个 broker 的所有日志目录都指明同一集群和同一节点。否则它无法启动。</translation>
-    </message>
-    <message>
-        <source>Volumes were swapped, or a log dir was copied.</source>
-        <translation>卷被调换，或复制了日志目录。</translation>
-    </message>
-    <message>
-        <source>Mount the volume where it belongs. Edit the file only for a log dir that was moved on purpose.</source>
-        <translation>把卷挂载到它所属的位置。只有日志目录是有意移动的，才编辑该文件。</translation>
-    </message>
-    <message>
-        <source>Two log dirs with the same directory id</source>
-        <translation>两个日志目录的目录 id 相同</translation>
-    </message>
-    <message>
-        <source>Each log dir has an id of its own. With one id twice the broker does not start.</source>
-        <translation>每个日志目录都有自己的 id。同一 id 出现两次时 broker 无法启动。</translation>
-    </message>
-    <message>
         <source>A log dir was cloned.</source>
         <translation>日志目录被克隆。</translation>
-    </message>
-    <message>
-        <source>Take the clone away.</source>
-        <translation>移走克隆的目录。</translation>
-    </message>
-    <message>
-        <source>Directory that is no partition</source>
-        <translation>不是分区的目录</translation>
-    </message>
-    <message>
-        <source>The broker takes every directory of a log dir for a partition. One whose name is none keeps it from starting.</source>
-        <translation>broker 把日志目录中的每个目录都当作分区。名称不是分区名的目录会使它无法启动。</translation>
-    </message>
-    <message>
-        <source>The log dir is the top of a file system, or holds a backup.</source>
-        <translation>日志目录是文件系统的顶层，或其中放有备份。</translation>
-    </message>
-    <message>
-        <source>Move the directory out, or make a directory below the log dir.</source>
-        <translation>把该目录移出，或在日志目录之下另建目录。</translation>
-    </message>
-    <message>
-        <source>One partition in two directories</source>
-        <translation>一个分区在两个目录中</translation>
-    </message>
-    <message>
-        <source>A broker holds one current log of a partition. With two it does not start.</source>
-        <translation>broker 对一个分区只有一个当前日志。有两个时无法启动。</translation>
-    </message>
-    <message>
-        <source>A disk failed while a replica moved, log.dirs was changed, or the directory was copied.</source>
-        <translation>移动副本时磁盘故障、log.dirs 被更改，或目录被复制。</translation>
-    </message>
-    <message>
-        <source>Keep the one with the higher log end and the topic id that the cluster knows. Move the other out of the log dir.</source>
-        <translation>保留日志末端较高、且主题 id 为集群所知的那个。把另一个移出日志目录。</translation>
-    </message>
-    <message>
-        <source>Copy of a partition under another name</source>
-        <translation>另一名称下的分区拷贝</translation>
     </message>
     <message>
         <source>A backup copy was made inside the log dir.</source>
@@ -5288,60 +4318,8 @@
         <translation>把该拷贝移出日志目录。</translation>
     </message>
     <message>
-        <source>Replica that moves here</source>
-        <translation>正在移入的副本</translation>
-    </message>
-    <message>
-        <source>A move is running, or was given up.</source>
-        <translation>移动正在进行，或已放弃。</translation>
-    </message>
-    <message>
-        <source>Directory waiting for deletion</source>
-        <translation>等待删除的目录</translation>
-    </message>
-    <message>
-        <source>The broker deletes it some time after a start. Until then it loads what is in it, so that damage inside can still stop the start.</source>
-        <translation>broker 在启动后一段时间删除它。在此之前会加载其中的内容，因此其中的损坏仍可能使启动停止。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted, or the replica moved away.</source>
-        <translation>主题已删除，或副本已移走。</translation>
-    </message>
-    <message>
-        <source>Delete the directory by hand while the broker is down, if its space is needed.</source>
-        <translation>若需要其空间，在 broker 停止时人工删除该目录。</translation>
-    </message>
-    <message>
         <source>The records of the deleted replica.</source>
         <translation>已删除副本的记录。</translation>
-    </message>
-    <message>
-        <source>Directory set aside as stray</source>
-        <translation>作为 stray 搁置的目录</translation>
-    </message>
-    <message>
-        <source>The broker found at a start that the cluster does not know this replica. It keeps the directory for ever, and serves nothing from it.</source>
-        <translation>broker 启动时发现集群不认识该副本。它会永久保留该目录，但不从中提供任何内容。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted or made anew while the broker was down, or the topic id was lost.</source>
-        <translation>broker 停止期间主题被删除或重新创建，或主题 id 丢失。</translation>
-    </message>
-    <message>
-        <source>Look whether the records are wanted. If so, write the right topic id and rename the directory back; if not, delete it.</source>
-        <translation>查看是否需要这些记录。需要时写入正确的主题 id，并把目录改回原名；不需要时删除它。</translation>
-    </message>
-    <message>
-        <source>Partition without a log</source>
-        <translation>没有日志的分区</translation>
-    </message>
-    <message>
-        <source>The partition was just made, or its files are gone.</source>
-        <translation>分区刚刚创建，或其文件已丢失。</translation>
-    </message>
-    <message>
-        <source>If there was data, restore it before the start.</source>
-        <translation>若曾有数据，在启动之前还原。</translation>
     </message>
     <message>
         <source>Normal: the log starts at offset %1, inside the batch of offsets %2 to %3.</source>
@@ -7294,54 +6272,6 @@
         </translation>
     </message>
     <message>
-        <source>A broker opens every .log and .txnindex for writing, also those that it never appends to. One that it may not open takes the log dir offline.</source>
-        <translation>broker 以写方式打开每个 .log 和 .txnindex，包括从不追加的文件。只要有一个无权打开，日志目录就会离线。</translation>
-    </message>
-    <message>
-        <source>The active segment&apos;s indexes are opened at the start, those of older segments at the first read of them. That read then takes the log dir offline.</source>
-        <translation>活动段的索引在启动时打开，较旧段的索引在首次读取时打开；届时的读取会使日志目录离线。</translation>
-    </message>
-    <message>
-        <source>The broker takes it for no file and skips it. What it pointed at is missed by nobody else.</source>
-        <translation>broker 不把它当作文件，会跳过它。除此之外，没有其他地方需要它所指向的内容。</translation>
-    </message>
-    <message>
-        <source>A start reads every log that has no index from its beginning, which takes hours for a full disk. Building them before the start costs one reading of the logs.</source>
-        <translation>启动会从头读取每个没有索引的日志，磁盘较满时要花数小时。在启动之前重建索引，只需把日志读取一遍。</translation>
-    </message>
-    <message>
-        <source>The broker reads two lines of this file, and stops where the second one is not there. It does not start then.</source>
-        <translation>broker 读取该文件的两行，缺少第二行时会停止，因而无法启动。</translation>
-    </message>
-    <message>
-        <source>Line %1 of %2 cannot be read: %3</source>
-        <translation>无法读取 %2 的第 %1 行：%3</translation>
-    </message>
-    <message>
-        <source>The broker counts from 0 for a partition that the file does not name. That is how it is with a partition that was never flushed.</source>
-        <translation>对于文件中未列出的分区，broker 从 0 算起。从未刷盘的分区就是这样。</translation>
-    </message>
-    <message>
-        <source>The broker drops such lines when it writes the file the next time. They do no harm.</source>
-        <translation>broker 下次写入该文件时会丢弃这些行。它们没有害处。</translation>
-    </message>
-    <message>
-        <source>A broker that cannot open .lock for writing takes the log dir offline. Where it is the only log dir, the broker stops.</source>
-        <translation>broker 无法以写方式打开 .lock 时，会使日志目录离线。若没有其他日志目录，broker 会停止运行。</translation>
-    </message>
-    <message>
-        <source>The broker goes by topic id and partition number, so it loads the copy as a log of a topic that does not exist. Nobody reads it under that name, and it takes room.</source>
-        <translation>broker 以主题 ID 和分区号为准，因此会把这份拷贝当作不存在的主题的日志加载。没有人以该名称读取它，它只占用空间。</translation>
-    </message>
-    <message>
-        <source>A partition that moves between log dirs is copied into a -future directory, which takes the current one&apos;s place when it has caught up. Readers see nothing of it until then.</source>
-        <translation>在日志目录之间移动的分区会先复制到 -future 目录，追上后取代当前目录。在此之前读取者看不到它。</translation>
-    </message>
-    <message>
-        <source>No .log is there, so the broker starts an empty log. That is how a partition looks that is just being made, or that was wiped.</source>
-        <translation>没有 .log，因此 broker 会新建一个空日志。刚创建或被清空的分区就是这样。</translation>
-    </message>
-    <message>
         <source>The partition has one segment, and that is empty. A broker goes on at its base offset.</source>
         <translation>该分区只有一个段，且为空。broker 会从其起始位移继续写入。</translation>
     </message>
@@ -7752,14 +6682,6 @@
         <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
     </message>
     <message>
-        <source>Finish it, as the start would. Where the .swap log is damaged, keep the segments that it covers.</source>
-        <translation>像启动时那样完成交换。.swap 日志损坏时，保留它所覆盖的段。</translation>
-    </message>
-    <message>
-        <source>Give the files the times that they had: those of their newest records, where these have timestamps.</source>
-        <translation>把文件的时间改回原来的时间：有时间戳时，取其最新记录的时间。</translation>
-    </message>
-    <message>
         <source>Split the file between batches into segments named by their first offsets.</source>
         <translation>在批次之间把文件拆分为以第一个位移命名的段。</translation>
     </message>
@@ -7774,10 +6696,6 @@
     <message>
         <source>Some of the fields have no certain value, or are too many for one repair. Check again afterwards.</source>
         <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
-    </message>
-    <message>
-        <source>Give .lock back to the user who runs the broker.</source>
-        <translation>把 .lock 交还给运行 broker 的用户。</translation>
     </message>
     <message>
         <source>With it, the next start would trust the log unseen. Without it, the broker checks each partition of this log dir from its recovery point on.</source>
@@ -8066,16 +6984,8 @@
         <translation>不要用其中一个替换另一个。</translation>
     </message>
     <message>
-        <source>%1 contains a log directory or partitions, which were not checked.</source>
-        <translation>%1 中包含日志目录或分区，它们未被检查。</translation>
-    </message>
-    <message>
         <source>The opened path is above the log directory, or contains a backup.</source>
         <translation>打开的路径位于日志目录的上层，或其中包含备份。</translation>
-    </message>
-    <message>
-        <source>Open %1 to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
-        <translation>打开 %1 进行检查。如果它是 broker 的日志目录，请保留原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
     </message>
     <message>
         <source>A broker loads only the partitions directly in its log directory. It treats any directory named TOPIC-PARTITION there as a partition, and may rename or delete it.</source>
@@ -8132,6 +7042,1014 @@
     <message>
         <source>Run the check again.</source>
         <translation>请重新检查。</translation>
+    </message>
+    <message>
+        <source>Size on disk</source>
+        <translation>占用磁盘空间</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Any records that exist only in these files.</source>
+        <translation>仅存在于这些文件中的记录。</translation>
+    </message>
+    <message>
+        <source>A tool or copy that ran as another user, or a restrictive umask.</source>
+        <translation>以其他用户身份运行了工具或复制了文件，或 umask 过严。</translation>
+    </message>
+    <message>
+        <source>Restore ownership and permissions for the broker&apos;s user before startup.</source>
+        <translation>启动前为 broker 用户恢复所有权和权限。</translation>
+    </message>
+    <message>
+        <source>Leftover .deleted files</source>
+        <translation>残留的 .deleted 文件</translation>
+    </message>
+    <message>
+        <source>Retention, compaction and log recovery rename files to .deleted and remove them after file.delete.delay.ms. Startup removes any that remain.</source>
+        <translation>保留策略、日志压实和日志恢复会把文件重命名为 .deleted，并在 file.delete.delay.ms 之后删除。启动时会删除残留的文件。</translation>
+    </message>
+    <message>
+        <source>Beyond the log end offset</source>
+        <translation>超出日志末端偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n .deleted files are pending deletion ({allocated}).</source>
+        <translation>
+            <numerusform>%n 个 .deleted 文件等待删除（{allocated}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker stopped, or the files were read, before file.delete.delay.ms elapsed.</source>
+        <translation>broker 停止或文件被读取时，file.delete.delay.ms 尚未到期。</translation>
+    </message>
+    <message>
+        <source>To free the space, delete the files by hand once you are sure that their records are not needed.</source>
+        <translation>如需释放空间，确认不再需要其中的记录后手动删除这些文件。</translation>
+    </message>
+    <message>
+        <source>Back up {behindLogEnd} before startup deletes it. It starts at or after log end offset {logEnd}, so it may be the only copy of its records.</source>
+        <translation>在启动删除 {behindLogEnd} 之前先备份。它的起始偏移量不小于日志末端偏移量 {logEnd}，可能是这些记录仅存的一份。</translation>
+    </message>
+    <message>
+        <source>Leftover .cleaned files</source>
+        <translation>残留的 .cleaned 文件</translation>
+    </message>
+    <message>
+        <source>Log compaction and segment splits write their output to .cleaned files first. Startup deletes these files and keeps the original segments.</source>
+        <translation>日志压实和日志段拆分先把输出写入 .cleaned 文件。启动时会删除这些文件并保留原日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>An unfinished compaction or segment split left %n .cleaned files ({allocated}).</source>
+        <translation>
+            <numerusform>未完成的日志压实或日志段拆分留下了 %n 个 .cleaned 文件（{allocated}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A crash during log compaction or a segment split.</source>
+        <translation>日志压实或日志段拆分期间发生崩溃。</translation>
+    </message>
+    <message>
+        <source>Delete the .cleaned files, or let startup delete them.</source>
+        <translation>删除 .cleaned 文件，或等启动时自动删除。</translation>
+    </message>
+    <message>
+        <source>Interrupted segment swap</source>
+        <translation>日志段替换被中断</translation>
+    </message>
+    <message>
+        <source>.swap files are the finished output of a compaction or segment split. At startup they replace the segments that they cover.</source>
+        <translation>.swap 文件是日志压实或日志段拆分已完成的输出。启动时它们会替换所覆盖的日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>An interrupted segment swap left %n .swap files ({allocated}).</source>
+        <translation>
+            <numerusform>被中断的日志段替换留下了 %n 个 .swap 文件（{allocated}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A crash at the end of log compaction or a segment split.</source>
+        <translation>日志压实或日志段拆分即将结束时发生崩溃。</translation>
+    </message>
+    <message>
+        <source>Complete the swap as startup would. If the .log.swap file is corrupt, keep the original segments instead.</source>
+        <translation>按启动时的方式完成替换。如果 .log.swap 文件已损坏，则保留原日志段。</translation>
+    </message>
+    <message>
+        <source>{file} is corrupt at position {position}. Records can be lost if it replaces the original segments.</source>
+        <translation>{file} 在物理位置 {position} 处损坏。如果它替换原日志段，记录可能丢失。</translation>
+    </message>
+    <message>
+        <source>Back up the partition before startup. If all original segments are still there, move the .swap files out; otherwise restore from another replica.</source>
+        <translation>启动前先备份该分区。如果原日志段都还在，移走 .swap 文件；否则从其他副本恢复。</translation>
+    </message>
+    <message>
+        <source>Files not readable by the broker</source>
+        <translation>broker 无法读取的文件</translation>
+    </message>
+    <message>
+        <source>At startup the broker checks that it can read every file in a partition directory. One unreadable file takes the log dir offline.</source>
+        <translation>启动时 broker 会检查分区目录中的每个文件是否可读。只要有一个不可读，日志目录就会离线。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker&apos;s user (uid {user}) cannot read %n files, including {file}.</source>
+        <translation>
+            <numerusform>broker 用户（uid {user}）无法读取 %n 个文件，包括 {file}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment files not writable by the broker</source>
+        <translation>broker 无法写入的日志段文件</translation>
+    </message>
+    <message>
+        <source>The broker opens every .log and .txnindex file for writing, even in inactive segments. If that fails, the log dir goes offline.</source>
+        <translation>broker 以写方式打开每个 .log 和 .txnindex 文件，非活跃段也不例外。打开失败时日志目录会离线。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker&apos;s user (uid {user}) cannot write to %n segment files, including {file}.</source>
+        <translation>
+            <numerusform>broker 用户（uid {user}）无法写入 %n 个日志段文件，包括 {file}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Indexes not writable by the broker</source>
+        <translation>broker 无法写入的索引</translation>
+    </message>
+    <message>
+        <source>The broker opens index files for writing, even to read them. If that fails, the log dir goes offline, possibly long after startup.</source>
+        <translation>即使只是读取，broker 也以写方式打开索引文件。打开失败时日志目录会离线，这可能发生在启动很久之后。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker&apos;s user (uid {user}) cannot write to %n index files, including {file}.</source>
+        <translation>
+            <numerusform>broker 用户（uid {user}）无法写入 %n 个索引文件，包括 {file}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log dir goes offline when the broker opens the index: at startup for active and recovered segments, otherwise by the first read.</source>
+        <translation>broker 打开该索引时日志目录会离线：活跃段和需恢复的日志段在启动时，其他日志段最迟在首次读取时。</translation>
+    </message>
+    <message>
+        <source>Directory not writable by the broker</source>
+        <translation>broker 无法写入的目录</translation>
+    </message>
+    <message>
+        <source>If the broker cannot create or rename files, the log dir goes offline. Since Kafka 4.0, log recovery also empties the first segment that it recovers in such a directory.</source>
+        <translation>broker 无法创建或重命名文件时，日志目录会离线。自 Kafka 4.0 起，日志恢复还会清空此类目录中恢复的第一个日志段。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s user (uid {user}) cannot create files in the partition directory, which is owned by uid {owner}.</source>
+        <translation>broker 用户（uid {user}）无法在分区目录中创建文件，该目录属于 uid {owner}。</translation>
+    </message>
+    <message>
+        <source>The log dir goes offline when the broker tries to create a file here.</source>
+        <translation>broker 尝试在此创建文件时，日志目录会离线。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s user (uid {user}) cannot create files in the log dir, which is owned by uid {logDirOwner}.</source>
+        <translation>broker 用户（uid {user}）无法在日志目录中创建文件，该目录属于 uid {logDirOwner}。</translation>
+    </message>
+    <message>
+        <source>Log recovery empties the first segment that it recovers, and then the log dir goes offline.</source>
+        <translation>日志恢复会清空它恢复的第一个日志段，随后日志目录离线。</translation>
+    </message>
+    <message>
+        <source>Low disk space</source>
+        <translation>磁盘空间不足</translation>
+    </message>
+    <message>
+        <source>Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log dir offline. Since Kafka 4.0, log recovery can also empty a segment if it cannot write a snapshot.</source>
+        <translation>启动时要写入索引、生产者快照和检查点，因此磁盘写满会使日志目录离线。自 Kafka 4.0 起，日志恢复无法写入快照时还可能清空日志段。</translation>
+    </message>
+    <message>
+        <source>Free space</source>
+        <translation>可用空间</translation>
+    </message>
+    <message>
+        <source>Maximum index growth</source>
+        <translation>索引最大增长量</translation>
+    </message>
+    <message>
+        <source>The disk has {freeBytes} free. The indexes of the active segments can grow by up to {indexBytes}.</source>
+        <translation>磁盘可用空间为 {freeBytes}。活跃段的索引最多还可增长 {indexBytes}。</translation>
+    </message>
+    <message>
+        <source>The retention settings keep more data than the disk can hold.</source>
+        <translation>保留策略保留的数据超出了磁盘容量。</translation>
+    </message>
+    <message>
+        <source>The log dir goes offline when a write fails.</source>
+        <translation>写入失败时日志目录会离线。</translation>
+    </message>
+    <message>
+        <source>Free space before startup: first .deleted files and -delete directories, then files that are not Kafka&apos;s. As a last resort, move the oldest segments away with their indexes.</source>
+        <translation>启动前释放空间：先处理 .deleted 文件和 -delete 目录，再处理不属于 Kafka 的文件。万不得已时，把最旧的日志段连同索引一起移走。</translation>
+    </message>
+    <message>
+        <source>If a write fails, log recovery can empty a segment, and the log dir goes offline.</source>
+        <translation>如果写入失败，日志恢复可能清空日志段，日志目录也会离线。</translation>
+    </message>
+    <message>
+        <source>Index files are sparse: they use disk space only as they fill.</source>
+        <translation>索引文件是稀疏文件，只有写入内容后才占用磁盘空间。</translation>
+    </message>
+    <message>
+        <source>Preallocating the indexes does not use this space.</source>
+        <translation>预分配索引不会占用这些空间。</translation>
+    </message>
+    <message>
+        <source>Broken symbolic link</source>
+        <translation>失效的符号链接</translation>
+    </message>
+    <message>
+        <source>The broker skips a link whose target does not exist. It does not report the missing data.</source>
+        <translation>broker 会跳过目标不存在的链接，不会报告数据缺失。</translation>
+    </message>
+    <message>
+        <source>{file} is a symbolic link whose target does not exist.</source>
+        <translation>{file} 是符号链接，但其目标不存在。</translation>
+    </message>
+    <message>
+        <source>The target was moved or deleted, or its volume is not mounted.</source>
+        <translation>目标已被移动或删除，或所在的卷未挂载。</translation>
+    </message>
+    <message>
+        <source>The broker skips the link.</source>
+        <translation>broker 会跳过该链接。</translation>
+    </message>
+    <message>
+        <source>Check whether the target held data that is still needed.</source>
+        <translation>检查链接目标中是否有仍然需要的数据。</translation>
+    </message>
+    <message>
+        <source>Unreliable file modification times</source>
+        <translation>文件修改时间不可靠</translation>
+    </message>
+    <message>
+        <source>For records without timestamps or in old message formats, retention or compaction uses the modification time of the .log file. Copying resets that time, and a future time delays deletion.</source>
+        <translation>对于没有时间戳或采用旧消息格式的记录，保留策略或日志压实依据 .log 文件的修改时间。复制会重置该时间，未来的时间会推迟删除。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments that expire by file time have a modification time in the future (first: {modified}).</source>
+        <translation>
+            <numerusform>%n 个按文件时间过期的日志段，其修改时间在未来（第一个：{modified}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The files were copied or restored without preserving modification times.</source>
+        <translation>复制或恢复文件时未保留修改时间。</translation>
+    </message>
+    <message>
+        <source>Retention and compaction calculate the segment&apos;s age from that time.</source>
+        <translation>保留策略和日志压实按该时间计算日志段的存在时长。</translation>
+    </message>
+    <message>
+        <source>Restore the modification times. Use each segment&apos;s largest timestamp, if it has one.</source>
+        <translation>恢复修改时间。如果日志段有时间戳，使用其中最大的一个。</translation>
+    </message>
+    <message>
+        <source>All {segments} segments that expire by file time have the same modification time ({modified}), which suggests a copy.</source>
+        <translation>按文件时间过期的 {segments} 个日志段修改时间全部相同（{modified}），可能是复制所致。</translation>
+    </message>
+    <message>
+        <source>Unclean shutdown or copy of a running broker</source>
+        <translation>非正常关闭或运行中 broker 的拷贝</translation>
+    </message>
+    <message>
+        <source>Preallocated indexes without a clean shutdown file mean that the broker crashed or was copied while running. Log recovery handles this if the checkpoints are no newer than the logs.</source>
+        <translation>索引仍为预分配状态且没有正常关闭文件，说明 broker 崩溃过或在运行时被复制。只要检查点不比日志新，日志恢复就能处理。</translation>
+    </message>
+    <message>
+        <source>With preallocated indexes</source>
+        <translation>索引为预分配状态</translation>
+    </message>
+    <message>
+        <source>The broker crashed or was copied while running: there is no clean shutdown file, and {zeroTailed} of {partitions} partitions have preallocated indexes.</source>
+        <translation>broker 崩溃过或在运行时被复制：没有正常关闭文件，且 {partitions} 个分区中有 {zeroTailed} 个的索引仍为预分配状态。</translation>
+    </message>
+    <message>
+        <source>A crash, or a snapshot or copy of a running broker&apos;s disk.</source>
+        <translation>崩溃，或对运行中 broker 的磁盘做了快照或复制。</translation>
+    </message>
+    <message>
+        <source>Let the broker run log recovery. First remove any checkpoint entries that are beyond the log end offset.</source>
+        <translation>让 broker 执行日志恢复。先删除超出日志末端偏移量的检查点条目。</translation>
+    </message>
+    <message>
+        <source>Checkpoints are ahead of the log in {aheadOfLog} of {partitions} partitions. The broker crashed or was copied while running.</source>
+        <translation>{partitions} 个分区中有 {aheadOfLog} 个的检查点超前于日志。broker 崩溃过或在运行时被复制。</translation>
+    </message>
+    <message>
+        <source>The broker serves the segments below the recovery points without validating them.</source>
+        <translation>broker 不做校验就对外提供恢复点之前的日志段。</translation>
+    </message>
+    <message>
+        <source>Most offset indexes are missing</source>
+        <translation>大部分偏移量索引缺失</translation>
+    </message>
+    <message>
+        <source>Most Kafka versions rebuild missing indexes at startup by reading the segments in full. On a large disk that can take hours.</source>
+        <translation>多数 Kafka 版本在启动时完整读取日志段来重建缺失的索引。数据量大时可能需要数小时。</translation>
+    </message>
+    <message>
+        <source>Segments without an index</source>
+        <translation>没有索引的日志段</translation>
+    </message>
+    <message>
+        <source>{withoutIndex} of {logs} segments have no offset index (log size: {logBytes}).</source>
+        <translation>{logs} 个日志段中有 {withoutIndex} 个没有偏移量索引（日志大小：{logBytes}）。</translation>
+    </message>
+    <message>
+        <source>A backup or copy that skipped the index files.</source>
+        <translation>备份或复制时遗漏了索引文件。</translation>
+    </message>
+    <message>
+        <source>Rebuild the indexes before startup.</source>
+        <translation>启动前重建索引。</translation>
+    </message>
+    <message>
+        <source>{withoutIndex} of {logs} segments in this log dir have no offset index.</source>
+        <translation>此日志目录的 {logs} 个日志段中有 {withoutIndex} 个没有偏移量索引。</translation>
+    </message>
+    <message>
+        <source>The broker rebuilds the indexes, which can take hours. Kafka 1.1 to 2.2 use empty indexes instead.</source>
+        <translation>broker 会重建索引，可能需要数小时。Kafka 1.1 至 2.2 则改用空索引。</translation>
+    </message>
+    <message>
+        <source>This Kafka version uses empty indexes instead, so lookups scan each segment from the beginning.</source>
+        <translation>此 Kafka 版本会改用空索引，因此查找要从头扫描日志段。</translation>
+    </message>
+    <message>
+        <source>Proposed topic ID</source>
+        <translation>建议的主题 ID</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with the topic ID from another replica or the metadata log.</source>
+        <translation>启动前，用其他副本或元数据日志中的主题 ID 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.</source>
+        <translation>启动前，用元数据日志中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the topic&apos;s other partition directories.</source>
+        <translation>启动前，用该主题其他分区目录中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>The broker renames the directory to -stray and no longer serves its records.</source>
+        <translation>broker 会把该目录重命名为 -stray，不再提供其中的记录。</translation>
+    </message>
+    <message>
+        <source>This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory without it to -stray, and the replica starts empty.</source>
+        <translation>该文件保存主题 ID。自 Kafka 3.7.1 起，KRaft broker 会把缺少它的目录重命名为 -stray，副本从空日志开始。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is missing, so the partition has no topic ID.</source>
+        <translation>partition.metadata 缺失，因此该分区没有主题 ID。</translation>
+    </message>
+    <message>
+        <source>A crash right after topic creation, or a copy of the segment files only.</source>
+        <translation>创建主题后随即崩溃，或只复制了日志段文件。</translation>
+    </message>
+    <message>
+        <source>A ZooKeeper broker recreates the file. A KRaft broker treats the directory as a stray since Kafka 3.7.1.</source>
+        <translation>ZooKeeper 模式的 broker 会重新创建该文件。自 Kafka 3.7.1 起，KRaft broker 会把该目录视为 stray。</translation>
+    </message>
+    <message>
+        <source>The broker serves the partition, but its cleanup of stray replicas fails.</source>
+        <translation>broker 会继续提供该分区，但清理 stray 副本会失败。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is empty or incomplete</source>
+        <translation>partition.metadata 为空或不完整</translation>
+    </message>
+    <message>
+        <source>The file needs two lines: the version and the topic ID. If either is missing, the broker fails to start.</source>
+        <translation>该文件需要两行：版本和主题 ID。缺少任何一行，broker 都无法启动。</translation>
+    </message>
+    <message>
+        <source>Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).</source>
+        <translation>partition.metadata 不完整：缺少第 {line} 行（文件大小：{fileSize}）。</translation>
+    </message>
+    <message>
+        <source>A power failure while the file was being written.</source>
+        <translation>写入该文件时断电。</translation>
+    </message>
+    <message>
+        <source>Malformed partition.metadata</source>
+        <translation>partition.metadata 格式错误</translation>
+    </message>
+    <message>
+        <source>The file needs two lines: the version and the topic ID. If either is invalid, the broker cannot load the partition.</source>
+        <translation>该文件需要两行：版本和主题 ID。任何一行无效，broker 都无法加载该分区。</translation>
+    </message>
+    <message>
+        <source>Malformed line {line} in partition.metadata. The broker expects a version of 0 or higher, followed by a valid topic ID.</source>
+        <translation>partition.metadata 第 {line} 行格式错误。broker 要求先是不小于 0 的版本，然后是有效的主题 ID。</translation>
+    </message>
+    <message>
+        <source>A manual edit or file corruption.</source>
+        <translation>手动编辑或文件损坏。</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch</source>
+        <translation>主题 ID 不一致</translation>
+    </message>
+    <message>
+        <source>A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a directory with an unknown ID to -stray; older versions delete it.</source>
+        <translation>主题删除后重新创建会得到新的 ID。KRaft broker 会把 ID 未知的目录重命名为 -stray；旧版本则会删除它。</translation>
+    </message>
+    <message>
+        <source>Topic ID</source>
+        <translation>主题 ID</translation>
+    </message>
+    <message>
+        <source>Expected topic ID</source>
+        <translation>预期的主题 ID</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch: partition.metadata has {topicId}, but the cluster metadata has {expectedTopicId} for topic {topic}.</source>
+        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而集群元数据中主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted or recreated while the log dir was offline, or the data comes from another cluster.</source>
+        <translation>日志目录离线期间主题被删除或重新创建，或数据来自其他集群。</translation>
+    </message>
+    <message>
+        <source>The broker no longer serves these records and may delete the directory.</source>
+        <translation>broker 不再提供这些记录，并可能删除该目录。</translation>
+    </message>
+    <message>
+        <source>Check which topic the records belong to. To keep them in the current topic, write its ID from the cluster metadata to partition.metadata.</source>
+        <translation>确认这些记录属于哪个主题。如要保留在当前主题中，把集群元数据中该主题的 ID 写入 partition.metadata。</translation>
+    </message>
+    <message>
+        <source>Unknown topic: the cluster metadata has neither topic ID {topicId} nor a topic named {topic}.</source>
+        <translation>未知主题：集群元数据中既没有主题 ID {topicId}，也没有名为 {topic} 的主题。</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch: partition.metadata has {topicId}, but {other} of the same topic has {expectedTopicId}.</source>
+        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而同一主题的 {other} 为 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
+        <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝复制。</translation>
+    </message>
+    <message>
+        <source>Leftover partition.metadata.tmp</source>
+        <translation>残留的 partition.metadata.tmp</translation>
+    </message>
+    <message>
+        <source>The broker writes partition.metadata to a temporary file and then renames it. A leftover temporary file is harmless.</source>
+        <translation>broker 先把 partition.metadata 写入临时文件再重命名。残留的临时文件没有危害。</translation>
+    </message>
+    <message>
+        <source>Leftover temporary file {file}. The broker ignores it.</source>
+        <translation>残留的临时文件 {file}。broker 会忽略它。</translation>
+    </message>
+    <message>
+        <source>A crash while the file was being written.</source>
+        <translation>写入该文件时发生崩溃。</translation>
+    </message>
+    <message>
+        <source>The broker overwrites it the next time it saves the original file.</source>
+        <translation>broker 下次保存原文件时会覆盖它。</translation>
+    </message>
+    <message>
+        <source>Partition directory</source>
+        <translation>分区目录</translation>
+    </message>
+    <message>
+        <source>Log end offset</source>
+        <translation>日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Malformed checkpoint file</source>
+        <translation>检查点文件格式错误</translation>
+    </message>
+    <message>
+        <source>A checkpoint file holds a version, an entry count and one entry per partition. Most parse errors take the log dir offline.</source>
+        <translation>检查点文件包含版本、条目数以及每个分区的一个条目。多数解析错误会使日志目录离线。</translation>
+    </message>
+    <message>
+        <source>Malformed line {line} in {file}: {reason}</source>
+        <translation>{file} 第 {line} 行格式错误：{reason}</translation>
+    </message>
+    <message>
+        <source>A power failure or a manual edit.</source>
+        <translation>断电或手动编辑。</translation>
+    </message>
+    <message>
+        <source>Recreate the file. Log start offsets are taken from the segments; the other checkpoint files start empty.</source>
+        <translation>重新创建该文件。日志起始偏移量取自日志段；其他检查点文件从空文件开始。</translation>
+    </message>
+    <message>
+        <source>The offsets stored in the file. Without recovery points, log recovery reads every segment.</source>
+        <translation>文件中保存的偏移量。没有恢复点时，日志恢复会读取所有日志段。</translation>
+    </message>
+    <message>
+        <source>The log dir goes offline when the broker first reads the file, after it has loaded the logs.</source>
+        <translation>broker 加载完日志后首次读取该文件时，日志目录会离线。</translation>
+    </message>
+    <message>
+        <source>The broker logs a warning and uses offset 0 for every partition in this file.</source>
+        <translation>broker 会记录警告，并对该文件中的所有分区使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>Partition missing from a checkpoint file</source>
+        <translation>检查点文件中缺少分区</translation>
+    </message>
+    <message>
+        <source>The broker uses offset 0 for a partition without an entry. This is normal until the partition&apos;s first checkpoint.</source>
+        <translation>对于没有条目的分区，broker 使用偏移量 0。在该分区首次写入检查点之前，这是正常的。</translation>
+    </message>
+    <message>
+        <source>{file} has no entry for {partition}, so the broker uses offset 0.</source>
+        <translation>{file} 中没有 {partition} 的条目，因此 broker 使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>The partition is new, or the previous startup did not finish.</source>
+        <translation>分区是新建的，或上次启动未完成。</translation>
+    </message>
+    <message>
+        <source>The broker adds the entry at the next checkpoint.</source>
+        <translation>broker 会在下次写检查点时添加该条目。</translation>
+    </message>
+    <message>
+        <source>Recovery point beyond the log end offset</source>
+        <translation>恢复点超出日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>All records below the recovery point were flushed to disk. If the log ends before it, flushed records are missing.</source>
+        <translation>恢复点之前的记录都已刷盘。如果日志在它之前结束，说明已刷盘的记录缺失。</translation>
+    </message>
+    <message>
+        <source>Flushed records are missing from {partition}: the recovery point is {recoveryPoint}, but the log end offset is {logEnd}.</source>
+        <translation>{partition} 缺少已刷盘的记录：恢复点为 {recoveryPoint}，而日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The end of the log was lost or truncated, or older segments were restored with a newer checkpoint file.</source>
+        <translation>日志末尾丢失或被截断，或恢复的日志段比检查点文件旧。</translation>
+    </message>
+    <message>
+        <source>The broker continues from the log end offset and serves the older segments without validating them.</source>
+        <translation>broker 从日志末端偏移量继续，不做校验就对外提供较旧的日志段。</translation>
+    </message>
+    <message>
+        <source>If the data was restored, set the recovery point to the first segment&apos;s base offset, so that log recovery validates the whole log.</source>
+        <translation>如果数据是恢复而来的，把恢复点设为第一个日志段的起始偏移量，使日志恢复校验整个日志。</translation>
+    </message>
+    <message>
+        <source>Corruption below the recovery point</source>
+        <translation>恢复点之前存在损坏</translation>
+    </message>
+    <message>
+        <source>Log recovery validates only the segments from the recovery point on. Corruption in older segments stays and reaches consumers.</source>
+        <translation>日志恢复只校验从恢复点开始的日志段。更早日志段中的损坏会保留下来并影响消费者。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {partition} is corrupt, but log recovery skips it because it is below recovery point {recoveryPoint}.</source>
+        <translation>{partition} 的日志段 {segment} 已损坏，但它位于恢复点 {recoveryPoint} 之前，日志恢复会跳过它。</translation>
+    </message>
+    <message>
+        <source>A disk error or a manual change after the segment was flushed.</source>
+        <translation>日志段刷盘后发生磁盘错误或被手动修改。</translation>
+    </message>
+    <message>
+        <source>The broker keeps serving the corrupt segment.</source>
+        <translation>broker 会继续对外提供损坏的日志段。</translation>
+    </message>
+    <message>
+        <source>Lower the recovery point to this segment; log recovery then truncates the log at the corruption. To keep the later records, remove only the corrupt bytes instead.</source>
+        <translation>把恢复点降到该日志段，日志恢复就会在损坏处截断日志。如要保留之后的记录，改为只移除损坏的字节。</translation>
+    </message>
+    <message>
+        <source>High watermark beyond the log end offset</source>
+        <translation>高水位超出日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Records below the high watermark were acknowledged by all in-sync replicas. If the log ends before it, this replica has lost some of them.</source>
+        <translation>高水位之前的记录已被所有同步副本确认。如果日志在它之前结束，说明此副本丢失了其中一部分。</translation>
+    </message>
+    <message>
+        <source>Acknowledged records are missing from {partition}: the high watermark is {highWatermark}, but the log end offset is {logEnd} ({missing} behind).</source>
+        <translation>{partition} 缺少已确认的记录：高水位为 {highWatermark}，而日志末端偏移量为 {logEnd}（落后 {missing}）。</translation>
+    </message>
+    <message>
+        <source>The end of the log was lost or truncated, or the newest segment is missing.</source>
+        <translation>日志末尾丢失或被截断，或最新的日志段缺失。</translation>
+    </message>
+    <message>
+        <source>The broker lowers the high watermark to the log end offset. If this replica becomes leader, its followers truncate the missing records too.</source>
+        <translation>broker 会把高水位降到日志末端偏移量。如果此副本成为 Leader，Follower 也会截断这些缺失的记录。</translation>
+    </message>
+    <message>
+        <source>Fetch the missing records from a replica that still has them. Do not let this replica become leader until then.</source>
+        <translation>从仍有这些记录的副本拉取缺失的记录。在此之前不要让此副本成为 Leader。</translation>
+    </message>
+    <message>
+        <source>High watermark is 0 or missing</source>
+        <translation>高水位为 0 或缺失</translation>
+    </message>
+    <message>
+        <source>The replica starts with its high watermark at the log start offset. Consumers see no records until it advances, and a follower without leader epochs truncates its log to it.</source>
+        <translation>副本启动时高水位位于日志起始偏移量。高水位推进之前消费者看不到记录，没有 Leader Epoch 的 Follower 会把日志截断到该处。</translation>
+    </message>
+    <message>
+        <source>The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.</source>
+        <translation>{partition} 在检查点中的高水位为 0，而日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The checkpoint file was lost, or has not been written since the first records were committed.</source>
+        <translation>检查点文件丢失，或自首批记录提交以来尚未写入。</translation>
+    </message>
+    <message>
+        <source>The high watermark stays at the log start offset until the leader advances it.</source>
+        <translation>在 Leader 推进之前，高水位停留在日志起始偏移量。</translation>
+    </message>
+    <message>
+        <source>Set the entry to the log end offset only if the partition has no other replicas.</source>
+        <translation>仅当该分区没有其他副本时，才把该条目设为日志末端偏移量。</translation>
+    </message>
+    <message>
+        <source>{partition} has no checkpointed high watermark. Its log end offset is {logEnd}.</source>
+        <translation>检查点中没有 {partition} 的高水位。其日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>Metadata log is behind its snapshot</source>
+        <translation>元数据日志落后于快照</translation>
+    </message>
+    <message>
+        <source>The metadata log is behind its snapshot: the log end offset is {logEnd}, but {file} ends at offset {snapshotOffset}.</source>
+        <translation>元数据日志落后于快照：日志末端偏移量为 {logEnd}，而 {file} 结束于偏移量 {snapshotOffset}。</translation>
+    </message>
+    <message>
+        <source>The node continues from the snapshot at offset {snapshotOffset}. Any later metadata has to come from the quorum.</source>
+        <translation>节点从偏移量 {snapshotOffset} 处的快照继续。之后的元数据只能从仲裁获取。</translation>
+    </message>
+    <message>
+        <source>Cleaner checkpoint out of range</source>
+        <translation>清理器检查点超出范围</translation>
+    </message>
+    <message>
+        <source>The log cleaner resumes at its checkpointed offset, or at the log start offset if that is out of range. Some Kafka versions before 2.5 loop forever instead.</source>
+        <translation>日志清理器从检查点偏移量继续；超出范围时则从日志起始偏移量开始。Kafka 2.5 之前的某些版本会陷入死循环。</translation>
+    </message>
+    <message>
+        <source>Cleaner checkpoint</source>
+        <translation>清理器检查点</translation>
+    </message>
+    <message>
+        <source>Log start offset</source>
+        <translation>日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is not between log start offset {logStart} and log end offset {logEnd}.</source>
+        <translation>{partition} 的清理器检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
+    </message>
+    <message>
+        <source>The log was truncated or restored, or its oldest records were deleted.</source>
+        <translation>日志被截断或恢复过，或最旧的记录已被删除。</translation>
+    </message>
+    <message>
+        <source>The log cleaner compacts the whole log again, from the log start offset.</source>
+        <translation>日志清理器会从日志起始偏移量开始重新压实整个日志。</translation>
+    </message>
+    <message>
+        <source>Remove the partition&apos;s entry from {file}.</source>
+        <translation>从 {file} 中删除该分区的条目。</translation>
+    </message>
+    <message>
+        <source>Stale checkpoint entries</source>
+        <translation>过时的检查点条目</translation>
+    </message>
+    <message>
+        <source>A checkpoint file lists partitions that are not in this log dir. The entries are harmless.</source>
+        <translation>检查点文件列出了不在此日志目录中的分区。这些条目没有危害。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{file} has %n entries for partitions that are not in this log dir, including {topicPartition}.</source>
+        <translation>
+            <numerusform>{file} 中有 %n 个条目对应的分区不在此日志目录中，包括 {topicPartition}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partitions were deleted or moved.</source>
+        <translation>分区已被删除或迁移。</translation>
+    </message>
+    <message>
+        <source>The broker drops stale entries the next time it writes the file.</source>
+        <translation>broker 下次写入该文件时会丢弃过时的条目。</translation>
+    </message>
+    <message>
+        <source>Leftover temporary checkpoint file</source>
+        <translation>残留的临时检查点文件</translation>
+    </message>
+    <message>
+        <source>The broker writes each checkpoint to a temporary file and then renames it. A leftover temporary file is harmless.</source>
+        <translation>broker 先把检查点写入临时文件再重命名。残留的临时文件没有危害。</translation>
+    </message>
+    <message>
+        <source>Clean shutdown file contradicts the logs</source>
+        <translation>正常关闭文件与日志不符</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file tells the broker that all logs were flushed and closed. The broker then skips log recovery and trusts the indexes.</source>
+        <translation>正常关闭文件告诉 broker 所有日志都已刷盘并关闭。broker 因此跳过日志恢复并信任索引。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.</source>
+        <translation>存在正常关闭文件，但 {partition} 的活跃段末尾已损坏。</translation>
+    </message>
+    <message>
+        <source>Files were changed or restored after shutdown, the clean shutdown file was created by hand, or Kafka 2.7 or older stopped while loading logs.</source>
+        <translation>关闭后文件被修改或恢复，正常关闭文件是手动创建的，或 Kafka 2.7 及更早版本在加载日志时停止。</translation>
+    </message>
+    <message>
+        <source>Delete the clean shutdown file so that the broker runs log recovery. Startup will take longer.</source>
+        <translation>删除正常关闭文件，让 broker 执行日志恢复。启动时间会变长。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but the active segment of {partition} still has a preallocated index.</source>
+        <translation>存在正常关闭文件，但 {partition} 活跃段的索引仍为预分配状态。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but recovery point {recoveryPoint} of {partition} differs from its log end offset {logEnd}.</source>
+        <translation>存在正常关闭文件，但 {partition} 的恢复点 {recoveryPoint} 与日志末端偏移量 {logEnd} 不一致。</translation>
+    </message>
+    <message>
+        <source>{log} of {partition} was modified at {modified}, after the clean shutdown at {shutdown}.</source>
+        <translation>{partition} 的 {log} 修改于 {modified}，晚于正常关闭的时间 {shutdown}。</translation>
+    </message>
+    <message>
+        <source>Without log recovery the broker uses the segment as it is, so records can become unreadable or be deleted too early.</source>
+        <translation>不经日志恢复，broker 会按原样使用该日志段，记录可能变得不可读或被过早删除。</translation>
+    </message>
+    <message>
+        <source>Clean shutdown file without a broker epoch</source>
+        <translation>正常关闭文件中没有 broker epoch</translation>
+    </message>
+    <message>
+        <source>Since Kafka 3.7 the clean shutdown file holds the broker epoch. Without it the broker still skips log recovery, but the controller cannot tell that the shutdown was clean.</source>
+        <translation>自 Kafka 3.7 起，正常关闭文件中保存 broker epoch。没有它 broker 仍会跳过日志恢复，但控制器无法确认是正常关闭。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file has no broker epoch. The broker still accepts it.</source>
+        <translation>正常关闭文件中没有 broker epoch。broker 仍会接受该文件。</translation>
+    </message>
+    <message>
+        <source>An older Kafka version wrote the file.</source>
+        <translation>该文件由较旧的 Kafka 版本写入。</translation>
+    </message>
+    <message>
+        <source>A running broker locks its log dirs. Files can change during the check, and nothing can be repaired until the broker stops.</source>
+        <translation>运行中的 broker 会锁定其日志目录。检查期间文件可能变化，broker 停止之前无法修复。</translation>
+    </message>
+    <message>
+        <source>This log dir is locked by a running broker.</source>
+        <translation>此日志目录已被运行中的 broker 锁定。</translation>
+    </message>
+    <message>
+        <source>Lock file not writable by the broker</source>
+        <translation>broker 无法写入锁文件</translation>
+    </message>
+    <message>
+        <source>If the broker cannot open .lock for writing, the log dir goes offline. If it is the only log dir, the broker shuts down.</source>
+        <translation>broker 无法以写方式打开 .lock 时，日志目录会离线。如果这是唯一的日志目录，broker 会关闭。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s user (uid {user}) cannot write to .lock, which is owned by uid {owner}.</source>
+        <translation>broker 用户（uid {user}）无法写入 .lock，该文件属于 uid {owner}。</translation>
+    </message>
+    <message>
+        <source>Make .lock owned and writable by the broker&apos;s user.</source>
+        <translation>使 .lock 归 broker 用户所有且可写。</translation>
+    </message>
+    <message>
+        <source>This file holds the cluster ID and node ID of the log dir. A KRaft broker does not start without it.</source>
+        <translation>该文件保存日志目录的集群 ID 和节点 ID。缺少它时 KRaft broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>meta.properties is missing, so the log dir has no cluster ID or node ID.</source>
+        <translation>meta.properties 缺失，因此该日志目录没有集群 ID 和节点 ID。</translation>
+    </message>
+    <message>
+        <source>The wrong volume is mounted, or the file was not copied.</source>
+        <translation>挂载了错误的卷，或复制时遗漏了该文件。</translation>
+    </message>
+    <message>
+        <source>Restore the file. Never reformat a log dir that contains data.</source>
+        <translation>恢复该文件。切勿重新格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>Log dirs belong to different brokers</source>
+        <translation>日志目录属于不同的 broker</translation>
+    </message>
+    <message>
+        <source>All log dirs of a broker must have the same cluster ID and node ID. Otherwise the broker fails to start.</source>
+        <translation>一个 broker 的所有日志目录必须具有相同的集群 ID 和节点 ID，否则 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>This log dir</source>
+        <translation>此日志目录</translation>
+    </message>
+    <message>
+        <source>Other log dir</source>
+        <translation>另一日志目录</translation>
+    </message>
+    <message>
+        <source>Inconsistent {key} in meta.properties: {here} in this log dir, but {there} in {other}.</source>
+        <translation>meta.properties 中的 {key} 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
+    </message>
+    <message>
+        <source>Volumes were swapped, or a log dir was copied from another broker.</source>
+        <translation>卷被调换，或日志目录是从其他 broker 复制来的。</translation>
+    </message>
+    <message>
+        <source>Mount each volume on its own broker. Edit meta.properties only if the log dir was moved on purpose.</source>
+        <translation>把每个卷挂载到所属的 broker。仅当日志目录是有意迁移时才编辑 meta.properties。</translation>
+    </message>
+    <message>
+        <source>Duplicate directory ID</source>
+        <translation>目录 ID 重复</translation>
+    </message>
+    <message>
+        <source>Each log dir needs a unique directory.id. The broker fails to start if two are the same.</source>
+        <translation>每个日志目录的 directory.id 必须唯一。出现重复时 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Duplicate directory.id {directoryId}: {other} has the same ID.</source>
+        <translation>directory.id {directoryId} 重复：{other} 的 ID 与之相同。</translation>
+    </message>
+    <message>
+        <source>Remove the clone from log.dirs.</source>
+        <translation>从 log.dirs 中去掉克隆的目录。</translation>
+    </message>
+    <message>
+        <source>Not a partition directory</source>
+        <translation>不是分区目录</translation>
+    </message>
+    <message>
+        <source>The broker treats the directories in a log dir as partitions. It fails to start if a name is not in the form TOPIC-PARTITION.</source>
+        <translation>broker 把日志目录中的目录都当作分区。名称不符合 TOPIC-PARTITION 格式时，broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>{file} is not a valid partition directory name (expected TOPIC-PARTITION).</source>
+        <translation>{file} 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
+    </message>
+    <message>
+        <source>The log dir is the root of a file system, or contains a backup.</source>
+        <translation>日志目录是文件系统的根目录，或其中含有备份。</translation>
+    </message>
+    <message>
+        <source>Move the directory out of the log dir, or move Kafka&apos;s data into a subdirectory and point log.dirs to it.</source>
+        <translation>把该目录移出日志目录，或把 Kafka 的数据移入子目录并让 log.dirs 指向它。</translation>
+    </message>
+    <message>
+        <source>{file} contains a log directory or partitions, which were not checked.</source>
+        <translation>{file} 中含有日志目录或分区，它们未被检查。</translation>
+    </message>
+    <message>
+        <source>Open {logDir} to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
+        <translation>打开 {logDir} 进行检查。如果它是 broker 的日志目录，保持原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
+    </message>
+    <message>
+        <source>Duplicate partition directories</source>
+        <translation>分区目录重复</translation>
+    </message>
+    <message>
+        <source>A broker can have only one current log per partition. It fails to start if it finds two.</source>
+        <translation>在一个 broker 上，每个分区只能有一个当前日志。发现两个时 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Log end offset of the duplicate</source>
+        <translation>重复目录的日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Topic ID of the duplicate</source>
+        <translation>重复目录的主题 ID</translation>
+    </message>
+    <message>
+        <source>Duplicate log directories for {topicPartition}: this one and {other}.</source>
+        <translation>{topicPartition} 的目录重复：此目录和 {other}。</translation>
+    </message>
+    <message>
+        <source>A disk failed during a replica move, log.dirs was changed, or the directory was copied.</source>
+        <translation>迁移副本期间磁盘故障、log.dirs 被修改，或目录被复制。</translation>
+    </message>
+    <message>
+        <source>Keep the directory with the cluster&apos;s topic ID and the higher log end offset. Move the other out of the log dir.</source>
+        <translation>保留主题 ID 与集群一致且日志末端偏移量更大的目录，把另一个移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Partition copied under another name</source>
+        <translation>分区被复制为其他名称</translation>
+    </message>
+    <message>
+        <source>The broker identifies replicas by topic ID and partition number, so it does not treat the copy as a stray. The copy uses disk space, and no client can read it.</source>
+        <translation>broker 按主题 ID 和分区号识别副本，因此不会把该拷贝视为 stray。它占用磁盘空间，客户端却无法读取。</translation>
+    </message>
+    <message>
+        <source>{dir} appears to be a copy of {other}: both have the same topic ID and partition number.</source>
+        <translation>{dir} 可能是 {other} 的拷贝：两者的主题 ID 和分区号相同。</translation>
+    </message>
+    <message>
+        <source>The broker keeps it open as a log of topic {topic}.</source>
+        <translation>broker 会把它作为主题 {topic} 的日志保持打开。</translation>
+    </message>
+    <message>
+        <source>Future replica</source>
+        <translation>迁移中的副本</translation>
+    </message>
+    <message>
+        <source>A replica that moves between log dirs is copied to a -future directory. It replaces the current log once it has caught up.</source>
+        <translation>在日志目录之间迁移的副本会被复制到 -future 目录，追上进度后替换当前日志。</translation>
+    </message>
+    <message>
+        <source>{topicPartition} is being moved to this log dir ({allocated} so far).</source>
+        <translation>{topicPartition} 正在迁移到此日志目录（目前为 {allocated}）。</translation>
+    </message>
+    <message>
+        <source>A move between log dirs is in progress or was abandoned.</source>
+        <translation>日志目录之间的迁移正在进行或已被放弃。</translation>
+    </message>
+    <message>
+        <source>The broker resumes the move if it is still requested.</source>
+        <translation>如果仍需迁移，broker 会继续进行。</translation>
+    </message>
+    <message>
+        <source>Directory marked for deletion</source>
+        <translation>已标记为删除的目录</translation>
+    </message>
+    <message>
+        <source>The broker removes a -delete directory after a delay. It still loads the directory at startup, so corruption in it can make startup fail.</source>
+        <translation>broker 会延迟删除 -delete 目录。启动时仍会加载该目录，因此其中的损坏可能导致启动失败。</translation>
+    </message>
+    <message>
+        <source>This replica of {topicPartition} is marked for deletion ({allocated}).</source>
+        <translation>{topicPartition} 的此副本已标记为删除（{allocated}）。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted, or the replica was reassigned.</source>
+        <translation>主题已删除，或副本已被重新分配。</translation>
+    </message>
+    <message>
+        <source>The broker deletes the directory after file.delete.delay.ms.</source>
+        <translation>broker 会在 file.delete.delay.ms 之后删除该目录。</translation>
+    </message>
+    <message>
+        <source>If you need the space, delete the directory by hand while the broker is stopped.</source>
+        <translation>如需释放空间，在 broker 停止时手动删除该目录。</translation>
+    </message>
+    <message>
+        <source>Stray replica</source>
+        <translation>stray 副本</translation>
+    </message>
+    <message>
+        <source>The broker renames a directory to -stray if the cluster metadata does not assign that replica to it. The directory stays on disk until you remove it.</source>
+        <translation>如果集群元数据没有把某个副本分配给该 broker，broker 会把其目录重命名为 -stray。该目录会一直保留，直到手动删除。</translation>
+    </message>
+    <message>
+        <source>The broker marked this replica of {topicPartition} as stray ({allocated}).</source>
+        <translation>broker 已把 {topicPartition} 的此副本标记为 stray（{allocated}）。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost.</source>
+        <translation>broker 停机期间主题被删除、重新创建或重新分配，或主题 ID 丢失。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve these records, and retention never deletes them.</source>
+        <translation>broker 不提供这些记录，保留策略也不会删除它们。</translation>
+    </message>
+    <message>
+        <source>If you need the records, write the correct topic ID and rename the directory back. Otherwise delete it.</source>
+        <translation>如果需要这些记录，写入正确的主题 ID 并恢复目录名；否则删除该目录。</translation>
+    </message>
+    <message>
+        <source>Partition without log segments</source>
+        <translation>没有日志段的分区</translation>
+    </message>
+    <message>
+        <source>The directory has no .log file, so the broker creates an empty log. Either the partition was being created or its segments were deleted.</source>
+        <translation>目录中没有 .log 文件，因此 broker 会创建空日志。该分区要么正在创建，要么日志段已被删除。</translation>
+    </message>
+    <message>
+        <source>The partition directory has no .log file.</source>
+        <translation>分区目录中没有 .log 文件。</translation>
+    </message>
+    <message>
+        <source>The partition was just created, or its files were deleted or not copied.</source>
+        <translation>分区刚刚创建，或其文件已被删除或未被复制。</translation>
+    </message>
+    <message>
+        <source>The replica continues with an empty log at offset {logStart}.</source>
+        <translation>该副本从偏移量 {logStart} 处的空日志继续。</translation>
+    </message>
+    <message>
+        <source>If the partition had data, restore it before startup.</source>
+        <translation>如果该分区原有数据，在启动前恢复。</translation>
     </message>
 </context>
 <context>

@@ -90,19 +90,19 @@ void TestPartitionsView::rootFindingsStandAboveThePartitions()
     const FindingModel& model = view.logDir().model();
     const QModelIndex malformed = model.index(0, 0, model.index(1, 0));
     QCOMPARE(malformed.data().toString(),
-             u"Line 1 of replication-offset-checkpoint cannot be read: The version must be 0, here it is: x"_s);
+             u"Malformed line 1 in replication-offset-checkpoint: The version must be 0, here it is: x"_s);
     QCOMPARE(malformed.data(FindingModel::kChip).toString(), u"Log dir goes offline"_s);
     QCOMPARE(malformed.data(FindingModel::kSecondLine).toString(), u"byte 0 · ck-malformed"_s);
     QVERIFY(malformed.parent().data().toString().startsWith(u"Takes the log dir offline"_s));
     // Explanation and way out.
     view.logDir().list().setCurrentIndex(malformed);
     const QString text = view.logDir().detail().text();
-    QVERIFY2(text.contains(u"Checkpoint cannot be read"_s), qPrintable(text));
-    QVERIFY2(text.contains(u"A power failure, or an edit."_s), qPrintable(text));
-    QVERIFY2(text.contains(u"Write the file again"_s), qPrintable(text));
+    QVERIFY2(text.contains(u"Malformed checkpoint file"_s), qPrintable(text));
+    QVERIFY2(text.contains(u"A power failure or a manual edit."_s), qPrintable(text));
+    QVERIFY2(text.contains(u"Recreate the file"_s), qPrintable(text));
     // Its bytes are one step away.
     QCOMPARE(bench_->workspace().selection().current().file, u"replication-offset-checkpoint"_s);
-    QVERIFY2(verdict().contains(u"Log directory: 3 findings. The directory lost+found"_s), qPrintable(verdict()));
+    QVERIFY2(verdict().contains(u"Log directory: 3 findings. lost+found is not a valid"_s), qPrintable(verdict()));
 }
 
 void TestPartitionsView::directoriesAreToldOf()

@@ -7,119 +7,241 @@ namespace core {
 namespace {
 
 constexpr const char* kLeftoverSection = "health checks 11";
-constexpr const char* kByRoot =
-    CORE_TEXT("core", "A tool was run as another user, the files were copied, or a umask took the permission away.");
-constexpr const char* kGiveBack = CORE_TEXT("core", "Give the files back to the user who runs the broker.");
+constexpr FactSpec kLeftoverFiles = {"files", FactKind::Count, CORE_TEXT("core", "Files")};
+constexpr FactSpec kLeftoverBytes = {"allocated", FactKind::Size, CORE_TEXT("core", "Size on disk")};
+constexpr FactSpec kAccessUser = {"user", FactKind::Number};
+constexpr FactSpec kAccessOwner = {"owner", FactKind::Number, CORE_TEXT("core", "Owner")};
+constexpr FactSpec kAccessMode = {"mode", FactKind::Name, CORE_TEXT("core", "Permissions")};
+constexpr const char* kLeftoverLoss = CORE_TEXT("core", "Any records that exist only in these files.");
+constexpr const char* kAccessCause =
+    CORE_TEXT("core", "A tool or copy that ran as another user, or a restrictive umask.");
+constexpr FixSpec kAccessFix = {
+    RepairVerb::Permissions, true,
+    CORE_TEXT("core", "Restore ownership and permissions for the broker's user before startup.")};
 
 const CheckRow kLeftoverRows[] = {
-    {{"tmp-deleted", Depth::Glance, CORE_TEXT("core", "Files waiting for deletion"),
-      CORE_TEXT("core",
-                "Retention, compaction and recovery rename files to .deleted, and delete them a minute later. A "
-                "start deletes what was left."),
-      kLeftoverSection},
-     CORE_TEXT("core", "The broker stopped before the delay was over."),
-     RepairVerb::Clean,
-     false,
-     CORE_TEXT("core", "Delete the files by hand to free their space, once it is clear that no other segment lacks "
-                       "their records."),
-     CORE_TEXT("core", "What only these files hold.")},
-    {{"tmp-cleaned", Depth::Glance, CORE_TEXT("core", "Unfinished output of compaction"),
-      CORE_TEXT("core",
-                "Compaction and the split of a segment write .cleaned files first. They count for nothing until "
-                "they are renamed; a start deletes them."),
-      kLeftoverSection},
-     CORE_TEXT("core", "A crash during compaction or a split."),
-     RepairVerb::Clean,
-     true,
-     CORE_TEXT("core", "Delete the files, as the next start does.")},
-    {{"tmp-swap", Depth::Walk, CORE_TEXT("core", "Swap that was not finished"),
-      CORE_TEXT("core", "The .swap files are the whole output of a compaction or a split, about to take the place of "
-                        "the segments that they cover. A start finishes the swap."),
-      kLeftoverSection},
-     CORE_TEXT("core", "A crash at the end of compaction or of a split."),
-     RepairVerb::FinishSwap,
-     true,
-     CORE_TEXT("core", "Finish it, as the start would. Where the .swap log is damaged, keep the "
-                       "segments that it covers.")},
-    {{"fs-unreadable", Depth::Glance, CORE_TEXT("core", "Files that the broker may not read"),
-      CORE_TEXT("core",
-                "A broker looks at every file of a partition dir when it starts. One that it may not read takes "
-                "the log dir offline."),
-      kLeftoverSection},
-     kByRoot,
-     RepairVerb::Permissions,
-     true,
-     kGiveBack},
-    {{"fs-log-not-writable", Depth::Glance, CORE_TEXT("core", "Logs that the broker may not write"),
-      CORE_TEXT("core", "A broker opens every .log and .txnindex for writing, also those that it never appends to."
-                        " One that it may not open takes the log dir offline."),
-      kLeftoverSection},
-     kByRoot,
-     RepairVerb::Permissions,
-     true,
-     kGiveBack},
-    {{"fs-index-not-writable", Depth::Glance, CORE_TEXT("core", "Indexes that the broker may not write"),
-      CORE_TEXT("core", "The active segment's indexes are opened at the start, those of older segments at the first "
-                        "read of them. That read then takes the log dir offline."),
-      kLeftoverSection},
-     kByRoot,
-     RepairVerb::Permissions,
-     true,
-     kGiveBack},
-    {{"fs-dir-not-writable", Depth::Glance, CORE_TEXT("core", "Directory that the broker may not write"),
-      CORE_TEXT("core", "A broker makes and renames files in every partition dir. Where it may not, the log dir goes "
-                        "offline; since 4.0 an unclean start empties the first segment that it recovers before that."),
-      kLeftoverSection},
-     kByRoot,
-     RepairVerb::Permissions,
-     true,
-     CORE_TEXT("core", "Give the directory back to the user who runs the broker before it starts.")},
-    {{"fs-disk-full", Depth::Glance, CORE_TEXT("core", "No room left on the disk"),
-      CORE_TEXT("core", "A start makes index files, snapshots and checkpoints. Without room the log dir goes offline; "
-                        "since 4.0 an unclean start can empty a segment because its snapshot could not be written."),
-      kLeftoverSection},
-     CORE_TEXT("core", "Retention keeps more than the disk holds."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core",
-               "Free space before the start: .deleted files and -delete directories first, then files of others. "
-               "Then the oldest whole segments, with all files of their number.")},
-    {{"fs-symlink-dangling", Depth::Glance, CORE_TEXT("core", "Link that leads nowhere"),
-      CORE_TEXT("core", "The broker takes it for no file and skips it."
-                        " What it pointed at is missed by nobody else."),
-      kLeftoverSection},
-     CORE_TEXT("core", "What the link named was moved or deleted."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Look whether data is missing behind it.")},
-    {{"fs-mtime-anomaly", Depth::Walk, CORE_TEXT("core", "Modification times that retention cannot use"),
-      CORE_TEXT("core", "Where records have no timestamps, retention and compaction go by the modification time of the "
-                        "segment's file. A copy changes it, and a time in the future keeps the segment for as long."),
-      kLeftoverSection},
-     CORE_TEXT("core", "The files were copied or restored without their times."),
-     RepairVerb::ModifiedTime,
-     false,
-     CORE_TEXT("core", "Give the files the times that they had: those of their newest records, where these have "
-                       "timestamps.")},
-    {{"fs-live-copy", Depth::Glance, CORE_TEXT("core", "State of a running or crashed broker"),
-      CORE_TEXT("core", "No marker, indexes as they are while a broker runs, all files of the same minute: a copy of a "
-                        "running broker looks like that, and so does a crashed one. An unclean start handles it, if "
-                        "the checkpoints are of the same moment as the logs."),
-      kLeftoverSection},
-     CORE_TEXT("core", "A snapshot or copy of a running broker's disk, or a crash."),
-     RepairVerb::HandOver,
-     true,
-     CORE_TEXT("core", "Let an unclean start recover it. Where checkpoints are newer than the logs, take their lines "
-                       "out first.")},
-    {{"copy-without-indexes", Depth::Glance, CORE_TEXT("core", "Logs without their indexes"),
-      CORE_TEXT("core", "A start reads every log that has no index from its beginning, which takes hours for a full "
-                        "disk."
-                        " Building them before the start costs one reading of the logs."),
-      kLeftoverSection},
-     CORE_TEXT("core", "A backup that left the index files out."),
-     RepairVerb::RebuildIndexes,
-     true,
-     CORE_TEXT("core", "Rebuild the indexes before the start.")},
+    {.info = {"tmp-deleted", Depth::Glance, CORE_TEXT("core", "Leftover .deleted files"),
+              CORE_TEXT("core", "Retention, compaction and log recovery rename files to .deleted and remove them after "
+                                "file.delete.delay.ms. Startup removes any that remain."),
+              kLeftoverSection},
+     .facts = {kLeftoverFiles,
+               kLeftoverBytes,
+               {"behindLogEnd", FactKind::Name, CORE_TEXT("core", "Beyond the log end offset")},
+               {"logEnd", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "%n .deleted files are pending deletion ({allocated})."),
+                      "%n .deleted file is pending deletion ({allocated})."},
+          .cause =
+              CORE_TEXT("core", "The broker stopped, or the files were read, before file.delete.delay.ms elapsed."),
+          .effect = BrokerEffect::Repairs,
+          .fix =
+              {RepairVerb::Clean, false,
+               CORE_TEXT(
+                   "core",
+                   "To free the space, delete the files by hand once you are sure that their records are not needed."),
+               kLeftoverLoss}},
+     .variants = {{.variant = "only-copy",
+                   .fix = {RepairVerb::Clean, false,
+                           CORE_TEXT("core", "Back up {behindLogEnd} before startup deletes it. It starts at or after "
+                                             "log end offset {logEnd}, so it may be the only copy of its records."),
+                           kLeftoverLoss}}}},
+    {.info = {"tmp-cleaned", Depth::Glance, CORE_TEXT("core", "Leftover .cleaned files"),
+              CORE_TEXT("core", "Log compaction and segment splits write their output to .cleaned files first. Startup "
+                                "deletes these files and keeps the original segments."),
+              kLeftoverSection},
+     .facts = {kLeftoverFiles, kLeftoverBytes},
+     .text = {.message = {CORE_TEXT_N(
+                              "core",
+                              "An unfinished compaction or segment split left %n .cleaned files ({allocated})."),
+                          "An unfinished compaction or segment split left %n .cleaned file ({allocated})."},
+              .cause = CORE_TEXT("core", "A crash during log compaction or a segment split."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::Clean, true,
+                      CORE_TEXT("core", "Delete the .cleaned files, or let startup delete them.")}}},
+    {.info = {"tmp-swap", Depth::Walk, CORE_TEXT("core", "Interrupted segment swap"),
+              CORE_TEXT("core", ".swap files are the finished output of a compaction or segment split. At startup they "
+                                "replace the segments that they cover."),
+              kLeftoverSection},
+     .facts = {kLeftoverFiles, kLeftoverBytes, {"position", FactKind::Byte}},
+     .text = {.message = {CORE_TEXT_N("core", "An interrupted segment swap left %n .swap files ({allocated})."),
+                          "An interrupted segment swap left %n .swap file ({allocated})."},
+              .cause = CORE_TEXT("core", "A crash at the end of log compaction or a segment split."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::FinishSwap, true,
+                      CORE_TEXT("core", "Complete the swap as startup would. If the .log.swap file is corrupt, keep "
+                                        "the original segments instead.")}},
+     .variants =
+         {{.variant = "corrupt",
+           .message = {CORE_TEXT(
+               "core",
+               "{file} is corrupt at position {position}. Records can be lost if it replaces the original segments.")},
+           .effect = BrokerEffect::MakesWorse,
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Back up the partition before startup. If all original segments are still there, "
+                                     "move the .swap files out; otherwise restore from another replica.")}}}},
+    {.info = {"fs-unreadable", Depth::Glance, CORE_TEXT("core", "Files not readable by the broker"),
+              CORE_TEXT("core", "At startup the broker checks that it can read every file in a partition directory. "
+                                "One unreadable file takes the log dir offline."),
+              kLeftoverSection},
+     .facts = {kAccessUser, kAccessOwner, kAccessMode},
+     .text = {.message = {CORE_TEXT_N("core", "The broker's user (uid {user}) cannot read %n files, including {file}."),
+                          "The broker's user (uid {user}) cannot read {file}."},
+              .cause = kAccessCause,
+              .effect = BrokerEffect::DirOffline,
+              .fix = kAccessFix}},
+    {.info = {"fs-log-not-writable", Depth::Glance, CORE_TEXT("core", "Segment files not writable by the broker"),
+              CORE_TEXT("core", "The broker opens every .log and .txnindex file for writing, even in inactive "
+                                "segments. If that fails, the log dir goes offline."),
+              kLeftoverSection},
+     .facts = {kAccessUser, kAccessOwner, kAccessMode},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "The broker's user (uid {user}) cannot write to %n segment files, including {file}."),
+                      "The broker's user (uid {user}) cannot write to {file}."},
+          .cause = kAccessCause,
+          .effect = BrokerEffect::DirOffline,
+          .fix = kAccessFix}},
+    {.info = {"fs-index-not-writable", Depth::Glance, CORE_TEXT("core", "Indexes not writable by the broker"),
+              CORE_TEXT("core", "The broker opens index files for writing, even to read them. If that fails, the log "
+                                "dir goes offline, possibly long after startup."),
+              kLeftoverSection},
+     .facts = {kAccessUser, kAccessOwner, kAccessMode},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "The broker's user (uid {user}) cannot write to %n index files, including {file}."),
+                      "The broker's user (uid {user}) cannot write to {file}."},
+          .cause = kAccessCause,
+          .effect = BrokerEffect::DirOffline,
+          .inService = CORE_TEXT("core", "The log dir goes offline when the broker opens the index: at startup for "
+                                         "active and recovered segments, otherwise by the first read."),
+          .fix = kAccessFix}},
+    {.info = {"fs-dir-not-writable", Depth::Glance, CORE_TEXT("core", "Directory not writable by the broker"),
+              CORE_TEXT("core",
+                        "If the broker cannot create or rename files, the log dir goes offline. Since Kafka 4.0, log "
+                        "recovery also empties the first segment that it recovers in such a directory."),
+              kLeftoverSection},
+     .facts = {kAccessUser, kAccessOwner, kAccessMode, {"logDirOwner", FactKind::Number}},
+     .text = {.message = {CORE_TEXT("core", "The broker's user (uid {user}) cannot create files in the partition "
+                                            "directory, which is owned by uid {owner}.")},
+              .cause = kAccessCause,
+              .effect = BrokerEffect::DirOffline,
+              .inService = CORE_TEXT("core", "The log dir goes offline when the broker tries to create a file here."),
+              .fix = kAccessFix},
+     .variants =
+         {{.variant = "log-dir",
+           .message = {CORE_TEXT(
+               "core",
+               "The broker's user (uid {user}) cannot create files in the log dir, which is "
+               "owned by uid {logDirOwner}.")}},
+          {.variant = "empties-segment",
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT(
+               "core",
+               "Log recovery empties the first segment that it recovers, and then the log dir goes offline.")}}},
+    {.info = {"fs-disk-full", Depth::Glance, CORE_TEXT("core", "Low disk space"),
+              CORE_TEXT(
+                  "core",
+                  "Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log dir "
+                  "offline. Since Kafka 4.0, log recovery can also empty a segment if it cannot write a snapshot."),
+              kLeftoverSection},
+     .facts = {{"freeBytes", FactKind::Size, CORE_TEXT("core", "Free space")},
+               {"indexBytes", FactKind::Size, CORE_TEXT("core", "Maximum index growth")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "The disk has {freeBytes} free. The indexes of the active segments can grow by up to {indexBytes}.")},
+              .cause = CORE_TEXT("core", "The retention settings keep more data than the disk can hold."),
+              .effect = BrokerEffect::DirOffline,
+              .inService = CORE_TEXT("core", "The log dir goes offline when a write fails."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT(
+                          "core",
+                          "Free space before startup: first .deleted files and -delete directories, then files that "
+                          "are not Kafka's. As a last resort, move the oldest segments away with their indexes.")}},
+     .variants = {{.variant = "empties-segment",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT(
+                       "core", "If a write fails, log recovery can empty a segment, and the log dir goes offline.")},
+                  {.variant = "enough-to-start",
+                   .cause = CORE_TEXT("core", "Index files are sparse: they use disk space only as they fill."),
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core", "Preallocating the indexes does not use this space.")}}},
+    {.info = {"fs-symlink-dangling", Depth::Glance, CORE_TEXT("core", "Broken symbolic link"),
+              CORE_TEXT("core",
+                        "The broker skips a link whose target does not exist. It does not report the missing data."),
+              kLeftoverSection},
+     .text = {.message = {CORE_TEXT("core", "{file} is a symbolic link whose target does not exist.")},
+              .cause = CORE_TEXT("core", "The target was moved or deleted, or its volume is not mounted."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker skips the link."),
+              .fix = {.how = CORE_TEXT("core", "Check whether the target held data that is still needed.")}}},
+    {.info = {"fs-mtime-anomaly", Depth::Walk, CORE_TEXT("core", "Unreliable file modification times"),
+              CORE_TEXT(
+                  "core",
+                  "For records without timestamps or in old message formats, retention or compaction uses the "
+                  "modification time of the .log file. Copying resets that time, and a future time delays deletion."),
+              kLeftoverSection},
+     .facts = {{"modified", FactKind::Time, CORE_TEXT("core", "Modified")},
+               {"segments", FactKind::Count, CORE_TEXT("core", "Segments")}},
+     .text =
+         {.message =
+              {CORE_TEXT_N(
+                   "core",
+                   "%n segments that expire by file time have a modification time in the future (first: {modified})."),
+               "Segment {segment} expires by file time, and its modification time is in the future ({modified})."},
+          .cause = CORE_TEXT("core", "The files were copied or restored without preserving modification times."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "Retention and compaction calculate the segment's age from that time."),
+          .fix = {RepairVerb::ModifiedTime, false,
+                  CORE_TEXT("core",
+                            "Restore the modification times. Use each segment's largest timestamp, if it has one.")}},
+     .variants = {{.variant = "identical",
+                   .message = {CORE_TEXT("core", "All {segments} segments that expire by file time have the same "
+                                                 "modification time ({modified}), which suggests a copy.")}}}},
+    {.info = {"fs-live-copy", Depth::Glance, CORE_TEXT("core", "Unclean shutdown or copy of a running broker"),
+              CORE_TEXT("core",
+                        "Preallocated indexes without a clean shutdown file mean that the broker crashed or was copied "
+                        "while running. Log recovery handles this if the checkpoints are no newer than the logs."),
+              kLeftoverSection},
+     .facts = {{"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")},
+               {"zeroTailed", FactKind::Count, CORE_TEXT("core", "With preallocated indexes")},
+               {"aheadOfLog", FactKind::Count, CORE_TEXT("core", "Checkpoints ahead of the log")}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "The broker crashed or was copied while running: there is no clean shutdown file, "
+                                    "and {zeroTailed} of {partitions} partitions have preallocated indexes.")},
+              .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::HandOver, true,
+                      CORE_TEXT("core", "Let the broker run log recovery. First remove any checkpoint entries that are "
+                                        "beyond the log end offset.")}},
+     .variants = {{.variant = "checkpoints-ahead",
+                   .message = {CORE_TEXT("core", "Checkpoints are ahead of the log in {aheadOfLog} of {partitions} "
+                                                 "partitions. The broker crashed or was copied while running.")},
+                   .effect = BrokerEffect::DoesNotNotice,
+                   .inService = CORE_TEXT(
+                       "core", "The broker serves the segments below the recovery points without validating them.")}}},
+    {.info = {"copy-without-indexes", Depth::Glance, CORE_TEXT("core", "Most offset indexes are missing"),
+              CORE_TEXT("core", "Most Kafka versions rebuild missing indexes at startup by reading the segments in "
+                                "full. On a large disk that can take hours."),
+              kLeftoverSection},
+     .facts = {{"withoutIndex", FactKind::Count, CORE_TEXT("core", "Segments without an index")},
+               {"logs", FactKind::Count, CORE_TEXT("core", "Segments")},
+               {"logBytes", FactKind::Size, CORE_TEXT("core", "Log size")}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{withoutIndex} of {logs} segments have no offset index (log size: {logBytes}).")},
+              .cause = CORE_TEXT("core", "A backup or copy that skipped the index files."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::RebuildIndexes, true, CORE_TEXT("core", "Rebuild the indexes before startup.")}},
+     .variants =
+         {{.variant = "log-dir",
+           .message = {CORE_TEXT("core", "{withoutIndex} of {logs} segments in this log dir have no offset index.")},
+           .inService = CORE_TEXT(
+               "core",
+               "The broker rebuilds the indexes, which can take hours. Kafka 1.1 to 2.2 use empty indexes instead.")},
+          {.variant = "not-rebuilt",
+           .effect = BrokerEffect::DoesNotNotice,
+           .inService = CORE_TEXT(
+               "core",
+               "This Kafka version uses empty indexes instead, so lookups scan each segment from the beginning.")}}},
 };
 
 } // namespace

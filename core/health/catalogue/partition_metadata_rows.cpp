@@ -7,52 +7,107 @@ namespace core {
 namespace {
 
 constexpr const char* kPartitionMetadataSection = "health checks 9";
-constexpr const char* kWriteAgain =
-    CORE_TEXT("core", "Before the start, write the file again with the topic id of another replica or of the metadata "
-                      "log.");
+constexpr FactSpec kTopicIdFileSize = {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")};
+constexpr FactSpec kTopicIdLine = {"line", FactKind::Number, CORE_TEXT("core", "Line")};
+constexpr FactSpec kTopicIdProposed = {"proposedTopicId", FactKind::Name, CORE_TEXT("core", "Proposed topic ID")};
+constexpr FixSpec kTopicIdFix = {
+    RepairVerb::PartitionMetadata, false,
+    CORE_TEXT("core", "Before startup, recreate the file with the topic ID from another replica or the metadata log.")};
+constexpr FindingText kTopicIdFromCluster = {
+    .variant = "id-from-cluster",
+    .fix = {
+        RepairVerb::PartitionMetadata, false,
+        CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.")}};
+constexpr FindingText kTopicIdFromSiblings = {
+    .variant = "id-from-siblings",
+    .fix = {RepairVerb::PartitionMetadata, false,
+            CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the topic's "
+                              "other partition directories.")}};
+constexpr FindingText kTopicIdStray = {
+    .variant = "stray",
+    .effect = BrokerEffect::MakesWorse,
+    .inService = CORE_TEXT("core", "The broker renames the directory to -stray and no longer serves its records.")};
+constexpr FindingText kTopicIdFatal = {.variant = "fatal", .effect = BrokerEffect::WillNotStart};
 
 const CheckRow kPartitionMetadataRows[] = {
-    {{"pmeta-missing", Depth::Glance, CORE_TEXT("core", "partition.metadata is missing"),
-      CORE_TEXT("core", "The file holds the topic id. Without it a KRaft broker does not know whose records these are: "
-                        "since 3.7.1 it renames the directory to -stray, and the replica starts empty."),
-      kPartitionMetadataSection},
-     CORE_TEXT("core", "A crash right after the topic was created, or a copy of the data files alone."),
-     RepairVerb::PartitionMetadata,
-     false,
-     kWriteAgain},
-    {{"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty"),
-      CORE_TEXT("core", "The broker reads two lines of this file, and stops where the second one is not there."
-                        " It does not start then."),
-      kPartitionMetadataSection},
-     CORE_TEXT("core", "A power failure while the file was written."),
-     RepairVerb::PartitionMetadata,
-     false,
-     kWriteAgain},
-    {{"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "partition.metadata cannot be read"),
-      CORE_TEXT("core", "The file has a line for its version and one for the topic id. Where one of them is not "
-                        "understood, the broker does not load the partition."),
-      kPartitionMetadataSection},
-     CORE_TEXT("core", "The file was edited, or other bytes ended up in it."),
-     RepairVerb::PartitionMetadata,
-     false,
-     kWriteAgain},
-    {{"pmeta-id-mismatch", Depth::Glance, CORE_TEXT("core", "Topic id differs"),
-      CORE_TEXT("core", "A topic that is deleted and made again gets another id. A directory with an id that the "
-                        "cluster does not know is renamed to -stray since 3.7.1, and deleted from 3.3 to 3.7.0."),
-      kPartitionMetadataSection},
-     CORE_TEXT("core", "The topic was deleted and made again while the directory was offline, or data was copied "
-                       "between clusters."),
-     RepairVerb::PartitionMetadata,
-     false,
-     CORE_TEXT("core", "Decide which of the topics the records belong to. To keep them on purpose, write the id that "
-                       "the cluster knows.")},
-    {{"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover of writing partition.metadata"),
-      CORE_TEXT("core", "The broker writes the file under a temporary name first. It ignores one that was left."),
-      kPartitionMetadataSection},
-     CORE_TEXT("core", "A crash while the file was written."),
-     RepairVerb::Clean,
-     true,
-     CORE_TEXT("core", "Delete the file.")},
+    {.info = {"pmeta-missing", Depth::Glance, CORE_TEXT("core", "partition.metadata is missing"),
+              CORE_TEXT("core", "This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory "
+                                "without it to -stray, and the replica starts empty."),
+              kPartitionMetadataSection},
+     .facts = {kTopicIdProposed},
+     .text = {.message = {CORE_TEXT("core", "partition.metadata is missing, so the partition has no topic ID.")},
+              .cause = CORE_TEXT("core", "A crash right after topic creation, or a copy of the segment files only."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "A ZooKeeper broker recreates the file. A KRaft broker treats the "
+                                             "directory as a stray since Kafka 3.7.1."),
+              .fix = kTopicIdFix},
+     .variants = {kTopicIdStray,
+                  kTopicIdFatal,
+                  {.variant = "keeps-strays",
+                   .inService =
+                       CORE_TEXT("core", "The broker serves the partition, but its cleanup of stray replicas fails.")},
+                  kTopicIdFromCluster,
+                  kTopicIdFromSiblings}},
+    {.info = {"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty or incomplete"),
+              CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is missing, the "
+                                "broker fails to start."),
+              kPartitionMetadataSection},
+     .facts = {kTopicIdFileSize, kTopicIdLine, kTopicIdProposed},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).")},
+              .cause = CORE_TEXT("core", "A power failure while the file was being written."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = kTopicIdFix},
+     .variants = {kTopicIdFromCluster, kTopicIdFromSiblings}},
+    {.info = {"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "Malformed partition.metadata"),
+              CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is invalid, the "
+                                "broker cannot load the partition."),
+              kPartitionMetadataSection},
+     .facts = {kTopicIdFileSize, kTopicIdLine},
+     .text = {.message = {CORE_TEXT("core", "Malformed line {line} in partition.metadata. The broker expects a version "
+                                            "of 0 or higher, followed by a valid topic ID.")},
+              .cause = CORE_TEXT("core", "A manual edit or file corruption."),
+              .effect = BrokerEffect::DirOffline,
+              .fix = kTopicIdFix},
+     .variants = {kTopicIdFatal}},
+    {.info = {"pmeta-id-mismatch", Depth::Glance, CORE_TEXT("core", "Topic ID mismatch"),
+              CORE_TEXT("core", "A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a "
+                                "directory with an unknown ID to -stray; older versions delete it."),
+              kPartitionMetadataSection},
+     .facts = {{"topicId", FactKind::Name, CORE_TEXT("core", "Topic ID")},
+               {"expectedTopicId", FactKind::Name, CORE_TEXT("core", "Expected topic ID")},
+               {"topic", FactKind::Name},
+               {"other", FactKind::Name}},
+     .text = {.message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but the cluster "
+                                            "metadata has {expectedTopicId} for topic {topic}.")},
+              .cause = CORE_TEXT("core", "The topic was deleted or recreated while the log dir was offline, or the "
+                                         "data comes from another cluster."),
+              .effect = BrokerEffect::MakesWorse,
+              .inService = CORE_TEXT("core", "The broker no longer serves these records and may delete the directory."),
+              .fix = {RepairVerb::PartitionMetadata, false,
+                      CORE_TEXT("core", "Check which topic the records belong to. To keep them in the current topic, "
+                                        "write its ID from the cluster metadata to partition.metadata.")}},
+     .variants =
+         {kTopicIdStray,
+          {.variant = "unknown-topic",
+           .message = {CORE_TEXT(
+               "core",
+               "Unknown topic: the cluster metadata has neither topic ID {topicId} nor a topic named {topic}.")}},
+          {.variant = "sibling",
+           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but {other} of the same "
+                                         "topic has {expectedTopicId}.")},
+           .effect = BrokerEffect::LeavesIt,
+           .inService = CORE_TEXT("core", "If the cluster does not know this ID, the broker renames the directory to "
+                                          "-stray. Older versions delete it or refuse to replicate it.")}}},
+    {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
+              CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
+                                "leftover temporary file is harmless."),
+              kPartitionMetadataSection},
+     .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
+              .cause = CORE_TEXT("core", "A crash while the file was being written."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker overwrites it the next time it saves the original file."),
+              .fix = {RepairVerb::Clean, true, CORE_TEXT("core", "Delete the file.")}}},
 };
 
 } // namespace

@@ -7,213 +7,374 @@ namespace core {
 namespace {
 
 constexpr const char* kRootSection = "health checks 10";
+constexpr FactSpec kRootPartition = {"partition", FactKind::Name, CORE_TEXT("core", "Partition directory")};
+constexpr FactSpec kRootLogEnd = {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")};
+constexpr FactSpec kRootRecoveryPoint = {"recoveryPoint", FactKind::LogOffset, CORE_TEXT("core", "Recovery point")};
+constexpr FactSpec kRootTopicId = {"topicId", FactKind::Name, CORE_TEXT("core", "Topic ID")};
+constexpr FactSpec kRootDirBytes = {"allocated", FactKind::Size, CORE_TEXT("core", "Size on disk")};
+constexpr FactSpec kRootTopicPartition = {"topicPartition", FactKind::Name};
+constexpr FactSpec kRootOtherDir = {"other", FactKind::Name};
+constexpr const char* kRootNestedDirs =
+    CORE_TEXT("core", "A broker loads only the partitions directly in its log directory. It treats any directory named "
+                      "TOPIC-PARTITION there as a partition, and may rename or delete it.");
 
 const CheckRow kRootRows[] = {
-    {{"ck-malformed", Depth::Glance, CORE_TEXT("core", "Checkpoint cannot be read"),
-      CORE_TEXT("core",
-                "A checkpoint is a version, a count and a line for each partition. Where the broker cannot read "
-                "one, it takes the log dir offline."),
-      kRootSection},
-     CORE_TEXT("core", "A power failure, or an edit."),
-     RepairVerb::Checkpoint,
-     false,
-     CORE_TEXT("core", "Write the file again: without lines for recovery points, high watermarks and cleaner offsets; "
-                       "log starts from the segments."),
-     CORE_TEXT("core", "What the lines said; the next start then recovers every segment.")},
-    {{"ck-missing-line", Depth::Glance, CORE_TEXT("core", "Partition without a line in a checkpoint"),
-      CORE_TEXT("core", "The broker counts from 0 for a partition that the file does not name."
-                        " That is how it is with a partition that was never flushed."),
-      kRootSection},
-     CORE_TEXT("core", "The partition is new, or the start before did not get to its end."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"ck-rp-beyond-leo", Depth::Glance, CORE_TEXT("core", "Recovery point beyond the log end"),
-      CORE_TEXT("core", "The recovery point says how far the log was on disk. Where the log ends before it, its end is "
-                        "missing, and the segments below it are never verified again."),
-      kRootSection},
-     CORE_TEXT("core", "The end of the log was lost or cut, or older data was restored under a newer checkpoint."),
-     RepairVerb::Checkpoint,
-     true,
-     CORE_TEXT("core",
-               "If the data was restored, set the line to the first offset of the log, so that the next unclean "
-               "start verifies all of it.")},
-    {{"ck-rp-ahead-of-damage", Depth::Walk, CORE_TEXT("core", "Damage below the recovery point"),
-      CORE_TEXT("core",
-                "An unclean start verifies the segments from the recovery point on. Damage in segments below it "
-                "stays, and is served to whoever reads there."),
-      kRootSection},
-     CORE_TEXT("core", "The disk changed bytes after they were flushed, or somebody did."),
-     RepairVerb::HandOver,
-     true,
-     CORE_TEXT("core", "Lower the recovery point to the damaged segment and let an unclean start cut it there, or cut "
-                       "out the damaged bytes alone.")},
-    {{"ck-hw-beyond-leo", Depth::Glance, CORE_TEXT("core", "High watermark beyond the log end"),
-      CORE_TEXT("core", "Records below the high watermark were acknowledged and on all replicas in sync. Where the log "
-                        "ends before it, acknowledged records are missing here."),
-      kRootSection},
-     CORE_TEXT("core", "The end of the log was lost or cut, or the newest segment is missing."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Fetch the end from a replica that still has it. Do not let this one become leader before.")},
-    {{"ck-hw-zero", Depth::Glance, CORE_TEXT("core", "No high watermark is stored"),
-      CORE_TEXT("core", "The replica starts with its high watermark at the log start. Consumers see nothing above it "
-                        "until the replica has caught up, and a follower without leader epochs cuts its log there."),
-      kRootSection},
-     CORE_TEXT("core", "The file was lost."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Set the line to the log end, but only if this is the one replica.")},
-    {{"kraft-log-behind-hw", Depth::Glance, CORE_TEXT("core", "Metadata log ends before its own snapshot"),
-      CORE_TEXT("core", "The node starts from the snapshot. Metadata committed after the snapshot is missing on this "
-                        "node until it fetches it from the quorum; on a single controller it is lost."),
-      kRootSection},
-     CORE_TEXT("core", "A crash after a snapshot download, or log segments that were truncated, deleted or restored "
-                       "from an old copy."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. Start the other controllers "
-                       "first; if there are none, restore the missing segments from a backup if you have one.")},
-    {{"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner offset outside the log"),
-      CORE_TEXT("core", "The cleaner goes on where this line says. Outside of the log it warns and cleans everything "
-                        "again from the log start; some releases before 2.5 loop for ever."),
-      kRootSection},
-     CORE_TEXT("core", "The log was cut or restored."),
-     RepairVerb::Checkpoint,
-     true,
-     CORE_TEXT("core", "Take the line out.")},
-    {{"ck-stale-partition-line", Depth::Glance, CORE_TEXT("core", "Checkpoint lines without a directory"),
-      CORE_TEXT("core", "The broker drops such lines when it writes the file the next time."
-                        " They do no harm."),
-      kRootSection},
-     CORE_TEXT("core", "Deleted or moved partitions."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"ck-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover of writing a checkpoint"),
-      CORE_TEXT("core", "The broker writes checkpoints under a temporary name first. It ignores one that was left."),
-      kRootSection},
-     CORE_TEXT("core", "A crash while the file was written."),
-     RepairVerb::Clean,
-     true,
-     CORE_TEXT("core", "Delete the file.")},
-    {{"marker-present-but-dirty", Depth::Glance, CORE_TEXT("core", "Clean-shutdown marker that cannot be true"),
-      CORE_TEXT("core", "The marker vouches that all logs were closed in order. The broker then verifies nothing, and "
-                        "takes the log ends as the indexes tell them."),
-      kRootSection},
-     CORE_TEXT("core", "Files were changed or restored behind the marker, the marker was made by hand, or a start "
-                       "up to 2.7 ended while it was loading."),
-     RepairVerb::HandOver,
-     true,
-     CORE_TEXT("core", "Delete the marker. It costs a recovery of the last segments.")},
-    {{"marker-bad-json", Depth::Glance, CORE_TEXT("core", "Marker without a broker epoch"),
-      CORE_TEXT("core", "Since 3.7 the marker holds the broker epoch. Without it the start is clean all the same; only "
-                        "the controller cannot tell."),
-      kRootSection},
-     CORE_TEXT("core", "An older release wrote it."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"lock-held", Depth::Glance, CORE_TEXT("core", "A broker is running"),
-      CORE_TEXT("core", "A broker holds the lock of the log dir while it lives. Files change while they are read, and "
-                        "nothing may be changed."),
-      kRootSection},
-     CORE_TEXT("core", "The broker is running."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Look, and change nothing.")},
-    {{"lock-not-writable", Depth::Glance, CORE_TEXT("core", "Lock that the broker may not write"),
-      CORE_TEXT("core", "A broker that cannot open .lock for writing takes the log dir offline."
-                        " Where it is the only log dir, the broker stops."),
-      kRootSection},
-     CORE_TEXT("core", "A tool was run as another user."),
-     RepairVerb::Permissions,
-     true,
-     CORE_TEXT("core", "Give .lock back to the user who runs the broker.")},
-    {{"meta-missing", Depth::Glance, CORE_TEXT("core", "meta.properties is missing"),
-      CORE_TEXT("core", "The file says which cluster and which node the log dir belongs to. A KRaft broker does not "
-                        "start with a log dir that lacks it."),
-      kRootSection},
-     CORE_TEXT("core", "Another volume is mounted there, or the file was not copied along."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Restore the file. Never format the log dir anew over data.")},
-    {{"meta-mismatch", Depth::Glance, CORE_TEXT("core", "Log dirs of different brokers"),
-      CORE_TEXT("core", "All log dirs of a broker name the same cluster and the same node. Otherwise it does not "
-                        "start."),
-      kRootSection},
-     CORE_TEXT("core", "Volumes were swapped, or a log dir was copied."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core",
-               "Mount the volume where it belongs. Edit the file only for a log dir that was moved on purpose.")},
-    {{"meta-dup-dirid", Depth::Glance, CORE_TEXT("core", "Two log dirs with the same directory id"),
-      CORE_TEXT("core", "Each log dir has an id of its own. With one id twice the broker does not start."),
-      kRootSection},
-     CORE_TEXT("core", "A log dir was cloned."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Take the clone away.")},
-    {{"dir-foreign-name", Depth::Glance, CORE_TEXT("core", "Directory that is no partition"),
-      CORE_TEXT("core",
-                "The broker takes every directory of a log dir for a partition. One whose name is none keeps it "
-                "from starting."),
-      kRootSection},
-     CORE_TEXT("core", "The log dir is the top of a file system, or holds a backup."),
-     RepairVerb::Names,
-     false,
-     CORE_TEXT("core", "Move the directory out, or make a directory below the log dir.")},
-    {{"dir-duplicate-partition", Depth::Glance, CORE_TEXT("core", "One partition in two directories"),
-      CORE_TEXT("core", "A broker holds one current log of a partition. With two it does not start."), kRootSection},
-     CORE_TEXT("core", "A disk failed while a replica moved, log.dirs was changed, or the directory was copied."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Keep the one with the higher log end and the topic id that the cluster knows. Move the other "
-                       "out of the log dir.")},
-    {{"dir-copied-partition", Depth::Glance, CORE_TEXT("core", "Copy of a partition under another name"),
-      CORE_TEXT("core", "The broker goes by topic id and partition number, so it loads the copy as a log of a topic "
-                        "that does not exist."
-                        " Nobody reads it under that name, and it takes room."),
-      kRootSection},
-     CORE_TEXT("core", "A backup copy was made inside the log dir."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Move the copy out of the log dir.")},
-    {{"dir-future", Depth::Glance, CORE_TEXT("core", "Replica that moves here"),
-      CORE_TEXT("core", "A partition that moves between log dirs is copied into a -future directory, which takes the "
-                        "current one's place when it has caught up."
-                        " Readers see nothing of it until then."),
-      kRootSection},
-     CORE_TEXT("core", "A move is running, or was given up."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"dir-delete", Depth::Glance, CORE_TEXT("core", "Directory waiting for deletion"),
-      CORE_TEXT("core", "The broker deletes it some time after a start. Until then it loads what is in it, so that "
-                        "damage inside can still stop the start."),
-      kRootSection},
-     CORE_TEXT("core", "The topic was deleted, or the replica moved away."),
-     RepairVerb::Clean,
-     false,
-     CORE_TEXT("core", "Delete the directory by hand while the broker is down, if its space is needed."),
-     CORE_TEXT("core", "The records of the deleted replica.")},
-    {{"dir-stray", Depth::Glance, CORE_TEXT("core", "Directory set aside as stray"),
-      CORE_TEXT("core", "The broker found at a start that the cluster does not know this replica. It keeps the "
-                        "directory for ever, and serves nothing from it."),
-      kRootSection},
-     CORE_TEXT("core", "The topic was deleted or made anew while the broker was down, or the topic id was lost."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Look whether the records are wanted. If so, write the right topic id and rename the directory "
-                       "back; if not, delete it.")},
-    {{"dir-empty", Depth::Glance, CORE_TEXT("core", "Partition without a log"),
-      CORE_TEXT("core", "No .log is there, so the broker starts an empty log."
-                        " That is how a partition looks that is just being made, or that was wiped."),
-      kRootSection},
-     CORE_TEXT("core", "The partition was just made, or its files are gone."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "If there was data, restore it before the start.")},
+    {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
+              CORE_TEXT("core", "A checkpoint file holds a version, an entry count and one entry per partition. Most "
+                                "parse errors take the log dir offline."),
+              kRootSection},
+     .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
+               {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"reason", FactKind::Words}},
+     .text =
+         {.message = {CORE_TEXT("core", "Malformed line {line} in {file}: {reason}")},
+          .cause = CORE_TEXT("core", "A power failure or a manual edit."),
+          .effect = BrokerEffect::DirOffline,
+          .fix = {RepairVerb::Checkpoint, false,
+                  CORE_TEXT("core", "Recreate the file. Log start offsets are taken from the segments; the other "
+                                    "checkpoint files start empty."),
+                  CORE_TEXT(
+                      "core",
+                      "The offsets stored in the file. Without recovery points, log recovery reads every segment.")}},
+     .variants = {{.variant = "read-later",
+                   .inService = CORE_TEXT(
+                       "core",
+                       "The log dir goes offline when the broker first reads the file, after it has loaded the logs.")},
+                  {.variant = "ignored",
+                   .effect = BrokerEffect::LeavesIt,
+                   .inService = CORE_TEXT(
+                       "core", "The broker logs a warning and uses offset 0 for every partition in this file.")}}},
+    {.info = {"ck-missing-line", Depth::Glance, CORE_TEXT("core", "Partition missing from a checkpoint file"),
+              CORE_TEXT("core", "The broker uses offset 0 for a partition without an entry. This is normal until the "
+                                "partition's first checkpoint."),
+              kRootSection},
+     .facts = {kRootPartition, kRootLogEnd},
+     .text = {.message = {CORE_TEXT("core", "{file} has no entry for {partition}, so the broker uses offset 0.")},
+              .cause = CORE_TEXT("core", "The partition is new, or the previous startup did not finish."),
+              .effect = BrokerEffect::Normal,
+              .inService = CORE_TEXT("core", "The broker adds the entry at the next checkpoint.")}},
+    {.info = {"ck-rp-beyond-leo", Depth::Glance, CORE_TEXT("core", "Recovery point beyond the log end offset"),
+              CORE_TEXT("core", "All records below the recovery point were flushed to disk. If the log ends before it, "
+                                "flushed records are missing."),
+              kRootSection},
+     .facts = {kRootPartition, kRootLogEnd, kRootRecoveryPoint},
+     .text =
+         {.message = {CORE_TEXT("core", "Flushed records are missing from {partition}: the recovery point is "
+                                        "{recoveryPoint}, but the log end offset is {logEnd}.")},
+          .cause = CORE_TEXT("core", "The end of the log was lost or truncated, or older segments were restored with a "
+                                     "newer checkpoint file."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT(
+              "core",
+              "The broker continues from the log end offset and serves the older segments without validating them."),
+          .fix = {RepairVerb::Checkpoint, true,
+                  CORE_TEXT("core", "If the data was restored, set the recovery point to the first segment's base "
+                                    "offset, so that log recovery validates the whole log.")}}},
+    {.info = {"ck-rp-ahead-of-damage", Depth::Walk, CORE_TEXT("core", "Corruption below the recovery point"),
+              CORE_TEXT("core", "Log recovery validates only the segments from the recovery point on. Corruption in "
+                                "older segments stays and reaches consumers."),
+              kRootSection},
+     .facts = {kRootPartition, kRootLogEnd, kRootRecoveryPoint},
+     .text = {.message = {CORE_TEXT("core", "Segment {segment} of {partition} is corrupt, but log recovery skips it "
+                                            "because it is below recovery point {recoveryPoint}.")},
+              .cause = CORE_TEXT("core", "A disk error or a manual change after the segment was flushed."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker keeps serving the corrupt segment."),
+              .fix = {RepairVerb::HandOver, true,
+                      CORE_TEXT("core",
+                                "Lower the recovery point to this segment; log recovery then truncates the log at the "
+                                "corruption. To keep the later records, remove only the corrupt bytes instead.")}}},
+    {.info = {"ck-hw-beyond-leo", Depth::Glance, CORE_TEXT("core", "High watermark beyond the log end offset"),
+              CORE_TEXT("core", "Records below the high watermark were acknowledged by all in-sync replicas. If the "
+                                "log ends before it, this replica has lost some of them."),
+              kRootSection},
+     .facts = {kRootPartition,
+               kRootLogEnd,
+               {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")},
+               {"missing", FactKind::Count}},
+     .text = {.message = {CORE_TEXT("core", "Acknowledged records are missing from {partition}: the high watermark is "
+                                            "{highWatermark}, but the log end offset is {logEnd} ({missing} behind).")},
+              .cause = CORE_TEXT("core", "The end of the log was lost or truncated, or the newest segment is missing."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker lowers the high watermark to the log end offset. If this "
+                                             "replica becomes leader, its followers truncate the missing records too."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Fetch the missing records from a replica that still has them. Do not let this "
+                                        "replica become leader until then.")}}},
+    {.info = {"ck-hw-zero", Depth::Glance, CORE_TEXT("core", "High watermark is 0 or missing"),
+              CORE_TEXT("core",
+                        "The replica starts with its high watermark at the log start offset. Consumers see no records "
+                        "until it advances, and a follower without leader epochs truncates its log to it."),
+              kRootSection},
+     .facts = {kRootPartition, kRootLogEnd},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.")},
+              .cause = CORE_TEXT(
+                  "core",
+                  "The checkpoint file was lost, or has not been written since the first records were committed."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService =
+                  CORE_TEXT("core", "The high watermark stays at the log start offset until the leader advances it."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Set the entry to the log end offset only if the partition has no other replicas.")}},
+     .variants = {{.variant = "missing",
+                   .message = {CORE_TEXT(
+                       "core", "{partition} has no checkpointed high watermark. Its log end offset is {logEnd}.")}}}},
+    {.info = {"kraft-log-behind-hw", Depth::Glance, CORE_TEXT("core", "Metadata log is behind its snapshot"),
+              CORE_TEXT("core", "The node starts from the snapshot. Metadata committed after the snapshot is missing "
+                                "on this node until it fetches it from the quorum; on a single controller it is lost."),
+              kRootSection},
+     .facts = {kRootLogEnd, {"snapshotOffset", FactKind::LogOffset, CORE_TEXT("core", "Snapshot offset")}},
+     .text = {.message = {CORE_TEXT("core", "The metadata log is behind its snapshot: the log end offset is {logEnd}, "
+                                            "but {file} ends at offset {snapshotOffset}.")},
+              .cause = CORE_TEXT("core", "A crash after a snapshot download, or log segments that were truncated, "
+                                         "deleted or restored from an old copy."),
+              .effect = BrokerEffect::Repairs,
+              .inService = CORE_TEXT("core", "The node continues from the snapshot at offset {snapshotOffset}. Any "
+                                             "later metadata has to come from the quorum."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT(
+                          "core",
+                          "Keep the snapshot: never empty or reformat a single controller. Start the other controllers "
+                          "first; if there are none, restore the missing segments from a backup if you have one.")}}},
+    {.info = {"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint out of range"),
+              CORE_TEXT("core", "The log cleaner resumes at its checkpointed offset, or at the log start offset if "
+                                "that is out of range. Some Kafka versions before 2.5 loop forever instead."),
+              kRootSection},
+     .facts = {kRootPartition,
+               kRootLogEnd,
+               {"cleanerOffset", FactKind::LogOffset, CORE_TEXT("core", "Cleaner checkpoint")},
+               {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")}},
+     .text = {.message = {CORE_TEXT("core", "The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is "
+                                            "not between log start offset {logStart} and log end offset {logEnd}.")},
+              .cause = CORE_TEXT("core", "The log was truncated or restored, or its oldest records were deleted."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService =
+                  CORE_TEXT("core", "The log cleaner compacts the whole log again, from the log start offset."),
+              .fix = {RepairVerb::Checkpoint, true, CORE_TEXT("core", "Remove the partition's entry from {file}.")}}},
+    {.info = {"ck-stale-partition-line", Depth::Glance, CORE_TEXT("core", "Stale checkpoint entries"),
+              CORE_TEXT("core",
+                        "A checkpoint file lists partitions that are not in this log dir. The entries are harmless."),
+              kRootSection},
+     .facts = {kRootTopicPartition},
+     .text =
+         {.message =
+              {CORE_TEXT_N(
+                   "core",
+                   "{file} has %n entries for partitions that are not in this log dir, including {topicPartition}."),
+               "{file} has an entry for {topicPartition}, which is not in this log dir."},
+          .cause = CORE_TEXT("core", "Partitions were deleted or moved."),
+          .effect = BrokerEffect::Normal,
+          .inService = CORE_TEXT("core", "The broker drops stale entries the next time it writes the file.")}},
+    {.info = {"ck-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover temporary checkpoint file"),
+              CORE_TEXT("core", "The broker writes each checkpoint to a temporary file and then renames it. A leftover "
+                                "temporary file is harmless."),
+              kRootSection},
+     .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
+              .cause = CORE_TEXT("core", "A crash while the file was being written."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker overwrites it the next time it saves the original file."),
+              .fix = {RepairVerb::Clean, true, CORE_TEXT("core", "Delete the file.")}}},
+    {.info = {"marker-present-but-dirty", Depth::Glance, CORE_TEXT("core", "Clean shutdown file contradicts the logs"),
+              CORE_TEXT("core", "The clean shutdown file tells the broker that all logs were flushed and closed. The "
+                                "broker then skips log recovery and trusts the indexes."),
+              kRootSection},
+     .facts = {kRootPartition,
+               kRootLogEnd,
+               kRootRecoveryPoint,
+               {"log", FactKind::Name},
+               {"modified", FactKind::Time},
+               {"shutdown", FactKind::Time}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core",
+              "The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.")},
+          .cause = CORE_TEXT("core", "Files were changed or restored after shutdown, the clean shutdown file was "
+                                     "created by hand, or Kafka 2.7 or older stopped while loading logs."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .fix =
+              {RepairVerb::HandOver, true,
+               CORE_TEXT(
+                   "core",
+                   "Delete the clean shutdown file so that the broker runs log recovery. Startup will take longer.")}},
+     .variants = {{.variant = "preallocated",
+                   .message = {CORE_TEXT("core",
+                                         "The clean shutdown file is present, but the active segment of {partition} "
+                                         "still has a preallocated index.")}},
+                  {.variant = "recovery-point",
+                   .message = {CORE_TEXT("core",
+                                         "The clean shutdown file is present, but recovery point {recoveryPoint} of "
+                                         "{partition} differs from its log end offset {logEnd}.")}},
+                  {.variant = "modified",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "{log} of {partition} was modified at {modified}, after the clean shutdown at {shutdown}.")}},
+                  {.variant = "loses-data",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT("core",
+                                          "Without log recovery the broker uses the segment as it is, so records can "
+                                          "become unreadable or be deleted too early.")}}},
+    {.info = {"marker-bad-json", Depth::Glance, CORE_TEXT("core", "Clean shutdown file without a broker epoch"),
+              CORE_TEXT("core",
+                        "Since Kafka 3.7 the clean shutdown file holds the broker epoch. Without it the broker still "
+                        "skips log recovery, but the controller cannot tell that the shutdown was clean."),
+              kRootSection},
+     .text = {.message = {CORE_TEXT("core",
+                                    "The clean shutdown file has no broker epoch. The broker still accepts it.")},
+              .cause = CORE_TEXT("core", "An older Kafka version wrote the file."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"lock-held", Depth::Glance, CORE_TEXT("core", "A broker is running"),
+              CORE_TEXT("core", "A running broker locks its log dirs. Files can change during the check, and nothing "
+                                "can be repaired until the broker stops."),
+              kRootSection},
+     .text = {.message = {CORE_TEXT("core", "This log dir is locked by a running broker.")},
+              .cause = CORE_TEXT("core", "The broker is running."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"lock-not-writable", Depth::Glance, CORE_TEXT("core", "Lock file not writable by the broker"),
+              CORE_TEXT("core", "If the broker cannot open .lock for writing, the log dir goes offline. If it is the "
+                                "only log dir, the broker shuts down."),
+              kRootSection},
+     .facts = {{"user", FactKind::Number}, {"owner", FactKind::Number}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The broker's user (uid {user}) cannot write to .lock, which is owned by uid {owner}.")},
+              .cause = CORE_TEXT("core", "A tool was run as another user."),
+              .effect = BrokerEffect::DirOffline,
+              .fix = {RepairVerb::Permissions, true,
+                      CORE_TEXT("core", "Make .lock owned and writable by the broker's user.")}}},
+    {.info =
+         {"meta-missing", Depth::Glance, CORE_TEXT("core", "meta.properties is missing"),
+          CORE_TEXT(
+              "core",
+              "This file holds the cluster ID and node ID of the log dir. A KRaft broker does not start without it."),
+          kRootSection},
+     .text = {.message = {CORE_TEXT("core",
+                                    "meta.properties is missing, so the log dir has no cluster ID or node ID.")},
+              .cause = CORE_TEXT("core", "The wrong volume is mounted, or the file was not copied."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Restore the file. Never reformat a log dir that contains data.")}}},
+    {.info = {"meta-mismatch", Depth::Glance, CORE_TEXT("core", "Log dirs belong to different brokers"),
+              CORE_TEXT("core", "All log dirs of a broker must have the same cluster ID and node ID. Otherwise the "
+                                "broker fails to start."),
+              kRootSection},
+     .facts = {{"key", FactKind::Name},
+               {"here", FactKind::Name, CORE_TEXT("core", "This log dir")},
+               {"there", FactKind::Name, CORE_TEXT("core", "Other log dir")},
+               kRootOtherDir},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Inconsistent {key} in meta.properties: {here} in this log dir, but {there} in {other}.")},
+              .cause = CORE_TEXT("core", "Volumes were swapped, or a log dir was copied from another broker."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Mount each volume on its own broker. Edit meta.properties only if the log dir "
+                                        "was moved on purpose.")}}},
+    {.info = {"meta-dup-dirid", Depth::Glance, CORE_TEXT("core", "Duplicate directory ID"),
+              CORE_TEXT("core",
+                        "Each log dir needs a unique directory.id. The broker fails to start if two are the same."),
+              kRootSection},
+     .facts = {{"directoryId", FactKind::Name}, kRootOtherDir},
+     .text = {.message = {CORE_TEXT("core", "Duplicate directory.id {directoryId}: {other} has the same ID.")},
+              .cause = CORE_TEXT("core", "A log dir was cloned."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Remove the clone from log.dirs.")}}},
+    {.info = {"dir-foreign-name", Depth::Glance, CORE_TEXT("core", "Not a partition directory"),
+              CORE_TEXT("core", "The broker treats the directories in a log dir as partitions. It fails to start if a "
+                                "name is not in the form TOPIC-PARTITION."),
+              kRootSection},
+     .facts = {{"logDir", FactKind::Name}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{file} is not a valid partition directory name (expected TOPIC-PARTITION).")},
+              .cause = CORE_TEXT("core", "The log dir is the root of a file system, or contains a backup."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Names, false,
+                      CORE_TEXT("core", "Move the directory out of the log dir, or move Kafka's data into a "
+                                        "subdirectory and point log.dirs to it.")}},
+     .variants =
+         {{.variant = "container",
+           .message = {CORE_TEXT("core", "{file} contains a log directory or partitions, which were not checked.")},
+           .cause = CORE_TEXT("core", "The opened path is above the log directory, or contains a backup."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Open {logDir} to check it. If that is the broker's log directory, leave it in "
+                                     "place and point log.dirs to it: one log directory must not contain another.")}},
+          {.variant = "loaded-as-partition", .effect = BrokerEffect::MakesWorse, .inService = kRootNestedDirs},
+          {.variant = "outside-log-dir", .effect = BrokerEffect::DoesNotNotice, .inService = kRootNestedDirs}}},
+    {.info = {"dir-duplicate-partition", Depth::Glance, CORE_TEXT("core", "Duplicate partition directories"),
+              CORE_TEXT("core",
+                        "A broker can have only one current log per partition. It fails to start if it finds two."),
+              kRootSection},
+     .facts = {kRootTopicPartition,
+               kRootOtherDir,
+               {"logEndHere", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")},
+               {"logEndThere", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the duplicate")},
+               {"topicIdHere", FactKind::Name, CORE_TEXT("core", "Topic ID")},
+               {"topicIdThere", FactKind::Name, CORE_TEXT("core", "Topic ID of the duplicate")}},
+     .text = {.message = {CORE_TEXT("core", "Duplicate log directories for {topicPartition}: this one and {other}.")},
+              .cause = CORE_TEXT(
+                  "core", "A disk failed during a replica move, log.dirs was changed, or the directory was copied."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Keep the directory with the cluster's topic ID and the higher log end offset. "
+                                        "Move the other out of the log dir.")}}},
+    {.info = {"dir-copied-partition", Depth::Glance, CORE_TEXT("core", "Partition copied under another name"),
+              CORE_TEXT("core", "The broker identifies replicas by topic ID and partition number, so it does not treat "
+                                "the copy as a stray. The copy uses disk space, and no client can read it."),
+              kRootSection},
+     .facts = {kRootTopicId, kRootOtherDir, {"topic", FactKind::Name}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "{dir} appears to be a copy of {other}: both have the same topic ID and partition number.")},
+              .cause = CORE_TEXT("core", "A backup copy was made inside the log dir."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker keeps it open as a log of topic {topic}."),
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Move the copy out of the log dir.")}}},
+    {.info = {"dir-future", Depth::Glance, CORE_TEXT("core", "Future replica"),
+              CORE_TEXT("core", "A replica that moves between log dirs is copied to a -future directory. It replaces "
+                                "the current log once it has caught up."),
+              kRootSection},
+     .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
+     .text = {.message = {CORE_TEXT("core", "{topicPartition} is being moved to this log dir ({allocated} so far).")},
+              .cause = CORE_TEXT("core", "A move between log dirs is in progress or was abandoned."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker resumes the move if it is still requested."),
+              .fix = {.how = CORE_TEXT("core", "Nothing to do.")}}},
+    {.info = {"dir-delete", Depth::Glance, CORE_TEXT("core", "Directory marked for deletion"),
+              CORE_TEXT("core", "The broker removes a -delete directory after a delay. It still loads the directory at "
+                                "startup, so corruption in it can make startup fail."),
+              kRootSection},
+     .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
+     .text = {.message = {CORE_TEXT("core", "This replica of {topicPartition} is marked for deletion ({allocated}).")},
+              .cause = CORE_TEXT("core", "The topic was deleted, or the replica was reassigned."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker deletes the directory after file.delete.delay.ms."),
+              .fix = {RepairVerb::Clean, false,
+                      CORE_TEXT("core",
+                                "If you need the space, delete the directory by hand while the broker is stopped."),
+                      CORE_TEXT("core", "The records of the deleted replica.")}}},
+    {.info = {"dir-stray", Depth::Glance, CORE_TEXT("core", "Stray replica"),
+              CORE_TEXT("core", "The broker renames a directory to -stray if the cluster metadata does not assign that "
+                                "replica to it. The directory stays on disk until you remove it."),
+              kRootSection},
+     .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
+     .text =
+         {.message = {CORE_TEXT("core", "The broker marked this replica of {topicPartition} as stray ({allocated}).")},
+          .cause = CORE_TEXT(
+              "core",
+              "The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "The broker does not serve these records, and retention never deletes them."),
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT("core", "If you need the records, write the correct topic ID and rename the directory "
+                                    "back. Otherwise delete it.")}}},
+    {.info = {"dir-empty", Depth::Glance, CORE_TEXT("core", "Partition without log segments"),
+              CORE_TEXT("core", "The directory has no .log file, so the broker creates an empty log. Either the "
+                                "partition was being created or its segments were deleted."),
+              kRootSection},
+     .facts = {{"logStart", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "The partition directory has no .log file.")},
+              .cause = CORE_TEXT("core", "The partition was just created, or its files were deleted or not copied."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The replica continues with an empty log at offset {logStart}."),
+              .fix = {.how = CORE_TEXT("core", "If the partition had data, restore it before startup.")}}},
 };
 
 } // namespace

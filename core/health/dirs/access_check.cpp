@@ -1,6 +1,5 @@
 // What the user who runs the broker may not do in a partition dir (health checks 11).
 
-#include "core/base/escape.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/io/path_status.h"
 
@@ -27,19 +26,9 @@ public:
         for (const NamedFile& file : partition.files) {
             look(file);
         }
-        report("fs-unreadable", unreadable_, BrokerEffect::DirOffline,
-               {CORE_TEXT_N("core", "The broker's user %1 may not read %n files, the first being %2."),
-                "The broker's user %1 may not read %2."},
-               CORE_TEXT("core", "The next start takes the log dir offline."));
-        report("fs-log-not-writable", logs_, BrokerEffect::DirOffline,
-               {CORE_TEXT_N("core", "The broker's user %1 may not write %n logs, the first being %2."),
-                "The broker's user %1 may not write %2."},
-               CORE_TEXT("core", "The next start takes the log dir offline."));
-        report("fs-index-not-writable", indexes_, BrokerEffect::DirOffline,
-               {CORE_TEXT_N("core", "The broker's user %1 may not write %n index files, the first being %2."),
-                "The broker's user %1 may not write %2."},
-               CORE_TEXT("core", "The log dir goes offline when the broker opens the index: at the start for the last "
-                                 "segment and for those that it recovers, else at the first read."));
+        report("fs-unreadable", unreadable_);
+        report("fs-log-not-writable", logs_);
+        report("fs-index-not-writable", indexes_);
         lookAtDir();
     }
 
@@ -62,34 +51,28 @@ private:
         }
     }
 
-    void report(const char* id, const Refused& refused, BrokerEffect effect, const Sentence& words, const char* broker)
+    void report(const char* id, const Refused& refused)
     {
         if (refused.files.empty()) {
             return;
         }
         const NamedFile& first = *refused.files.front();
-        Finding finding = context_.make(id, Severity::Offline, nullptr, first.entry.name);
+        FindingDraft finding = context_.draft(id, Severity::Offline, nullptr, first.entry.name);
         if (first.name.base && context_.partition().segment(*first.name.base) != nullptr) {
             finding.segment = first.name.base;
         }
         finding.count = refused.files.size();
-        finding.sentence = {words,
-                            {arg::number(user_), arg::name(escapeName(first.entry.name))},
-                            static_cast<std::int64_t>(refused.files.size())};
         addOwner(finding, first.entry.uid, first.entry.mode);
-        finding.effect = effect;
-        finding.broker = sentence(broker);
         context_.report(std::move(finding));
     }
 
-    void addOwner(Finding& finding, std::uint32_t owner, std::uint32_t mode) const
+    void addOwner(FindingDraft& finding, std::uint32_t owner, std::uint32_t mode) const
     {
-        addEvidence(finding, CORE_TEXT("core", "Owner"), "owner", arg::number(owner));
         std::string digits;
         for (int shift = 6; shift >= 0; shift -= 3) {
             digits += static_cast<char>('0' + ((mode >> shift) & 7U));
         }
-        addEvidence(finding, CORE_TEXT("core", "Mode"), "mode", arg::name(digits));
+        finding.fact("user", user_).fact("owner", owner).fact("mode", digits);
     }
 
     void lookAtDir()
@@ -101,18 +84,12 @@ private:
             return;
         }
         const bool empties = context_.rules().ioIsInvalidOffset && context_.start() == StartKind::Unclean;
-        Finding finding =
-            context_.make("fs-dir-not-writable", empties ? Severity::Loss : Severity::Offline, nullptr, {});
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The broker's user %1 may not make files in this directory, which belongs to "
-                                       "user %2."),
-                     {arg::number(user_), arg::number(status->uid)});
+        FindingDraft finding =
+            context_.draft("fs-dir-not-writable", empties ? Severity::Loss : Severity::Offline, nullptr, {});
         addOwner(finding, status->uid, status->mode);
-        finding.effect = empties ? BrokerEffect::MakesWorse : BrokerEffect::DirOffline;
-        finding.broker =
-            empties ? sentence(CORE_TEXT("core", "The next start empties the first segment that it recovers, and then "
-                                                 "takes the log dir offline."))
-                    : sentence(CORE_TEXT("core", "The log dir goes offline when the broker makes a file here."));
+        if (empties) {
+            finding.variant("empties-segment");
+        }
         context_.report(std::move(finding));
     }
 

@@ -80,12 +80,7 @@ private:
             if (isThere) {
                 continue; // it could not be read
             }
-            Finding finding = makeRootFinding("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile);
-            finding.sentence = sentence(CORE_TEXT("core", "The log dir has no meta.properties, so it names neither its "
-                                                          "cluster nor its node."));
-            finding.effect = BrokerEffect::WillNotStart;
-            finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start before it opens a log."));
-            sink_(i, std::move(finding));
+            sink_(i, draftOfLogDir("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile).finish());
         }
     }
 
@@ -106,15 +101,10 @@ private:
                 if (*value == expected) {
                     continue;
                 }
-                Finding finding = makeRootFinding("meta-mismatch", Severity::Fatal, {}, kMetaPropertiesFile);
-                finding.sentence = sentence(CORE_TEXT("core", "%1 is %2 here, and %3 in %4."),
-                                            {arg::name(key), arg::name(escapeName(*value)),
-                                             arg::name(escapeName(expected)), arg::name(logDirs_[*first].shownPath())});
-                addEvidence(finding, CORE_TEXT("core", "Here"), "here", arg::name(escapeName(*value)));
-                addEvidence(finding, CORE_TEXT("core", "There"), "there", arg::name(escapeName(expected)));
-                finding.effect = BrokerEffect::WillNotStart;
-                finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start before it opens a log."));
-                sink_(i, std::move(finding));
+                FindingDraft finding = draftOfLogDir("meta-mismatch", Severity::Fatal, {}, kMetaPropertiesFile);
+                finding.fact("key", key).fact("here", escapeName(*value)).fact("there", escapeName(expected));
+                finding.fact("other", logDirs_[*first].shownPath());
+                sink_(i, std::move(finding).finish());
             }
         }
     }
@@ -131,12 +121,9 @@ private:
             if (isNew) {
                 continue;
             }
-            Finding finding = makeRootFinding("meta-dup-dirid", Severity::Fatal, {}, kMetaPropertiesFile);
-            finding.sentence = sentence(CORE_TEXT("core", "This log dir has the same directory.id %1 as %2."),
-                                        {arg::name(escapeName(*id)), arg::name(logDirs_[at->second].shownPath())});
-            finding.effect = BrokerEffect::WillNotStart;
-            finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start before it opens a log."));
-            sink_(i, std::move(finding));
+            FindingDraft finding = draftOfLogDir("meta-dup-dirid", Severity::Fatal, {}, kMetaPropertiesFile);
+            finding.fact("directoryId", escapeName(*id)).fact("other", logDirs_[at->second].shownPath());
+            sink_(i, std::move(finding).finish());
         }
     }
 
@@ -169,30 +156,26 @@ private:
     void reportDuplicate(const Where& first, const Where& second)
     {
         const PartitionDirName& name = *second.partition->name;
-        Finding finding = makeRootFinding("dir-duplicate-partition", Severity::Fatal, second.partition->dir, {});
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Partition %1 of topic %2 is in two directories: here and in %3."),
-                     {arg::number(name.partition), arg::name(escapeName(name.topic)), arg::name(shown(first))});
-        addEnd(finding, CORE_TEXT("core", "Log end here"), "logEndHere", second);
-        addEnd(finding, CORE_TEXT("core", "Log end there"), "logEndThere", first);
-        addId(finding, CORE_TEXT("core", "Topic id here"), "topicIdHere", second);
-        addId(finding, CORE_TEXT("core", "Topic id there"), "topicIdThere", first);
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start: duplicate log directories."));
-        sink_(second.logDir, std::move(finding));
+        FindingDraft finding = draftOfLogDir("dir-duplicate-partition", Severity::Fatal, second.partition->dir, {});
+        finding.fact("topicPartition", shownTopicPartition(name.topic, name.partition)).fact("other", shown(first));
+        addEnd(finding, "logEndHere", second);
+        addEnd(finding, "logEndThere", first);
+        addId(finding, "topicIdHere", second);
+        addId(finding, "topicIdThere", first);
+        sink_(second.logDir, std::move(finding).finish());
     }
 
-    static void addEnd(Finding& finding, const char* label, const char* key, const Where& where)
+    static void addEnd(FindingDraft& finding, const char* key, const Where& where)
     {
         if (where.partition->logEnd) {
-            addEvidence(finding, label, key, arg::offset(where.partition->logEnd->value));
+            finding.fact(key, *where.partition->logEnd);
         }
     }
 
-    static void addId(Finding& finding, const char* label, const char* key, const Where& where)
+    static void addId(FindingDraft& finding, const char* key, const Where& where)
     {
         if (!where.partition->topicId.empty()) {
-            addEvidence(finding, label, key, arg::name(where.partition->topicId));
+            finding.fact(key, where.partition->topicId);
         }
     }
 
@@ -222,15 +205,10 @@ private:
 
     void reportCopy(const Where& original, const Where& copy)
     {
-        Finding finding = makeRootFinding("dir-copied-partition", Severity::Wrong, copy.partition->dir, {});
-        finding.sentence = sentence(CORE_TEXT("core", "This directory has the topic id and the partition number of %1: "
-                                                      "it is a copy of it under another name."),
-                                    {arg::name(shown(original))});
-        addId(finding, CORE_TEXT("core", "Topic id"), "topicId", copy);
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The broker loads it as a log of topic %1."),
-                                  {arg::name(escapeName(copy.partition->name->topic))});
-        sink_(copy.logDir, std::move(finding));
+        FindingDraft finding = draftOfLogDir("dir-copied-partition", Severity::Wrong, copy.partition->dir, {});
+        finding.fact("other", shown(original)).fact("topic", escapeName(copy.partition->name->topic));
+        addId(finding, "topicId", copy);
+        sink_(copy.logDir, std::move(finding).finish());
     }
 
     void topicIds()
@@ -269,40 +247,27 @@ private:
         }
         const Release& release = options_.settings.release;
         const bool stray = rulesOf(release).strays == ReleaseRules::Strays::Renamed;
-        Finding finding = makeRootFinding("pmeta-id-mismatch", stray ? Severity::Loss : Severity::Wrong, partition.dir,
-                                          kPartitionMetadataFile);
-        const ClusterTopic* const named = options_.cluster->topicNamed(partition.name->topic);
-        finding.sentence =
-            named != nullptr
-                ? sentence(CORE_TEXT("core", "The topic id here is %1, but the cluster knows topic %2 under %3."),
-                           {arg::name(id), arg::name(escapeName(partition.name->topic)), arg::name(named->id)})
-                : sentence(CORE_TEXT("core", "The cluster knows neither the topic id %1 nor a topic %2."),
-                           {arg::name(id), arg::name(escapeName(partition.name->topic))});
-        addEvidence(finding, CORE_TEXT("core", "Topic id"), "topicId", arg::name(id));
-        if (named != nullptr) {
-            addEvidence(finding, CORE_TEXT("core", "Topic id of the cluster"), "expectedTopicId", arg::name(named->id));
+        FindingDraft finding = draftOfLogDir("pmeta-id-mismatch", stray ? Severity::Loss : Severity::Wrong,
+                                             partition.dir, kPartitionMetadataFile);
+        finding.fact("topicId", id).fact("topic", escapeName(partition.name->topic));
+        if (const ClusterTopic* const named = options_.cluster->topicNamed(partition.name->topic)) {
+            finding.fact("expectedTopicId", named->id);
+        } else {
+            finding.variant("unknown-topic");
         }
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            stray ? sentence(CORE_TEXT("core", "The next start renames the directory to -stray, and the replica starts "
-                                               "empty."))
-                  : sentence(CORE_TEXT("core", "The broker deletes the directory, or does not replicate it."));
-        sink_(here.logDir, std::move(finding));
+        if (stray) {
+            finding.variant("stray");
+        }
+        sink_(here.logDir, std::move(finding).finish());
     }
 
     void reportOddId(const Where& odd, const std::string& usual, const Where& sibling)
     {
-        Finding finding =
-            makeRootFinding("pmeta-id-mismatch", Severity::Wrong, odd.partition->dir, kPartitionMetadataFile);
-        finding.sentence = sentence(CORE_TEXT("core", "The topic id here is %1, but %2 of the same topic has %3."),
-                                    {arg::name(odd.partition->topicId), arg::name(shown(sibling)), arg::name(usual)});
-        addEvidence(finding, CORE_TEXT("core", "Topic id"), "topicId", arg::name(odd.partition->topicId));
-        addEvidence(finding, CORE_TEXT("core", "Topic id of the others"), "expectedTopicId", arg::name(usual));
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "If the cluster does not know this id, the broker renames the "
-                                                    "directory to -stray since 3.7.1; before, it refuses to replicate "
-                                                    "the partition, or deletes it."));
-        sink_(odd.logDir, std::move(finding));
+        FindingDraft finding =
+            draftOfLogDir("pmeta-id-mismatch", Severity::Wrong, odd.partition->dir, kPartitionMetadataFile);
+        finding.variant("sibling").fact("other", shown(sibling));
+        finding.fact("topicId", odd.partition->topicId).fact("expectedTopicId", usual);
+        sink_(odd.logDir, std::move(finding).finish());
     }
 
     const std::vector<LogDirFacts>& logDirs_;

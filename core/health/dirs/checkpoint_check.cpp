@@ -6,7 +6,6 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/start/start_metadata.h"
 
@@ -44,39 +43,25 @@ private:
         return found == root_.files.end() ? nullptr : &*found;
     }
 
-    TextArg topic() const { return arg::name(escapeName(partition_.name->topic)); }
-    TextArg number() const { return arg::number(partition_.name->partition); }
     Offset first() const { return partition_.segments.front().base; }
 
-    Finding make(const char* id, Severity severity, const char* file, Text words) const
+    FindingDraft draft(const char* id, Severity severity, const char* file) const
     {
-        Finding finding = context_.makeOfRoot(id, severity, file);
-        finding.sentence = std::move(words);
-        addEvidence(finding, CORE_TEXT("core", "Partition dir"), "partition", arg::name(escapeName(partition_.dir)));
-        addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end_.value));
+        FindingDraft finding = context_.draftOfRoot(id, severity, file);
+        finding.fact("partition", escapeName(partition_.dir)).fact("logEnd", end_);
         return finding;
     }
 
     void recoveryPoint(const std::vector<const Segment*>& damaged);
     void highWatermark();
     void cleanerPoint();
-    void missingLine(const char* name);
+    void missingLine(const char* name) { context_.report(draft("ck-missing-line", Severity::Info, name)); }
 
     CheckContext& context_;
     const PartitionDir& partition_;
     const RootState& root_;
     Offset end_;
 };
-
-void Checkpoints::missingLine(const char* name)
-{
-    Finding finding =
-        make("ck-missing-line", Severity::Info, name,
-             sentence(CORE_TEXT("core", "%3 has no line for partition %2 of topic %1, so the broker counts from 0."),
-                      {topic(), number(), arg::name(name)}));
-    markNormal(finding, sentence(CORE_TEXT("core", "The broker writes the line with the next checkpoint.")));
-    context_.report(std::move(finding));
-}
 
 void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
 {
@@ -89,14 +74,8 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
     }
     const Offset point = *partition_.recoveryPoint;
     if (point > end_) {
-        Finding finding = make("ck-rp-beyond-leo", Severity::Loss, kRecoveryPointFile,
-                               sentence(CORE_TEXT("core", "The recovery point of partition %2 of topic %1 is %3, but "
-                                                          "its log ends at offset %4."),
-                                        {topic(), number(), arg::offset(point.value), arg::offset(end_.value)}));
-        addEvidence(finding, CORE_TEXT("core", "Recovery point"), "recoveryPoint", arg::offset(point.value));
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The broker lowers the recovery point to the log end, and never "
-                                                    "verifies what is below it."));
+        FindingDraft finding = draft("ck-rp-beyond-leo", Severity::Loss, kRecoveryPointFile);
+        finding.fact("recoveryPoint", point);
         context_.report(std::move(finding));
     }
     if (context_.start() == StartKind::Clean) {
@@ -108,15 +87,9 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
     if (below == damaged.end()) {
         return;
     }
-    Finding finding = make("ck-rp-ahead-of-damage", Severity::Wrong, kRecoveryPointFile,
-                           sentence(CORE_TEXT("core", "Segment %3 of partition %2 of topic %1 is damaged, but lies "
-                                                      "below the recovery point %4."),
-                                    {topic(), number(), arg::offset((*below)->base.value), arg::offset(point.value)}));
+    FindingDraft finding = draft("ck-rp-ahead-of-damage", Severity::Wrong, kRecoveryPointFile);
     finding.segment = (*below)->base;
-    addEvidence(finding, CORE_TEXT("core", "Recovery point"), "recoveryPoint", arg::offset(point.value));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "The next start verifies the segments from the recovery point on, and "
-                                                "does not read this one."));
+    finding.fact("recoveryPoint", point);
     context_.report(std::move(finding));
 }
 
@@ -132,16 +105,10 @@ void Checkpoints::highWatermark()
     if (mark.value_or(Offset{0}) == Offset{0} && holds && partition_.name->state == PartitionDirState::Live) {
         // A recovery point of 0 too: neither file has been written since the partition was made.
         const bool lost = partition_.recoveryPoint.value_or(Offset{0}) > Offset{0};
-        Finding finding = make(
-            "ck-hw-zero", lost ? Severity::Degraded : Severity::Info, kHighWatermarkFile,
-            sentence(hasFile && mark ? CORE_TEXT("core", "The high watermark of partition %2 of topic %1 is stored "
-                                                         "as 0, but its log ends at offset %3.")
-                                     : CORE_TEXT("core", "No high watermark is stored for partition %2 of topic "
-                                                         "%1, whose log ends at offset %3."),
-                     {topic(), number(), arg::offset(end_.value)}));
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The replica starts with its high watermark at the log start, "
-                                                    "until it hears of a higher one."));
+        FindingDraft finding = draft("ck-hw-zero", lost ? Severity::Degraded : Severity::Info, kHighWatermarkFile);
+        if (!hasFile || !mark) {
+            finding.variant("missing");
+        }
         context_.report(std::move(finding));
         return;
     }
@@ -152,16 +119,9 @@ void Checkpoints::highWatermark()
     if (*mark <= end_) {
         return;
     }
-    Finding finding = make("ck-hw-beyond-leo", Severity::Loss, kHighWatermarkFile,
-                           sentence(CORE_TEXT("core", "The high watermark of partition %2 of topic %1 is %3, but its "
-                                                      "log ends at offset %4: %5 acknowledged offsets are missing."),
-                                    {topic(), number(), arg::offset(mark->value), arg::offset(end_.value),
-                                     arg::count(static_cast<std::int64_t>(static_cast<std::uint64_t>(mark->value) -
-                                                                          static_cast<std::uint64_t>(end_.value)))}));
-    addEvidence(finding, CORE_TEXT("core", "High watermark"), "highWatermark", arg::offset(mark->value));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "The broker lowers the high watermark to the log end. As a leader it "
-                                                "makes its followers drop what is missing here."));
+    FindingDraft finding = draft("ck-hw-beyond-leo", Severity::Loss, kHighWatermarkFile);
+    finding.fact("highWatermark", *mark);
+    finding.fact("missing", static_cast<std::uint64_t>(mark->value) - static_cast<std::uint64_t>(end_.value));
     context_.report(std::move(finding));
 }
 
@@ -174,16 +134,8 @@ void Checkpoints::cleanerPoint()
     if (*partition_.cleanerPoint >= start && *partition_.cleanerPoint <= end_) {
         return;
     }
-    Finding finding = make("ck-cleaner-out-of-range", Severity::Degraded, kCleanerPointFile,
-                           sentence(CORE_TEXT("core", "The cleaner offset of partition %2 of topic %1 is %3, outside "
-                                                      "of its log from %4 to %5."),
-                                    {topic(), number(), arg::offset(partition_.cleanerPoint->value),
-                                     arg::offset(start.value), arg::offset(end_.value)}));
-    addEvidence(finding, CORE_TEXT("core", "Cleaner offset"), "cleanerOffset",
-                arg::offset(partition_.cleanerPoint->value));
-    addEvidence(finding, CORE_TEXT("core", "Log start"), "logStart", arg::offset(start.value));
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "The cleaner warns, and cleans everything again from the log start."));
+    FindingDraft finding = draft("ck-cleaner-out-of-range", Severity::Degraded, kCleanerPointFile);
+    finding.fact("cleanerOffset", *partition_.cleanerPoint).fact("logStart", start);
     context_.report(std::move(finding));
 }
 
@@ -204,34 +156,25 @@ void Checkpoints::marker(bool tailDamaged)
     const bool pointKnown = file(FileKind::RecoveryPointCheckpoint) != nullptr && !root_.recoveryPoints.fault;
     const Offset point = partition_.recoveryPoint.value_or(Offset{0});
     const bool zeroTail = active.log.size > 0 && (glance.offsetZeroTail > 0 || glance.timeZeroTail > 0);
-    Severity severity = Severity::Wrong;
-    Text words;
+    FindingDraft finding = draft("marker-present-but-dirty", Severity::Wrong, kCleanShutdownFile);
+    finding.fact("recoveryPoint", point);
     if (tailDamaged) {
-        severity = Severity::Loss;
-        words = sentence(CORE_TEXT("core", "The marker says that all logs were closed, but the end of partition %2 of "
-                                           "topic %1 is damaged."),
-                         {topic(), number()});
+        finding.severity = Severity::Loss;
     } else if (zeroTail) {
-        severity = glance.timeZeroTail > 0 && context_.timeRetentionApplies() ? Severity::Loss : Severity::Wrong;
-        words = sentence(CORE_TEXT("core", "The marker says that all logs were closed, but the last indexes of "
-                                           "partition %2 of topic %1 still end in zeros."),
-                         {topic(), number()});
+        finding.severity =
+            glance.timeZeroTail > 0 && context_.timeRetentionApplies() ? Severity::Loss : Severity::Wrong;
+        finding.variant("preallocated");
     } else if (pointKnown && point != end_) {
-        words = sentence(CORE_TEXT("core", "The marker says that all logs were closed, but the recovery point of "
-                                           "partition %2 of topic %1 is %3 and its log ends at offset %4."),
-                         {topic(), number(), arg::offset(point.value), arg::offset(end_.value)});
+        finding.variant("recovery-point");
     } else if (newer != partition_.files.end()) {
-        words = sentence(CORE_TEXT("core", "%3 of partition %2 of topic %1 was changed on %4, after the marker was "
-                                           "written on %5."),
-                         {topic(), number(), arg::name(escapeName(newer->entry.name)), arg::time(newer->entry.mtimeMs),
-                          arg::time(marker->entry.mtimeMs)});
+        finding.variant("modified").fact("log", escapeName(newer->entry.name));
+        finding.fact("modified", newer->entry.mtimeMs).fact("shutdown", marker->entry.mtimeMs);
     } else {
         return;
     }
-    Finding finding = make("marker-present-but-dirty", severity, kCleanShutdownFile, std::move(words));
-    addEvidence(finding, CORE_TEXT("core", "Recovery point"), "recoveryPoint", arg::offset(point.value));
-    finding.effect = severity == Severity::Loss ? BrokerEffect::MakesWorse : BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "The next start believes the marker and verifies nothing."));
+    if (finding.severity == Severity::Loss) {
+        finding.variant("loses-data");
+    }
     context_.report(std::move(finding));
 }
 
@@ -267,16 +210,9 @@ void compareSnapshots(CheckContext& context, Offset end)
     }
     // A follower that crashes after downloading a snapshot has lost nothing.
     const bool lost = context.partition().segments.empty() || onceWentBeyond(context.partition(), *newest->name.base);
-    Finding finding =
-        context.make("kraft-log-behind-hw", lost ? Severity::Loss : Severity::Info, nullptr, newest->entry.name);
-    finding.sentence = sentence(
-        CORE_TEXT("core", "The metadata log ends at offset %1, but its snapshot %2 holds what "
-                          "was committed up to offset %3."),
-        {arg::offset(end.value), arg::name(escapeName(newest->entry.name)), arg::offset(newest->name.base->value)});
-    addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end.value));
-    addEvidence(finding, CORE_TEXT("core", "Snapshot offset"), "snapshotOffset", arg::offset(newest->name.base->value));
-    finding.effect = BrokerEffect::Repairs;
-    finding.broker = sentence(kSnapshotAheadReason, {arg::offset(newest->name.base->value)});
+    FindingDraft finding =
+        context.draft("kraft-log-behind-hw", lost ? Severity::Loss : Severity::Info, nullptr, newest->entry.name);
+    finding.fact("logEnd", end).fact("snapshotOffset", *newest->name.base);
     context.report(std::move(finding));
 }
 

@@ -5,7 +5,6 @@
 
 #include "core/base/escape.h"
 #include "core/health/dirs/dir_glance.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 
 namespace core {
@@ -32,16 +31,12 @@ Leftovers filesIn(const PartitionDir& partition, FileState state)
     return found;
 }
 
-Finding leftoverFinding(const CheckContext& context, const char* id, const Sentence& words, const Leftovers& found)
+FindingDraft leftoverFinding(const CheckContext& context, const char* id, const Leftovers& found)
 {
-    Finding finding = context.make(id, Severity::Info, nullptr, found.files.front()->entry.name);
+    FindingDraft finding = context.draft(id, Severity::Info, nullptr, found.files.front()->entry.name);
     finding.segment = found.files.front()->name.base;
     finding.count = found.files.size();
-    const auto bytes = static_cast<std::int64_t>(found.bytes);
-    finding.sentence = {words, {arg::size(bytes)}, static_cast<std::int64_t>(found.files.size())};
-    addEvidence(finding, CORE_TEXT("core", "Files"), "files",
-                arg::count(static_cast<std::int64_t>(found.files.size())));
-    addEvidence(finding, CORE_TEXT("core", "Bytes on disk"), "allocated", arg::size(bytes));
+    finding.fact("files", found.files.size()).fact("allocated", found.bytes);
     return finding;
 }
 
@@ -51,9 +46,7 @@ void reportDeleted(CheckContext& context)
     if (found.files.empty()) {
         return;
     }
-    Finding finding = leftoverFinding(
-        context, "tmp-deleted",
-        {CORE_TEXT_N("core", "%n files wait for their deletion (%1)."), "%n file waits for its deletion (%1)."}, found);
+    FindingDraft finding = leftoverFinding(context, "tmp-deleted", found);
     // A log from the end of the live ones on may be the only copy: recovery renames what it drops.
     const std::optional<Offset> end = glanceLogEnd(context.partition());
     const auto only = std::ranges::find_if(found.files, [&](const NamedFile* file) {
@@ -61,45 +54,17 @@ void reportDeleted(CheckContext& context)
                *file->name.base >= *end;
     });
     if (only != found.files.end()) {
-        addEvidence(finding, CORE_TEXT("core", "Behind the log end"), "behindLogEnd",
-                    arg::name(escapeName((*only)->entry.name)));
-        finding.repair.how = sentence(CORE_TEXT("core", "Copy %1 away first: it starts at or behind the log end %2, "
-                                                        "so its records may be nowhere else."),
-                                      {arg::name(escapeName((*only)->entry.name)), arg::offset(end->value)});
+        finding.variant("only-copy").fact("behindLogEnd", escapeName((*only)->entry.name)).fact("logEnd", *end);
     }
-    finding.effect = BrokerEffect::Repairs;
-    finding.broker = sentence(CORE_TEXT("core", "The next start deletes the files."));
     context.report(std::move(finding));
 }
 
-void reportCleaned(CheckContext& context)
+void reportLeftovers(CheckContext& context, const char* id, FileState state)
 {
-    const Leftovers found = filesIn(context.partition(), FileState::Cleaned);
-    if (found.files.empty()) {
-        return;
+    const Leftovers found = filesIn(context.partition(), state);
+    if (!found.files.empty()) {
+        context.report(leftoverFinding(context, id, found));
     }
-    Finding finding = leftoverFinding(context, "tmp-cleaned",
-                                      {CORE_TEXT_N("core", "Compaction or a split left %n unfinished files (%1)."),
-                                       "Compaction or a split left %n unfinished file (%1)."},
-                                      found);
-    finding.effect = BrokerEffect::Repairs;
-    finding.broker = sentence(CORE_TEXT("core", "The next start deletes the files, and the segments that they were "
-                                                "made from stay."));
-    context.report(std::move(finding));
-}
-
-Finding swapFinding(const CheckContext& context, const Leftovers& found)
-{
-    return leftoverFinding(context, "tmp-swap",
-                           {CORE_TEXT_N("core", "%n .swap files are about to take the place of older segments (%1)."),
-                            "%n .swap file is about to take the place of an older one (%1)."},
-                           found);
-}
-
-void tellBrokerAboutSwap(Finding& finding)
-{
-    finding.effect = BrokerEffect::Repairs;
-    finding.broker = sentence(CORE_TEXT("core", "The next start finishes the swap."));
 }
 
 void reportLinks(CheckContext& context)
@@ -108,12 +73,7 @@ void reportLinks(CheckContext& context)
         if (entry.kind != EntryKind::DanglingLink) {
             continue;
         }
-        Finding finding = context.make("fs-symlink-dangling", Severity::Info, nullptr, entry.name);
-        finding.sentence = sentence(CORE_TEXT("core", "%1 is a link to something that is not there."),
-                                    {arg::name(escapeName(entry.name))});
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The broker takes it for no file, and skips it."));
-        context.report(std::move(finding));
+        context.report(context.draft("fs-symlink-dangling", Severity::Info, nullptr, entry.name));
     }
 }
 
@@ -125,23 +85,12 @@ void reportMissingIndexes(CheckContext& context)
     if (segments.size() < kManyLogs || missing * 2 <= segments.size()) {
         return;
     }
-    Finding finding = context.make("copy-without-indexes", Severity::Degraded, nullptr, {});
-    const auto bytes = static_cast<std::int64_t>(context.partition().logBytes());
-    finding.sentence = sentence(CORE_TEXT("core", "%1 of %2 logs have no offset index (%3 of logs in all)."),
-                                {arg::count(static_cast<std::int64_t>(missing)),
-                                 arg::count(static_cast<std::int64_t>(segments.size())), arg::size(bytes)});
-    addEvidence(finding, CORE_TEXT("core", "Logs without index"), "withoutIndex",
-                arg::count(static_cast<std::int64_t>(missing)));
-    addEvidence(finding, CORE_TEXT("core", "Logs"), "logs", arg::count(static_cast<std::int64_t>(segments.size())));
-    addEvidence(finding, CORE_TEXT("core", "Bytes of logs"), "logBytes", arg::size(bytes));
-    if (context.startRecoversMissingIndex()) {
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start reads all these logs and builds the indexes, "
-                                                    "which can take hours."));
-    } else {
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "Releases 1.1 to 2.2 make empty indexes, and look-ups read the "
-                                                    "logs from their beginning."));
+    FindingDraft finding = context.draft("copy-without-indexes", Severity::Degraded, nullptr, {});
+    finding.fact("withoutIndex", missing)
+        .fact("logs", segments.size())
+        .fact("logBytes", context.partition().logBytes());
+    if (!context.startRecoversMissingIndex()) {
+        finding.variant("not-rebuilt");
     }
     context.report(std::move(finding));
 }
@@ -160,8 +109,7 @@ public:
         if (found.files.empty() || !context_.wants("tmp-swap")) {
             return;
         }
-        Finding finding = swapFinding(context_, found);
-        tellBrokerAboutSwap(finding);
+        FindingDraft finding = leftoverFinding(context_, "tmp-swap", found);
         for (const NamedFile* const file : found.files) {
             if (file->name.kind == FileKind::Log && damaged(*file, finding)) {
                 break;
@@ -171,7 +119,7 @@ public:
     }
 
 private:
-    bool damaged(const NamedFile& file, Finding& finding)
+    bool damaged(const NamedFile& file, FindingDraft& finding)
     {
         const std::optional<FileContent> log = context_.open(file.entry.name);
         if (!log) {
@@ -188,15 +136,7 @@ private:
         finding.file = file.entry.name;
         finding.segment = file.name.base;
         finding.places = {{good, log->size() - good, {}}};
-        finding.sentence =
-            sentence(CORE_TEXT("core", "%1 is damaged from byte %2 on, and is about to take the place of the segments "
-                                       "that it covers."),
-                     {arg::name(escapeName(file.entry.name)), arg::byte(static_cast<std::int64_t>(good))});
-        finding.repair.verb = RepairVerb::Propose;
-        finding.repair.automatic = false;
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker = sentence(CORE_TEXT("core", "The next start deletes the segments that it covers, and puts the "
-                                                    "damaged log in their place."));
+        finding.variant("corrupt").fact("position", good);
         return true;
     }
 
@@ -233,7 +173,7 @@ private:
         bool noTimes;
         bool legacy;
     };
-    void report(const Counting& first, std::int64_t count, const Sentence& words);
+    FindingDraft draft(const std::vector<Counting>& affected) const;
 
     CheckContext& context_;
     std::vector<Counting> counting_;
@@ -255,28 +195,19 @@ void ModifiedTimeCheck::endPartition()
         }
     }
     if (!future.empty()) {
-        report(future.front(), static_cast<std::int64_t>(future.size()),
-               {CORE_TEXT_N("core", "%n logs without usable timestamps were modified in the future, the first on %1."),
-                "%n log without usable timestamps was modified in the future, on %1."});
+        context_.report(draft(future));
     } else if (counting_.size() > 1 && times.size() == 1 && *times.begin() != 0) {
-        report(counting_.front(), static_cast<std::int64_t>(counting_.size()),
-               {CORE_TEXT_N("core", "All %n logs without usable timestamps were modified at the same moment, %1, as "
-                                    "copies are."),
-                ""});
+        context_.report(draft(counting_).variant("identical"));
     }
 }
 
-void ModifiedTimeCheck::report(const Counting& first, std::int64_t count, const Sentence& words)
+FindingDraft ModifiedTimeCheck::draft(const std::vector<Counting>& affected) const
 {
-    Finding finding = context_.make("fs-mtime-anomaly", Severity::Degraded, first.segment, first.segment->log.name);
-    finding.count = static_cast<std::uint64_t>(count);
-    finding.sentence = {words, {arg::time(first.segment->log.mtimeMs)}, count};
-    addEvidence(finding, CORE_TEXT("core", "Modified"), "modified", arg::time(first.segment->log.mtimeMs));
-    addEvidence(finding, CORE_TEXT("core", "Segments"), "segments", arg::count(count));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker =
-        sentence(CORE_TEXT("core", "Retention and compaction count the age of these segments from that time."));
-    context_.report(std::move(finding));
+    const Segment* const first = affected.front().segment;
+    FindingDraft finding = context_.draft("fs-mtime-anomaly", Severity::Degraded, first, first->log.name);
+    finding.count = affected.size();
+    finding.fact("modified", first->log.mtimeMs).fact("segments", affected.size());
+    return finding;
 }
 
 } // namespace
@@ -284,14 +215,9 @@ void ModifiedTimeCheck::report(const Counting& first, std::int64_t count, const 
 void glanceLeftovers(CheckContext& context)
 {
     reportDeleted(context);
-    reportCleaned(context);
+    reportLeftovers(context, "tmp-cleaned", FileState::Cleaned);
     if (context.depth() == Depth::Glance) {
-        const Leftovers found = filesIn(context.partition(), FileState::Swap);
-        if (!found.files.empty()) {
-            Finding finding = swapFinding(context, found);
-            tellBrokerAboutSwap(finding);
-            context.report(std::move(finding));
-        }
+        reportLeftovers(context, "tmp-swap", FileState::Swap);
     }
     reportLinks(context);
     reportMissingIndexes(context);

@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
-#include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
-#include "core/health/frame/index_findings.h"
+#include "core/health/dirs/root_check.h"
 
 namespace core {
 
@@ -25,28 +24,13 @@ Severity severityOfMissing(const CheckContext& context)
 
 void reportMissing(CheckContext& context)
 {
-    Finding finding = context.make("pmeta-missing", severityOfMissing(context), nullptr, kPartitionMetadataFile);
-    finding.sentence = sentence(CORE_TEXT("core", "There is no partition.metadata, so the directory has no topic id."));
-    switch (finding.severity) {
-    case Severity::Loss:
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker = sentence(CORE_TEXT("core", "The next start renames the directory to -stray, and the replica "
-                                                    "starts empty."));
-        break;
-    case Severity::Fatal:
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker = sentence(CORE_TEXT("core", "Release 3.7.0 does not start: the log does not have a topic id."));
-        break;
-    case Severity::Degraded:
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The broker loads the log, and counts a fault when it looks for "
-                                                    "stray directories."));
-        break;
-    default:
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "With ZooKeeper the broker writes the file again. With KRaft it "
-                                                    "takes the directory for a stray since 3.7.1."));
-        break;
+    FindingDraft finding = context.draft("pmeta-missing", severityOfMissing(context), nullptr, kPartitionMetadataFile);
+    if (finding.severity == Severity::Loss) {
+        finding.variant("stray");
+    } else if (finding.severity == Severity::Fatal) {
+        finding.variant("fatal");
+    } else if (finding.severity == Severity::Degraded) {
+        finding.variant("keeps-strays");
     }
     context.report(std::move(finding));
 }
@@ -55,26 +39,14 @@ void reportFault(CheckContext& context, const NamedFile& file, const TextFileFau
 {
     const bool empty = fault.missingLine || file.entry.size == 0;
     const bool stops = empty || fault.badId;
-    Finding finding = context.make(empty ? "pmeta-empty" : "pmeta-malformed",
-                                   stops ? Severity::Fatal : Severity::Offline, nullptr, kPartitionMetadataFile);
-    if (empty) {
-        finding.sentence = sentence(CORE_TEXT("core", "partition.metadata has %1 bytes, and its line %2 is missing."),
-                                    {arg::count(static_cast<std::int64_t>(file.entry.size)), arg::number(fault.line)});
-    } else {
-        finding.sentence = sentence(CORE_TEXT("core", "Line %1 of partition.metadata is not what the broker reads: a "
-                                                      "version of 0 or more, then a topic id."),
-                                    {arg::number(fault.line)});
+    FindingDraft finding = context.draft(empty ? "pmeta-empty" : "pmeta-malformed",
+                                         stops ? Severity::Fatal : Severity::Offline, nullptr, kPartitionMetadataFile);
+    finding.fact("fileSize", file.entry.size).fact("line", fault.line);
+    if (!empty) {
         finding.places = {{fault.pos, file.entry.size - std::min(fault.pos, file.entry.size), {}}};
-    }
-    addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize",
-                arg::size(static_cast<std::int64_t>(file.entry.size)));
-    addEvidence(finding, CORE_TEXT("core", "Line"), "line", arg::number(fault.line));
-    if (stops) {
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start when it reads the file."));
-    } else {
-        finding.effect = BrokerEffect::DirOffline;
-        finding.broker = sentence(CORE_TEXT("core", "The log dir goes offline when the broker reads the file."));
+        if (stops) {
+            finding.variant("fatal");
+        }
     }
     context.report(std::move(finding));
 }
@@ -88,32 +60,25 @@ std::int64_t bytesOf(const PartitionDir& partition)
     return static_cast<std::int64_t>(bytes);
 }
 
-void reportState(CheckContext& context, const char* id, const char* words, const char* broker)
+void reportState(CheckContext& context, const char* id)
 {
     const PartitionDir& partition = context.partition();
-    Finding finding = context.make(id, Severity::Info, nullptr, {});
-    finding.sentence = sentence(words, {arg::name(escapeName(partition.name->topic)),
-                                        arg::number(partition.name->partition), arg::size(bytesOf(partition))});
+    FindingDraft finding = context.draft(id, Severity::Info, nullptr, {});
+    finding.fact("topicPartition", shownTopicPartition(partition.name->topic, partition.name->partition));
     if (partition.metadata && !partition.metadata->fault) {
-        addEvidence(finding, CORE_TEXT("core", "Topic id"), "topicId", arg::name(partition.metadata->topicId));
+        finding.fact("topicId", partition.metadata->topicId);
     }
-    addEvidence(finding, CORE_TEXT("core", "Bytes on disk"), "allocated", arg::size(bytesOf(partition)));
+    finding.fact("allocated", bytesOf(partition));
     if (const std::optional<Offset> end = glanceLogEnd(partition)) {
-        addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end->value));
+        finding.fact("logEnd", *end);
     }
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(broker);
     context.report(std::move(finding));
 }
 
 void reportEmpty(CheckContext& context)
 {
-    Finding finding = context.make("dir-empty", Severity::Info, nullptr, {});
-    finding.sentence = sentence(CORE_TEXT("core", "The directory holds no .log; the broker starts an empty log at "
-                                                  "offset %1."),
-                                {arg::offset(context.partition().logStartCheckpoint.value_or(Offset{0}).value)});
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "The next start makes an empty segment."));
+    FindingDraft finding = context.draft("dir-empty", Severity::Info, nullptr, {});
+    finding.fact("logStart", context.partition().logStartCheckpoint.value_or(Offset{0}));
     context.report(std::move(finding));
 }
 
@@ -132,12 +97,7 @@ void glancePartitionMetadata(CheckContext& context)
     };
     const auto left = find(FileState::Temporary);
     if (left != partition.files.end()) {
-        Finding finding = context.make("pmeta-tmp-left", Severity::Info, nullptr, left->entry.name);
-        finding.sentence = sentence(CORE_TEXT("core", "A crash left %1 behind; the broker ignores it."),
-                                    {arg::name(left->entry.name)});
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The broker ignores the file, and writes over it some day."));
-        context.report(std::move(finding));
+        context.report(context.draft("pmeta-tmp-left", Severity::Info, nullptr, left->entry.name));
     }
     const auto file = find(FileState::Live);
     if (file != partition.files.end()) {
@@ -161,20 +121,13 @@ void glanceDirState(CheckContext& context)
     }
     switch (partition.name->state) {
     case PartitionDirState::Future:
-        reportState(context, "dir-future",
-                    CORE_TEXT("core", "Partition %2 of topic %1 is being moved into this directory (%3 so far)."),
-                    CORE_TEXT("core", "The broker loads it as a future log and goes on with the move, if that is still "
-                                      "wanted."));
+        reportState(context, "dir-future");
         break;
     case PartitionDirState::Delete:
-        reportState(context, "dir-delete",
-                    CORE_TEXT("core", "This replica of partition %2 of topic %1 waits for its deletion (%3)."),
-                    CORE_TEXT("core", "The broker loads it and deletes it when file.delete.delay.ms is over."));
+        reportState(context, "dir-delete");
         break;
     case PartitionDirState::Stray:
-        reportState(context, "dir-stray",
-                    CORE_TEXT("core", "The broker set this replica of partition %2 of topic %1 aside as stray (%3)."),
-                    CORE_TEXT("core", "The broker loads it and keeps it; nobody reads or writes it."));
+        reportState(context, "dir-stray");
         break;
     case PartitionDirState::Live:
         break;

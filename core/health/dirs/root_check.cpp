@@ -7,10 +7,8 @@
 #include <limits>
 #include <set>
 
-#include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/health/frame/index_findings.h"
 #include "core/io/path_status.h"
 
 namespace core {
@@ -36,7 +34,7 @@ constexpr std::array<CheckpointFile, 4> kCheckpoints{
 
 class RootCheck {
 public:
-    RootCheck(const LogDirFacts& facts, const CheckOptions& options, const std::function<void(Finding)>& sink)
+    RootCheck(const LogDirFacts& facts, const CheckOptions& options, const std::function<void(FindingDraft)>& sink)
         : facts_(facts)
         , root_(*facts.root)
         , options_(options)
@@ -91,24 +89,14 @@ private:
     {
         const bool swallowed = !rulesOf(release()).ioTakesDirOffline ||
                                (each.readAtStart && fault.numberFormat && rulesOf(release()).numberFormatLeaks);
-        Finding finding =
-            makeRootFinding("ck-malformed", swallowed ? Severity::Degraded : Severity::Offline, {}, each.name);
-        finding.sentence = sentence(CORE_TEXT("core", "Line %1 of %2 cannot be read: %3"),
-                                    {arg::number(fault.line), arg::name(each.name), arg::words(english(fault.what))});
+        FindingDraft finding =
+            draftOfLogDir("ck-malformed", swallowed ? Severity::Degraded : Severity::Offline, {}, each.name);
+        finding.fact("line", fault.line).fact("fileSize", found.entry.size).fact("reason", english(fault.what));
         finding.places = {{fault.pos, found.entry.size - std::min(fault.pos, found.entry.size), {}}};
-        addEvidence(finding, CORE_TEXT("core", "Line"), "line", arg::number(fault.line));
-        addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize",
-                    arg::size(static_cast<std::int64_t>(found.entry.size)));
         if (swallowed) {
-            finding.effect = BrokerEffect::LeavesIt;
-            finding.broker = sentence(CORE_TEXT("core", "The broker warns, and counts from 0 for every partition: the "
-                                                        "next unclean start recovers all segments."));
-        } else {
-            finding.effect = BrokerEffect::DirOffline;
-            finding.broker = each.readAtStart
-                                 ? sentence(CORE_TEXT("core", "The log dir goes offline when loading ends."))
-                                 : sentence(CORE_TEXT("core", "The log dir goes offline when the file is first read, "
-                                                              "after the start."));
+            finding.variant("ignored");
+        } else if (!each.readAtStart) {
+            finding.variant("read-later");
         }
         sink_(std::move(finding));
     }
@@ -132,14 +120,9 @@ private:
         if (first == nullptr) {
             return;
         }
-        Finding finding = makeRootFinding("ck-stale-partition-line", Severity::Info, {}, each.name);
-        finding.sentence = {{CORE_TEXT_N("core", "%n lines of %1 name partitions without a directory, the first being "
-                                                 "partition %3 of topic %2."),
-                             "A line of %1 names partition %3 of topic %2, which has no directory."},
-                            {arg::name(each.name), arg::name(escapeName(first->topic)), arg::number(first->partition)},
-                            static_cast<std::int64_t>(places.count)};
+        FindingDraft finding = draftOfLogDir("ck-stale-partition-line", Severity::Info, {}, each.name);
+        finding.fact("topicPartition", shownTopicPartition(first->topic, first->partition));
         addPlaces(finding, std::move(places));
-        markNormal(finding, sentence(CORE_TEXT("core", "The broker drops the lines when it writes the file.")));
         sink_(std::move(finding));
     }
 
@@ -149,12 +132,7 @@ private:
             if (each.name.state != FileState::Temporary || each.name.kind == FileKind::Foreign) {
                 continue;
             }
-            Finding finding = makeRootFinding("ck-tmp-left", Severity::Info, {}, each.entry.name);
-            finding.sentence = sentence(CORE_TEXT("core", "A crash left %1 behind; the broker ignores it."),
-                                        {arg::name(escapeName(each.entry.name))});
-            finding.effect = BrokerEffect::LeavesIt;
-            finding.broker = sentence(CORE_TEXT("core", "The broker ignores the file, and writes over it some day."));
-            sink_(std::move(finding));
+            sink_(draftOfLogDir("ck-tmp-left", Severity::Info, {}, each.entry.name));
         }
     }
 
@@ -164,31 +142,21 @@ private:
             usesKraftBy(root_, release()) != Tri::Yes) {
             return;
         }
-        Finding finding = makeRootFinding("marker-bad-json", Severity::Info, {}, kCleanShutdownFile);
-        finding.sentence = sentence(CORE_TEXT("core", "The clean-shutdown marker holds no broker epoch."));
-        markNormal(finding, sentence(CORE_TEXT("core", "The next start is clean all the same.")));
-        sink_(std::move(finding));
+        sink_(draftOfLogDir("marker-bad-json", Severity::Info, {}, kCleanShutdownFile));
     }
 
     void lock()
     {
         if (root_.lock == LockState::Held) {
-            Finding finding = makeRootFinding("lock-held", Severity::Info, {}, kLockFile);
-            finding.sentence = sentence(CORE_TEXT("core", "A broker holds the lock of this log dir."));
-            markNormal(finding, sentence(CORE_TEXT("core", "It is running.")));
-            sink_(std::move(finding));
+            sink_(draftOfLogDir("lock-held", Severity::Info, {}, kLockFile));
         }
         const NamedFile* const found = file(FileKind::Lock);
         if (found == nullptr || !facts_.brokerUid ||
             permits(found->entry.uid, found->entry.mode, *facts_.brokerUid, Access::Write)) {
             return;
         }
-        Finding finding = makeRootFinding("lock-not-writable", Severity::Offline, {}, kLockFile);
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The broker's user %1 may not write .lock, which belongs to user %2."),
-                     {arg::number(*facts_.brokerUid), arg::number(found->entry.uid)});
-        finding.effect = BrokerEffect::DirOffline;
-        finding.broker = sentence(CORE_TEXT("core", "The log dir goes offline before anything is loaded."));
+        FindingDraft finding = draftOfLogDir("lock-not-writable", Severity::Offline, {}, kLockFile);
+        finding.fact("user", *facts_.brokerUid).fact("owner", found->entry.uid);
         sink_(std::move(finding));
     }
 
@@ -200,12 +168,8 @@ private:
             permits(status->uid, status->mode, *facts_.brokerUid, Access::Write | Access::Search)) {
             return;
         }
-        Finding finding = makeRootFinding("fs-dir-not-writable", Severity::Offline, {}, {});
-        finding.sentence = sentence(CORE_TEXT("core", "The broker's user %1 may not make files in the log dir, which "
-                                                      "belongs to user %2."),
-                                    {arg::number(*facts_.brokerUid), arg::number(status->uid)});
-        finding.effect = BrokerEffect::DirOffline;
-        finding.broker = sentence(CORE_TEXT("core", "The log dir goes offline when the broker makes a file here."));
+        FindingDraft finding = draftOfLogDir("fs-dir-not-writable", Severity::Offline, {}, {});
+        finding.variant("log-dir").fact("user", *facts_.brokerUid).fact("logDirOwner", status->uid);
         sink_(std::move(finding));
     }
 
@@ -216,39 +180,15 @@ private:
             if (!root_.known && nested == facts_.nestedLogDirs.end()) {
                 continue; // no broker loads this folder, so names in it do not matter
             }
-            Finding finding = makeRootFinding("dir-foreign-name", Severity::Fatal, {}, dir);
-            finding.sentence =
-                sentence(CORE_TEXT("core", "The directory %1 is no partition dir: its name is not TOPIC-NUMBER."),
-                         {arg::name(escapeName(dir))});
-            finding.effect = BrokerEffect::WillNotStart;
-            finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start, and loads nothing."));
+            FindingDraft finding = draftOfLogDir("dir-foreign-name", Severity::Fatal, {}, dir);
             if (nested != facts_.nestedLogDirs.end()) {
-                describeContainer(finding, nested->second);
+                finding.variant("container").fact("logDir", nested->second);
+                if (!root_.known || parsePartitionDirName(dir)) {
+                    finding.severity = root_.known ? Severity::Loss : Severity::Degraded;
+                    finding.variant(root_.known ? "loaded-as-partition" : "outside-log-dir");
+                }
             }
             sink_(std::move(finding));
-        }
-    }
-
-    void describeContainer(Finding& finding, const std::string& logDir) const
-    {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "%1 contains a log directory or partitions, which were not checked."),
-                     {arg::name(escapeName(finding.file))});
-        finding.cause =
-            sentence(CORE_TEXT("core", "The opened path is above the log directory, or contains a backup."));
-        finding.repair = {
-            RepairVerb::Propose,
-            false,
-            sentence(CORE_TEXT("core", "Open %1 to check it. If that is the broker's log directory, leave it in place "
-                                       "and point log.dirs to it: one log directory must not contain another."),
-                     {arg::name(logDir)}),
-            {}};
-        if (!root_.known || parsePartitionDirName(finding.file)) {
-            finding.severity = root_.known ? Severity::Loss : Severity::Degraded;
-            finding.effect = root_.known ? BrokerEffect::MakesWorse : BrokerEffect::DoesNotNotice;
-            finding.broker = sentence(CORE_TEXT(
-                "core", "A broker loads only the partitions directly in its log directory. It treats any directory "
-                        "named TOPIC-PARTITION there as a partition, and may rename or delete it."));
         }
     }
 
@@ -267,22 +207,12 @@ private:
         const bool full = room < kSlackBytes;
         const bool empties = full && rulesOf(release()).ioIsInvalidOffset && !root_.cleanMarker;
         const Severity severity = empties ? Severity::Loss : full ? Severity::Offline : Severity::Info;
-        Finding finding = makeRootFinding("fs-disk-full", severity, {}, {});
-        finding.sentence =
-            sentence(full ? CORE_TEXT("core", "The disk has %1 left, and a start gives the last segments' indexes up "
-                                              "to %2.")
-                          : CORE_TEXT("core", "The disk has %1 left; the last segments' indexes can grow by up to %2."),
-                     {arg::size(static_cast<std::int64_t>(room)), arg::size(static_cast<std::int64_t>(needed))});
-        addEvidence(finding, CORE_TEXT("core", "Free bytes"), "freeBytes", arg::size(static_cast<std::int64_t>(room)));
-        addEvidence(finding, CORE_TEXT("core", "Bytes of indexes to come"), "indexBytes",
-                    arg::size(static_cast<std::int64_t>(needed)));
-        if (full) {
-            finding.effect = empties ? BrokerEffect::MakesWorse : BrokerEffect::DirOffline;
-            finding.broker = sentence(CORE_TEXT("core", "The log dir goes offline when a file cannot be written; since "
-                                                        "4.0 an unclean start can empty a segment before."));
-        } else {
-            finding.cause = sentence(CORE_TEXT("core", "The files are sparse: they take room only as they fill."));
-            markNormal(finding, sentence(CORE_TEXT("core", "The broker starts.")));
+        FindingDraft finding = draftOfLogDir("fs-disk-full", severity, {}, {});
+        finding.fact("freeBytes", room).fact("indexBytes", needed);
+        if (empties) {
+            finding.variant("empties-segment");
+        } else if (!full) {
+            finding.variant("enough-to-start");
         }
         sink_(std::move(finding));
     }
@@ -308,25 +238,11 @@ private:
             zeroTailed * 2 <= live || newest - oldest > kOneMinuteMs) {
             return;
         }
-        Finding finding = makeRootFinding("fs-live-copy", ahead > 0 ? Severity::Wrong : Severity::Info, {}, {});
-        finding.sentence = sentence(
-            ahead > 0 ? CORE_TEXT("core", "%1 of %2 partitions have the indexes of a running broker and there is no "
-                                          "marker; the checkpoints of %3 of them are newer than their logs.")
-                      : CORE_TEXT("core", "%1 of %2 partitions have the indexes of a running broker and there is no "
-                                          "marker: this broker crashed, or its disk was copied while it ran."),
-            {arg::count(static_cast<std::int64_t>(zeroTailed)), arg::count(static_cast<std::int64_t>(live)),
-             arg::count(static_cast<std::int64_t>(ahead))});
-        addEvidence(finding, CORE_TEXT("core", "Partitions"), "partitions",
-                    arg::count(static_cast<std::int64_t>(live)));
-        addEvidence(finding, CORE_TEXT("core", "With indexes in use"), "zeroTailed",
-                    arg::count(static_cast<std::int64_t>(zeroTailed)));
-        addEvidence(finding, CORE_TEXT("core", "Checkpoints ahead of the log"), "aheadOfLog",
-                    arg::count(static_cast<std::int64_t>(ahead)));
-        finding.effect = ahead > 0 ? BrokerEffect::DoesNotNotice : BrokerEffect::Repairs;
-        finding.broker =
-            ahead > 0 ? sentence(CORE_TEXT("core", "The next start recovers the segments from the recovery points on, "
-                                                   "and does not verify those below them."))
-                      : sentence(CORE_TEXT("core", "The next start recovers the last segments."));
+        FindingDraft finding = draftOfLogDir("fs-live-copy", ahead > 0 ? Severity::Wrong : Severity::Info, {}, {});
+        finding.fact("partitions", live).fact("zeroTailed", zeroTailed).fact("aheadOfLog", ahead);
+        if (ahead > 0) {
+            finding.variant("checkpoints-ahead");
+        }
         sink_(std::move(finding));
     }
 
@@ -345,23 +261,15 @@ private:
         if (logs < kMany || missing * 2 <= logs) {
             return;
         }
-        Finding finding = makeRootFinding("copy-without-indexes", Severity::Degraded, {}, {});
-        finding.sentence =
-            sentence(CORE_TEXT("core", "%1 of the %2 logs of this log dir have no offset index."),
-                     {arg::count(static_cast<std::int64_t>(missing)), arg::count(static_cast<std::int64_t>(logs))});
-        addEvidence(finding, CORE_TEXT("core", "Logs without index"), "withoutIndex",
-                    arg::count(static_cast<std::int64_t>(missing)));
-        addEvidence(finding, CORE_TEXT("core", "Logs"), "logs", arg::count(static_cast<std::int64_t>(logs)));
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start reads all these logs and builds the indexes, "
-                                                    "which can take hours."));
+        FindingDraft finding = draftOfLogDir("copy-without-indexes", Severity::Degraded, {}, {});
+        finding.variant("log-dir").fact("withoutIndex", missing).fact("logs", logs);
         sink_(std::move(finding));
     }
 
     const LogDirFacts& facts_;
     const RootState& root_;
     const CheckOptions& options_;
-    const std::function<void(Finding)>& sink_;
+    const std::function<void(FindingDraft)>& sink_;
 };
 
 } // namespace
@@ -369,7 +277,9 @@ private:
 void checkRootFiles(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, const RootSink& sink)
 {
     for (std::size_t i = 0; i < logDirs.size(); ++i) {
-        const std::function<void(Finding)> own = [&](Finding finding) { sink(i, std::move(finding)); };
+        const std::function<void(FindingDraft)> own = [&](FindingDraft finding) {
+            sink(i, std::move(finding).finish());
+        };
         RootCheck(logDirs[i], options, own).run();
     }
 }

@@ -46,8 +46,11 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
                             const std::optional<std::vector<std::string>>& onlyDirs, const CheckOptions& options,
                             const RunContext& context);
 
-/// A finding of a log dir with everything that its row says.
-Finding makeRootFinding(const char* id, Severity severity, const std::string& dir, const std::string& file);
+/// Starts a finding about a log dir, or about `dir` or `file` in it.
+FindingDraft draftOfLogDir(const char* id, Severity severity, const std::string& dir, const std::string& file);
+
+/// TOPIC-PARTITION as in the broker's log, escaped.
+std::string shownTopicPartition(const std::string& topic, std::int32_t partition);
 
 void checkRootFiles(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, const RootSink& sink);
 void checkAcrossDirs(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, const RootSink& sink);

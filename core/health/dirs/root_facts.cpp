@@ -112,17 +112,17 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
     return facts;
 }
 
-Finding makeRootFinding(const char* id, Severity severity, const std::string& dir, const std::string& file)
+FindingDraft draftOfLogDir(const char* id, Severity severity, const std::string& dir, const std::string& file)
 {
-    const CheckRow& row = checkRow(id);
-    Finding finding;
-    finding.id = id;
-    finding.severity = severity;
+    FindingDraft finding(id, severity);
     finding.dir = dir;
     finding.file = file;
-    finding.cause = sentence(row.cause);
-    finding.repair = {row.verb, row.automatic, sentence(row.how), sentence(row.loses)};
     return finding;
+}
+
+std::string shownTopicPartition(const std::string& topic, std::int32_t partition)
+{
+    return escapeName(topic) + "-" + std::to_string(partition);
 }
 
 } // namespace core
