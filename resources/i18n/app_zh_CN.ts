@@ -810,166 +810,16 @@
         <translation>活动段的索引是预分配的；崩溃后保持原样，不干净启动会重建它们。</translation>
     </message>
     <message>
-        <source>The .index is missing, so the next start recovers the segment and cuts it there; later segments stay, behind an offset gap.</source>
-        <translation>缺少 .index，因此下次启动会恢复该段并在该处截断；后面的段保留，中间出现位移缺口。</translation>
-    </message>
-    <message>
-        <source>The next start cuts the log there and deletes all later segments.</source>
-        <translation>下次启动会在该处截断日志，并删除后面所有的段。</translation>
-    </message>
-    <message>
-        <source>The next start cuts the log there, with the good batches behind.</source>
-        <translation>下次启动会在该处截断日志，连同后面完好的批次。</translation>
-    </message>
-    <message>
-        <source>The next start cuts it off and goes on from there.</source>
-        <translation>下次启动会截掉它，并从那里继续。</translation>
-    </message>
-    <message>
-        <source>The next start does not read there. Consumers and followers stop at it.</source>
-        <translation>下次启动不读取该处。消费者和跟随者会停在那里。</translation>
-    </message>
-    <message>
-        <source>An unclean start cuts it off. A clean start leaves it, and appends behind it.</source>
-        <translation>不干净启动会截掉它。干净启动会保留它，并在其后追加。</translation>
-    </message>
-    <message>
-        <source>A clean start does not read there. An unclean start with a recovery point at or below this segment cuts the log there, and drops everything behind.</source>
-        <translation>干净启动不读取该处。恢复点在该段或之前的不干净启动会在该处截断日志，并丢弃之后的一切。</translation>
-    </message>
-    <message>
-        <source>First damaged byte</source>
-        <translation>第一个损坏的字节</translation>
-    </message>
-    <message>
-        <source>Damaged bytes</source>
-        <translation>损坏的字节数</translation>
-    </message>
-    <message>
-        <source>Next offset expected there</source>
-        <translation>该处应有的下一位移</translation>
-    </message>
-    <message>
-        <source>Next good batch at byte</source>
-        <translation>下一个完好批次所在字节</translation>
-    </message>
-    <message>
-        <source>Its base offset</source>
-        <translation>其起始位移</translation>
-    </message>
-    <message>
-        <source>Offsets without a record now</source>
-        <translation>现在没有记录的位移数</translation>
-    </message>
-    <message>
-        <source>Offsets missing before the next segment</source>
-        <translation>下一段之前缺少的位移数</translation>
-    </message>
-    <message>
         <source>High watermark</source>
         <translation>高水位</translation>
-    </message>
-    <message>
-        <source>Acknowledged records that are missing, at least</source>
-        <translation>至少缺少的已确认记录数</translation>
-    </message>
-    <message numerus="yes">
-        <source>The last %n bytes of segment %1, from byte %2 on, are too few for a batch.</source>
-        <translation>
-            <numerusform>段 %1 从第 %2 字节起的最后 %n 字节不足一个批次。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The last batch is torn: %1 of %2 bytes were written.</source>
-        <translation>最后一个批次不完整：应有 %2 字节，只写下 %1 字节。</translation>
-    </message>
-    <message>
-        <source>Bytes that its length field announces</source>
-        <translation>其长度字段声明的字节数</translation>
-    </message>
-    <message>
-        <source>A clean start leaves the torn bytes and appends new batches behind them, where readers never get.</source>
-        <translation>干净启动会保留不完整的字节，并在其后追加新批次，读取者永远到不了那里。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica: offsets are missing before the next segment.</source>
-        <translation>从完好的副本重新拉取该分区：下一段之前缺少位移。</translation>
-    </message>
-    <message>
-        <source>Without a replica, the missing offsets.</source>
-        <translation>没有副本时，失去缺少的位移。</translation>
-    </message>
-    <message>
-        <source>The last %1 bytes of segment %2, from byte %3 on, are zeros.</source>
-        <translation>段 %2 从第 %3 字节起的最后 %1 字节是零。</translation>
-    </message>
-    <message>
-        <source>Looking for the log end, the broker meets a batch of size 0 and aborts its start. Since 2.8 the start after that is unclean and cuts the zeros off.</source>
-        <translation>broker 查找日志末端时遇到大小为 0 的批次，中止启动。自 2.8 起，再次启动是不干净的，会截掉这些零。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 bytes of zeros inside segment %2, from byte %3: %n records are lost.</source>
-        <translation>
-            <numerusform>段 %2 从第 %3 字节起有 %1 字节的零：丢失 %n 条记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 bytes of zeros inside segment %2, from byte %3: the records there are lost.</source>
-        <translation>段 %2 从第 %3 字节起有 %1 字节的零：那里的记录已丢失。</translation>
-    </message>
-    <message>
-        <source>Zeros from byte</source>
-        <translation>零的起始字节</translation>
     </message>
     <message>
         <source>Zero bytes</source>
         <translation>零的字节数</translation>
     </message>
     <message>
-        <source>Length field as stored</source>
-        <translation>长度字段的存储值</translation>
-    </message>
-    <message>
-        <source>The length field of the batch at byte %1 says %2, and the batch is whole with %3.</source>
-        <translation>第 %1 字节处批次的长度字段是 %2，而批次在长度为 %3 时是完整的。</translation>
-    </message>
-    <message>
-        <source>Length with which the checksum is right</source>
-        <translation>校验和正确时的长度</translation>
-    </message>
-    <message>
         <source>Base offset of the batch</source>
         <translation>批次的起始位移</translation>
-    </message>
-    <message>
-        <source>Set the length field to %1: the checksum is right then.</source>
-        <translation>将长度字段设为 %1：这样校验和正确。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 has a length of %2, past the end of the file, though a good batch follows at byte %3.</source>
-        <translation>第 %1 字节处批次的长度是 %2，超出文件末尾，而第 %3 字节处有完好的批次。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 has a length of %2, too small for a batch; the next good one follows at byte %3.</source>
-        <translation>第 %1 字节处批次的长度是 %2，对批次来说太小；下一个完好批次在第 %3 字节。</translation>
-    </message>
-    <message>
-        <source>%1 bytes from byte %2 on are no batch; the next good one follows at byte %3.</source>
-        <translation>第 %2 字节起的 %1 字节不是批次；下一个完好批次在第 %3 字节。</translation>
-    </message>
-    <message>
-        <source>The last %1 bytes of segment %2, from byte %3 on, are no batch.</source>
-        <translation>段 %2 从第 %3 字节起的最后 %1 字节不是批次。</translation>
-    </message>
-    <message>
-        <source>Looking for the log end, the broker meets a length below 14 and aborts its start. Since 2.8 the start after that is unclean and cuts the bytes off.</source>
-        <translation>broker 查找日志末端时遇到小于 14 的长度，中止启动。自 2.8 起，再次启动是不干净的，会截掉这些字节。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %4 fail their checksums, the first is at byte %1: stored %2, computed %3.</source>
-        <translation>
-            <numerusform>段 %4 有 %n 个批次校验和不符，第一个在第 %1 字节：存储值 %2，计算值 %3。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Stored CRC</source>
@@ -984,346 +834,28 @@
         <translation>批次的末位移</translation>
     </message>
     <message>
-        <source>Bytes of the batch</source>
-        <translation>批次的字节数</translation>
-    </message>
-    <message>
-        <source>Next good batch has base offset</source>
-        <translation>下一个完好批次的起始位移</translation>
-    </message>
-    <message>
-        <source>One flipped bit would explain it, at byte</source>
-        <translation>一个翻转的位即可解释，所在字节</translation>
-    </message>
-    <message>
         <source>Flipped bit</source>
         <translation>翻转的位</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 have a wrong magic byte, the first is at byte %2 with magic %3; their checksums are right for magic 2.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次的 magic 字节错误，第一个在第 %2 字节，magic 为 %3；按 magic 2 校验和正确。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Magic as stored</source>
-        <translation>存储的 magic</translation>
-    </message>
-    <message>
-        <source>Recovery does not look at the magic byte and lets the batch pass; clients refuse it.</source>
-        <translation>恢复不检查 magic 字节，会放过该批次；客户端会拒绝它。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has %2 bytes, more than the %3 that a broker can open.</source>
-        <translation>段 %1 有 %2 字节，超过 broker 能打开的 %3。</translation>
     </message>
     <message>
         <source>Log size</source>
         <translation>日志大小</translation>
     </message>
     <message>
-        <source>The broker aborts its start when it opens the file.</source>
-        <translation>broker 打开该文件时会中止启动。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has %2, more than segment.bytes %3 and one batch; that is legal.</source>
-        <translation>段 %1 有 %2，超过 segment.bytes %3 加一个批次；这是合法的。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has %2, more than segment.bytes %3 (default) and one batch; that is legal.</source>
-        <translation>段 %1 有 %2，超过 segment.bytes %3（默认）加一个批次；这是合法的。</translation>
-    </message>
-    <message>
         <source>segment.bytes</source>
         <translation>segment.bytes</translation>
-    </message>
-    <message>
-        <source>The broker reads segments of any size up to 2147483647 bytes.</source>
-        <translation>broker 可读取不超过 2147483647 字节的任意大小的段。</translation>
-    </message>
-    <message>
-        <source>Segment %1 begins with offset %2: its name does not fit its content.</source>
-        <translation>段 %1 从位移 %2 开始：名称与内容不符。</translation>
-    </message>
-    <message>
-        <source>Base offset by name</source>
-        <translation>名称中的起始位移</translation>
     </message>
     <message>
         <source>Base offset of the first batch</source>
         <translation>第一个批次的起始位移</translation>
     </message>
     <message>
-        <source>Last offset of the segment before</source>
-        <translation>前一段的末位移</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment, finds offsets below its base and aborts.</source>
-        <translation>下次启动恢复该段时会发现低于起始位移的位移，并中止。</translation>
-    </message>
-    <message>
-        <source>The broker serves the segment under the offsets of its name.</source>
-        <translation>broker 按名称中的位移提供该段。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches have a header field that disagrees with their neighbours: the one at byte %1 says base offset %2, between the others there is room for %3.</source>
-        <translation>
-            <numerusform>%n 个批次的批次头字段与相邻批次不一致：第 %1 字节处的起始位移是 %2，按相邻批次应为 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Base offset as stored</source>
-        <translation>存储的起始位移</translation>
-    </message>
-    <message>
-        <source>Base offset by its neighbours</source>
-        <translation>按相邻批次的起始位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches have a header field that disagrees with their neighbours: the one at byte %1 says leader epoch %2, its neighbours %3 and %4.</source>
-        <translation>
-            <numerusform>%n 个批次的批次头字段与相邻批次不一致：第 %1 字节处的 leader 纪元是 %2，相邻批次是 %3 和 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Leader epoch as stored</source>
-        <translation>存储的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>Leader epoch before</source>
-        <translation>之前的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>Leader epoch after</source>
-        <translation>之后的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>Batch at byte</source>
-        <translation>批次所在字节</translation>
-    </message>
-    <message>
-        <source>The checksum does not cover the field, so recovery lets the batch pass, and takes over what it says.</source>
-        <translation>校验和不覆盖该字段，因此恢复会放过该批次，并采用其中的值。</translation>
-    </message>
-    <message>
-        <source>Magic before</source>
-        <translation>之前的 magic</translation>
-    </message>
-    <message>
-        <source>Magic from here on</source>
-        <translation>从此处起的 magic</translation>
-    </message>
-    <message>
-        <source>The older format of magic %2 follows magic %1 from offset %3 on.</source>
-        <translation>从位移 %3 起，magic %1 之后是更旧的 magic %2 格式。</translation>
-    </message>
-    <message>
-        <source>Every release reads both. The older format has no leader epochs and no transactions.</source>
-        <translation>每个版本都能读取两者。旧格式没有 leader 纪元和事务。</translation>
-    </message>
-    <message>
-        <source>Normal: the format changes from magic %1 to magic %2 at offset %3, as after an upgrade.</source>
-        <translation>正常：格式在位移 %3 处从 magic %1 变为 magic %2，升级后就是这样。</translation>
-    </message>
-    <message>
-        <source>Every release reads the older formats.</source>
-        <translation>每个版本都能读取旧格式。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica; without one, cut out the damaged bytes alone and keep the batches behind them.</source>
-        <translation>从完好的副本重新拉取该分区；没有副本时，只切除损坏的字节，保留后面的批次。</translation>
-    </message>
-    <message>
-        <source>The records in the damaged bytes, which leave an offset gap.</source>
-        <translation>损坏字节中的记录，会留下位移缺口。</translation>
-    </message>
-    <message>
-        <source>Torn last batch</source>
-        <translation>最后一个批次不完整</translation>
-    </message>
-    <message>
-        <source>The last batch was not written to its end. An unclean start cuts it off. After a clean start the broker appends behind the torn bytes, and readers stop there for good.</source>
-        <translation>最后一个批次没有写完。不干净启动会截掉它。干净启动后 broker 会在不完整的字节之后追加，读取者将永远停在那里。</translation>
-    </message>
-    <message>
-        <source>A crash or power failure while writing, a full disk, or a copy that was cut off.</source>
-        <translation>写入时崩溃或断电、磁盘已满，或复制被中断。</translation>
-    </message>
-    <message>
-        <source>Cut the log after its last whole batch and rebuild its indexes.</source>
-        <translation>在最后一个完整批次之后截断日志，并重建其索引。</translation>
-    </message>
-    <message>
         <source>The incomplete batch.</source>
         <translation>不完整的批次。</translation>
     </message>
     <message>
-        <source>Log ends in zeros</source>
-        <translation>日志以零结尾</translation>
-    </message>
-    <message>
-        <source>Zeros follow the last batch. An unclean start cuts them off. With the clean-shutdown marker the broker takes them for a batch of size 0 and does not start.</source>
-        <translation>最后一个批次之后是零。不干净启动会截掉它们。有正常关闭标记时，broker 把它们当作大小为 0 的批次，无法启动。</translation>
-    </message>
-    <message>
-        <source>log.preallocate, or a power failure on a file system that had not written the data yet.</source>
-        <translation>log.preallocate，或断电时文件系统尚未写入数据。</translation>
-    </message>
-    <message>
-        <source>Zeros inside the log</source>
-        <translation>日志中间有零</translation>
-    </message>
-    <message>
-        <source>Zeros stand where batches were, and good batches follow. Consumers and followers stop at the first zero, and a recovery cuts the log there and drops everything behind.</source>
-        <translation>原有批次的位置是零，之后是完好的批次。消费者和跟随者停在第一个零处，恢复会在那里截断日志并丢弃之后的一切。</translation>
-    </message>
-    <message>
         <source>Pages that never reached the disk, or a copy that lost blocks.</source>
         <translation>页没有写到磁盘，或复制时丢失了块。</translation>
-    </message>
-    <message>
-        <source>Batch fails its checksum</source>
-        <translation>批次校验和不符</translation>
-    </message>
-    <message>
-        <source>The content of a batch is not what its writer stored. The broker sends it unseen; consumers refuse it and cannot get past it, and a recovery cuts the log there.</source>
-        <translation>批次的内容不是写入者存储的内容。broker 不检查就发送；消费者拒绝它且无法越过，恢复会在那里截断日志。</translation>
-    </message>
-    <message>
-        <source>A flipped bit in memory, on the disk or on the way, or a part of the file overwritten.</source>
-        <translation>内存、磁盘或传输中有位翻转，或文件的一部分被覆盖。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica; without one, cut out this batch alone.</source>
-        <translation>从完好的副本重新拉取该分区；没有副本时，只切除这个批次。</translation>
-    </message>
-    <message>
-        <source>The records of the batch, which leave an offset gap.</source>
-        <translation>该批次的记录，会留下位移缺口。</translation>
-    </message>
-    <message>
-        <source>Batch header damaged</source>
-        <translation>批次头损坏</translation>
-    </message>
-    <message>
-        <source>The length field of a batch says where the next one starts. Where it is wrong, the broker finds nothing behind it, though good batches follow, and a recovery cuts the log there.</source>
-        <translation>批次的长度字段说明下一个批次从哪里开始。它错误时，broker 找不到后面的内容，尽管那里有完好的批次；恢复会在那里截断日志。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes in the header of a batch.</source>
-        <translation>批次头中有损坏的字节。</translation>
-    </message>
-    <message>
-        <source>Batch length reaches past the end of the file</source>
-        <translation>批次长度超出文件末尾</translation>
-    </message>
-    <message>
-        <source>To the broker this looks like a torn last batch, though good batches follow. A recovery cuts the log there without a word about damage.</source>
-        <translation>在 broker 看来这像是最后一个批次不完整，尽管后面有完好的批次。恢复会在那里截断日志，不会提及损坏。</translation>
-    </message>
-    <message>
-        <source>Unknown format of a batch</source>
-        <translation>批次格式未知</translation>
-    </message>
-    <message>
-        <source>The magic byte tells the format of a batch and is not covered by its checksum. Clients refuse a format they don&apos;t know.</source>
-        <translation>magic 字节说明批次的格式，不受校验和覆盖。客户端会拒绝不认识的格式。</translation>
-    </message>
-    <message>
-        <source>A flipped bit in the magic byte.</source>
-        <translation>magic 字节中有位翻转。</translation>
-    </message>
-    <message>
-        <source>Set the magic byte to 2: the checksum is right then.</source>
-        <translation>将 magic 字节设为 2：这样校验和正确。</translation>
-    </message>
-    <message>
-        <source>Header field outside the checksum damaged</source>
-        <translation>校验和之外的批次头字段损坏</translation>
-    </message>
-    <message>
-        <source>Base offset, length, leader epoch and magic of a batch are not covered by its checksum. The batch passes every test of the broker, yet the field disagrees with the batches around it.</source>
-        <translation>批次的起始位移、长度、leader 纪元和 magic 不受校验和覆盖。批次能通过 broker 的所有检查，但该字段与周围的批次不一致。</translation>
-    </message>
-    <message>
-        <source>A flipped bit in the first 16 bytes of the batch.</source>
-        <translation>批次的前 16 字节中有位翻转。</translation>
-    </message>
-    <message>
-        <source>Set the field to the value that goes with its neighbours.</source>
-        <translation>将该字段设为与相邻批次一致的值。</translation>
-    </message>
-    <message>
-        <source>Log ends in bytes that are no batch</source>
-        <translation>日志末尾的字节不是批次</translation>
-    </message>
-    <message>
-        <source>Behind the last good batch stand bytes that nothing can read. Whatever batches were there are lost; a recovery cuts the log there.</source>
-        <translation>最后一个完好批次之后是无法读取的字节。那里原有的批次已丢失；恢复会在那里截断日志。</translation>
-    </message>
-    <message>
-        <source>The end of the file was overwritten, or blocks of another file ended up in it.</source>
-        <translation>文件末尾被覆盖，或混入了其他文件的块。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica; without one, cut the log after its last good batch.</source>
-        <translation>从完好的副本重新拉取该分区；没有副本时，在最后一个完好批次之后截断日志。</translation>
-    </message>
-    <message>
-        <source>What the unreadable bytes were.</source>
-        <translation>无法读取的字节原有的内容。</translation>
-    </message>
-    <message>
-        <source>Log larger than 2 GiB</source>
-        <translation>日志大于 2 GiB</translation>
-    </message>
-    <message>
-        <source>Positions in a segment are 32-bit numbers. A broker cannot open a .log of more than 2147483647 bytes, and does not start.</source>
-        <translation>段内的字节位置是 32 位数字。broker 无法打开超过 2147483647 字节的 .log，因而无法启动。</translation>
-    </message>
-    <message>
-        <source>Segment files were joined by hand.</source>
-        <translation>段文件被人工合并。</translation>
-    </message>
-    <message>
-        <source>Log larger than segment.bytes</source>
-        <translation>日志大于 segment.bytes</translation>
-    </message>
-    <message>
-        <source>The segment is larger than the setting lets it grow. That is legal; the setting was larger once, or compaction joined segments.</source>
-        <translation>段超过该设置允许的大小。这是合法的；以前的设置更大，或整理合并了段。</translation>
-    </message>
-    <message>
-        <source>segment.bytes was lowered after the segment was written.</source>
-        <translation>写入该段之后调低了 segment.bytes。</translation>
-    </message>
-    <message>
-        <source>Batches of several formats</source>
-        <translation>多种格式的批次</translation>
-    </message>
-    <message>
-        <source>Upgrades leave batches of older formats behind, which every release reads. An older format behind a newer one means that the format was turned back: leader epochs and transactions are lost on the way.</source>
-        <translation>升级会留下旧格式的批次，每个版本都能读取。新格式之后出现旧格式，说明格式被调回：leader 纪元和事务会因此丢失。</translation>
-    </message>
-    <message>
-        <source>An upgrade; for an older format behind a newer one, a lowered message format version.</source>
-        <translation>升级；若旧格式在新格式之后，则是调低了消息格式版本。</translation>
-    </message>
-    <message>
-        <source>Segment with another segment&apos;s name</source>
-        <translation>段用了别的段的名称</translation>
-    </message>
-    <message>
-        <source>The number in the name of a segment is a lower bound of its offsets. With a wrong one a recovery aborts the start, and reads are served from the wrong file.</source>
-        <translation>段名中的数字是其位移的下限。数字错误时，恢复会中止启动，读取也会用错文件。</translation>
-    </message>
-    <message>
-        <source>Files were renamed by hand, or copied from another partition.</source>
-        <translation>文件被人工改名，或从其他分区复制而来。</translation>
-    </message>
-    <message>
-        <source>Rename all files of the segment to its first offset, if that fits between its neighbours.</source>
-        <translation>如果与相邻的段不冲突，将该段的所有文件改名为其第一个位移。</translation>
     </message>
     <message>
         <source>File changed while it was read</source>
@@ -2692,48 +2224,8 @@
         <translation>%n 条记录</translation>
     </message>
     <message>
-        <source>Records that cannot be decoded</source>
-        <translation>无法解码的记录</translation>
-    </message>
-    <message>
-        <source>The checksum is right, so the bytes are as they were written, but they are no records. Consumers stop at the batch, and compaction gives the partition up.</source>
-        <translation>校验和正确，说明字节与写入时一致，但它们不是记录。消费者会停在该批次，整理会放弃该分区。</translation>
-    </message>
-    <message>
-        <source>A client that compressed wrongly, or memory that was damaged before the checksum was made.</source>
-        <translation>客户端压缩有误，或计算校验和之前内存已损坏。</translation>
-    </message>
-    <message>
-        <source>Let the consumers seek past the batch, or cut it out.</source>
-        <translation>让消费者跳过该批次，或把它切除。</translation>
-    </message>
-    <message>
         <source>The records of the batch.</source>
         <translation>该批次的记录。</translation>
-    </message>
-    <message>
-        <source>Another number of records than the header says</source>
-        <translation>记录数与头部不符</translation>
-    </message>
-    <message>
-        <source>Consumers compare the number in the header with what they read. Where the two differ, they fail at the batch.</source>
-        <translation>消费者会把头部的数量与读到的数量比较，两者不同时在该批次失败。</translation>
-    </message>
-    <message>
-        <source>A faulty client.</source>
-        <translation>有缺陷的客户端。</translation>
-    </message>
-    <message>
-        <source>Let the consumers seek past the batch.</source>
-        <translation>让消费者跳过该批次。</translation>
-    </message>
-    <message>
-        <source>Batch above the limit for reading</source>
-        <translation>批次超过读取上限</translation>
-    </message>
-    <message>
-        <source>The batch decompresses to more than Seglens reads at once. Nothing is said about its records.</source>
-        <translation>该批次解压后超过 Seglens 一次读取的上限，对其记录不作判断。</translation>
     </message>
     <message>
         <source>Records read</source>
@@ -2742,30 +2234,6 @@
     <message>
         <source>Records by the header</source>
         <translation>头部的记录数</translation>
-    </message>
-    <message>
-        <source>The broker hands batches on as they are and does not look inside. Its cleaner stops at the batch in a compacted topic.</source>
-        <translation>broker 原样转交批次，不看内部；在整理的主题中，整理器会停在该批次。</translation>
-    </message>
-    <message>
-        <source>The records of the batch at byte %1 cannot be decoded, though its checksum is right.</source>
-        <translation>第 %1 字节处的批次校验和正确，但其记录无法解码。</translation>
-    </message>
-    <message>
-        <source>Codec</source>
-        <translation>编解码器</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 does not hold the number of records that its header says: %2.</source>
-        <translation>第 %1 字节处的批次所含记录数与头部所写的 %2 不符。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 decompresses to more than %2; its records were not read.</source>
-        <translation>第 %1 字节处的批次解压后超过 %2；未读取其记录。</translation>
-    </message>
-    <message>
-        <source>The broker takes batches of any decompressed size.</source>
-        <translation>broker 接受任意解压大小的批次。</translation>
     </message>
     <message>
         <source>A start that does not recover the segment believes the zeros: time retention deletes it at its next check.</source>
@@ -3054,116 +2522,16 @@
         <translation>启动后读取者不会得到错误结果。</translation>
     </message>
     <message>
-        <source>Last offset of a batch cannot be</source>
-        <translation>批次的末位移不可能成立</translation>
-    </message>
-    <message>
-        <source>The header says how many offsets the batch takes. That number is negative, or smaller than the number of records, so offsets of different records collide.</source>
-        <translation>批次头说明批次占用多少个位移。这个数为负，或小于记录数，因此不同记录的位移冲突。</translation>
-    </message>
-    <message>
-        <source>A client other than Kafka&apos;s, on a broker before 1.1; newer brokers refuse it.</source>
-        <translation>非 Kafka 自带的客户端写入 1.1 之前的 broker；更新的 broker 会拒绝。</translation>
-    </message>
-    <message>
-        <source>Batch without records</source>
-        <translation>没有记录的批次</translation>
-    </message>
-    <message>
-        <source>Compaction leaves the bare header of a batch where the last sequence of a producer or the end of the log hangs on it. Clients have to skip it; some old ones stop there.</source>
-        <translation>若生产者的末序号或日志末端依赖某个批次，整理会只留下其批次头。客户端须跳过它；一些旧客户端会停在那里。</translation>
-    </message>
-    <message>
-        <source>Compaction.</source>
-        <translation>整理。</translation>
-    </message>
-    <message>
-        <source>Unknown attributes of a batch</source>
-        <translation>批次的未知属性</translation>
-    </message>
-    <message>
-        <source>Attribute bits are set that no release so far knows. The checksum covers them, so a writer set them; readers ignore them.</source>
-        <translation>设置了迄今任何版本都不认识的属性位。校验和覆盖它们，因此是写入者设置的；读取者忽略它们。</translation>
-    </message>
-    <message>
-        <source>A newer format, or a client other than Kafka&apos;s.</source>
-        <translation>更新的格式，或非 Kafka 自带的客户端。</translation>
-    </message>
-    <message>
         <source>Delete horizon</source>
         <translation>删除界限</translation>
-    </message>
-    <message>
-        <source>Compaction has marked the batch with the time from which its tombstones or its transaction marker may go. It stands where other batches have their first timestamp.</source>
-        <translation>整理已给批次标上时间，此后可以移除其中的墓碑或事务标记。它占用其他批次存放首个时间戳的位置。</translation>
-    </message>
-    <message>
-        <source>Compaction by 3.1 or newer.</source>
-        <translation>由 3.1 或更新版本整理。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 take fewer offsets than they have records, the first is at byte %2: last offset delta %3 with %4 records.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次占用的位移数少于其记录数，第一个在第 %2 字节：末位移增量 %3，有 %4 条记录。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Last offset delta</source>
         <translation>末位移增量</translation>
     </message>
     <message>
-        <source>The checksum is right and a start lets the batch pass; the next batch was given offsets by it.</source>
-        <translation>校验和正确，启动会放过该批次；下一批次的位移是依据它分配的。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n batches of segment %1 hold no records, the first is at byte %2. Compaction keeps their headers.</source>
-        <translation>
-            <numerusform>正常：段 %1 有 %n 个批次不含记录，第一个在第 %2 字节。整理会保留它们的批次头。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offsets of the first one</source>
-        <translation>第一个的位移</translation>
-    </message>
-    <message>
-        <source>Its last offset</source>
-        <translation>其末位移</translation>
-    </message>
-    <message>
-        <source>Every release since 0.11 reads past it.</source>
-        <translation>自 0.11 起的每个版本都能越过它读取。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 have attribute bits that no release knows, the first is at byte %2 with attributes %3.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次带有任何版本都不认识的属性位，第一个在第 %2 字节，属性为 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Attributes</source>
         <translation>属性</translation>
-    </message>
-    <message>
-        <source>Brokers and clients look at the lowest seven bits alone.</source>
-        <translation>broker 和客户端只看最低七位。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n batches of segment %1 have a delete horizon, from %2 to %3.</source>
-        <translation>
-            <numerusform>正常：段 %1 有 %n 个批次带有删除界限，从 %2 至 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>First delete horizon</source>
-        <translation>最早的删除界限</translation>
-    </message>
-    <message>
-        <source>Last delete horizon</source>
-        <translation>最晚的删除界限</translation>
-    </message>
-    <message>
-        <source>The first compaction after that time removes the tombstones or the marker.</source>
-        <translation>该时间之后的第一次整理会移除墓碑或标记。</translation>
     </message>
     <message>
         <source>The next start deletes all segments, %2 intact records with them, and goes on empty at offset %1.</source>
@@ -3234,260 +2602,28 @@
         <translation>快照位移</translation>
     </message>
     <message>
-        <source>The batch at byte %1 says leader epoch %2, but its neighbour says %3.</source>
-        <translation>第 %1 字节处的批次的 leader 纪元是 %2，而相邻批次是 %3。</translation>
-    </message>
-    <message>
-        <source>Leader epoch of the neighbour</source>
-        <translation>相邻批次的 leader 纪元</translation>
-    </message>
-    <message numerus="yes">
-        <source>The leader epochs of segment %1 fall back at %n places, first at offset %2: epoch %3 follows epoch %4 of offset %5.</source>
-        <translation>
-            <numerusform>段 %1 的 leader 纪元有 %n 处倒退，第一处在位移 %2：纪元 %3 跟在位移 %5 的纪元 %4 之后。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Leader epoch of the batch</source>
         <translation>批次的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>No start compares the leader epochs of batches. A recovery notes only those that grow.</source>
-        <translation>启动不比较批次的 leader 纪元。恢复只记下递增的。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint is not there, though batches carry leader epochs up to %1.</source>
-        <translation>leader-epoch-checkpoint 不存在，而批次带有 leader 纪元，最大为 %1。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint has no entries, though batches carry leader epochs up to %1.</source>
-        <translation>leader-epoch-checkpoint 没有条目，而批次带有 leader 纪元，最大为 %1。</translation>
-    </message>
-    <message>
-        <source>Newest leader epoch of the batches</source>
-        <translation>批次中最新的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>The broker starts with an empty file, and learns epochs of recovered segments alone.</source>
-        <translation>broker 以空文件启动，只从恢复的段得知纪元。</translation>
-    </message>
-    <message>
-        <source>The entries of leader-epoch-checkpoint are out of order: the broker keeps %1 of %2.</source>
-        <translation>leader-epoch-checkpoint 的条目次序错乱：broker 保留 %2 个中的 %1 个。</translation>
-    </message>
-    <message>
-        <source>Batches that contradict what is kept</source>
-        <translation>与所保留条目矛盾的批次</translation>
-    </message>
-    <message>
-        <source>The next start drops the entries that a later one contradicts, and warns of it.</source>
-        <translation>下次启动会丢弃与后面条目矛盾的条目，并告警。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches have another leader epoch than leader-epoch-checkpoint says: from offset %1 epoch %2, in the file epoch %3.</source>
-        <translation>
-            <numerusform>%n 个批次的 leader 纪元与 leader-epoch-checkpoint 不同：从位移 %1 起为纪元 %2，文件中为纪元 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches from offset %1 on have leader epoch %2, but leader-epoch-checkpoint begins behind them.</source>
-        <translation>
-            <numerusform>从位移 %1 起的 %n 个批次 leader 纪元为 %2，但 leader-epoch-checkpoint 从它们之后才开始。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Segment of the batch</source>
         <translation>批次所在的段</translation>
     </message>
     <message>
-        <source>No start compares the file with the batches of segments that it does not recover.</source>
-        <translation>对于不恢复的段，启动不会将文件与其批次比较。</translation>
-    </message>
-    <message>
-        <source>Normal: leader epoch %1 begins at the log end, %3: nothing was written in it.</source>
-        <translation>正常：leader 纪元 %1 始于日志末端 %3：该纪元中没有写入内容。</translation>
-    </message>
-    <message>
-        <source>The next start drops the entry.</source>
-        <translation>下次启动会丢弃该条目。</translation>
-    </message>
-    <message>
-        <source>Leader epoch %1 begins at offset %2, behind the log end at %3.</source>
-        <translation>leader 纪元 %1 始于位移 %2，在日志末端 %3 之后。</translation>
-    </message>
-    <message>
-        <source>Line %1 of leader-epoch-checkpoint cannot be read: %2</source>
-        <translation>无法读取 leader-epoch-checkpoint 的第 %1 行：%2</translation>
-    </message>
-    <message>
         <source>Line</source>
         <translation>行</translation>
-    </message>
-    <message>
-        <source>Byte</source>
-        <translation>字节</translation>
-    </message>
-    <message>
-        <source>The broker aborts its start, for all partitions.</source>
-        <translation>broker 中止启动，影响所有分区。</translation>
-    </message>
-    <message>
-        <source>The broker takes the whole log dir offline, and stops if it has no other.</source>
-        <translation>broker 使整个日志目录离线，没有其他日志目录时停止运行。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of leader-epoch-checkpoint are negative, the first is epoch %1 from offset %2.</source>
-        <translation>
-            <numerusform>leader-epoch-checkpoint 有 %n 个条目为负，第一个是纪元 %1，起自位移 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Normal: leader epoch %1 is noted from offset %2 on, the log starts at %3.</source>
-        <translation>正常：记录的 leader 纪元 %1 起自位移 %2，日志始于 %3。</translation>
-    </message>
-    <message>
-        <source>The next start moves the entry up to the log start.</source>
-        <translation>下次启动会把该条目上移到日志起点。</translation>
-    </message>
-    <message>
-        <source>Write leader-epoch-checkpoint anew from the leader epochs of the batches.</source>
-        <translation>按批次的 leader 纪元重写 leader-epoch-checkpoint。</translation>
-    </message>
-    <message>
-        <source>Entries of leader epochs that wrote no batch.</source>
-        <translation>没有写入批次的 leader 纪元的条目。</translation>
-    </message>
-    <message>
-        <source>Leader epoch falls back</source>
-        <translation>leader 纪元倒退</translation>
-    </message>
-    <message>
-        <source>Leader epochs only grow along a log. Where one falls, records of an older leader follow those of a newer one, and replicas that compare epochs may cut their logs at a wrong offset.</source>
-        <translation>leader 纪元沿日志只增不减。倒退之处，旧 leader 的记录跟在新 leader 的记录之后，比较纪元的副本可能在错误的位移截断日志。</translation>
-    </message>
-    <message>
-        <source>Files of two replicas mixed, segments restored from a backup, or a flipped bit.</source>
-        <translation>混合了两个副本的文件、段从备份恢复，或有位翻转。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica.</source>
-        <translation>从完好的副本重新拉取该分区。</translation>
-    </message>
-    <message>
-        <source>What only this replica holds.</source>
-        <translation>仅存于此副本的内容。</translation>
-    </message>
-    <message>
-        <source>Leader epoch from nowhere</source>
-        <translation>来历不明的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>The leader epoch of a batch is not covered by its checksum. A recovery takes the value over into leader-epoch-checkpoint, and the replica then claims an epoch from the future.</source>
-        <translation>批次的 leader 纪元不受校验和覆盖。恢复会把该值写入 leader-epoch-checkpoint，副本随后便声称处于未来的纪元。</translation>
-    </message>
-    <message>
-        <source>A flipped bit in the header of the batch.</source>
-        <translation>批次头中有位翻转。</translation>
-    </message>
-    <message>
-        <source>Set the field to the epoch of its neighbours, and write leader-epoch-checkpoint anew.</source>
-        <translation>将该字段设为相邻批次的纪元，并重写 leader-epoch-checkpoint。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint cannot be read</source>
-        <translation>无法读取 leader-epoch-checkpoint</translation>
-    </message>
-    <message>
-        <source>The broker reads leader-epoch-checkpoint when it opens the partition. What it cannot parse takes the log dir offline or aborts the start, for all partitions.</source>
-        <translation>broker 打开分区时读取 leader-epoch-checkpoint。无法解析的内容会使日志目录离线或中止启动，影响所有分区。</translation>
-    </message>
-    <message>
-        <source>A power failure (3.7 wrote the file without flushing it), a full disk, or an edit by hand.</source>
-        <translation>断电（3.7 写入该文件时不刷盘）、磁盘已满，或人工编辑。</translation>
     </message>
     <message>
         <source>Negative entry in leader-epoch-checkpoint</source>
         <translation>leader-epoch-checkpoint 中有负的条目</translation>
     </message>
     <message>
-        <source>Epochs and offsets are never negative. The broker refuses such an entry and aborts its start.</source>
-        <translation>纪元和位移不会为负。broker 拒绝这样的条目，并中止启动。</translation>
-    </message>
-    <message>
         <source>The file was overwritten or edited.</source>
         <translation>文件被覆盖或编辑。</translation>
     </message>
     <message>
-        <source>Entries of leader-epoch-checkpoint out of order</source>
-        <translation>leader-epoch-checkpoint 的条目次序错乱</translation>
-    </message>
-    <message>
-        <source>Epochs and their start offsets both rise. The broker drops entries that a later one contradicts.</source>
-        <translation>纪元及其起始处的位移都递增。broker 会丢弃与后面条目矛盾的条目。</translation>
-    </message>
-    <message>
-        <source>The broker stopped between cutting the log and writing the file.</source>
-        <translation>broker 在截断日志与写入该文件之间停止。</translation>
-    </message>
-    <message>
-        <source>Write the file without the entries that the broker drops.</source>
-        <translation>重写该文件，去掉 broker 会丢弃的条目。</translation>
-    </message>
-    <message>
-        <source>Leader epoch behind the log end</source>
-        <translation>leader 纪元在日志末端之后</translation>
-    </message>
-    <message>
-        <source>An entry of leader-epoch-checkpoint begins at the end of the log or behind it. The broker drops it when it starts.</source>
-        <translation>leader-epoch-checkpoint 有条目始于日志末端或其后。broker 启动时会丢弃它。</translation>
-    </message>
-    <message>
-        <source>The replica became leader and wrote nothing, or the log was cut.</source>
-        <translation>副本成为 leader 但没有写入内容，或日志被截断。</translation>
-    </message>
-    <message>
-        <source>Nothing to do: the next start drops the entry.</source>
-        <translation>无需处理：下次启动会丢弃该条目。</translation>
-    </message>
-    <message>
-        <source>Leader epoch before the log start</source>
-        <translation>leader 纪元在日志起点之前</translation>
-    </message>
-    <message>
-        <source>The first entry of leader-epoch-checkpoint begins before the log does. The broker moves it up when it starts.</source>
-        <translation>leader-epoch-checkpoint 的第一个条目始于日志起点之前。broker 启动时会将其上移。</translation>
-    </message>
-    <message>
         <source>Segments were deleted after the file was written.</source>
         <translation>写入该文件之后有段被删除。</translation>
-    </message>
-    <message>
-        <source>Nothing to do: the next start moves the entry to the log start.</source>
-        <translation>无需处理：下次启动会把该条目移到日志起点。</translation>
-    </message>
-    <message>
-        <source>Leader epochs are lost</source>
-        <translation>leader 纪元丢失</translation>
-    </message>
-    <message>
-        <source>Batches carry leader epochs, and leader-epoch-checkpoint knows none. The broker does not read them out of the log again; as a follower it then cuts its log by the high watermark, and may diverge from its leader.</source>
-        <translation>批次带有 leader 纪元，而 leader-epoch-checkpoint 一个也没有。broker 不会从日志中重新读出；作为 follower 时它便按高水位截断日志，可能与 leader 分叉。</translation>
-    </message>
-    <message>
-        <source>The file was deleted or emptied by hand, or the message format was turned back once.</source>
-        <translation>文件被人工删除或清空，或消息格式曾被调回。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint contradicts the batches</source>
-        <translation>leader-epoch-checkpoint 与批次矛盾</translation>
-    </message>
-    <message>
-        <source>The file says where each leader epoch begins, and replicas agree by it on where to cut their logs. Here it names another epoch than the batches do.</source>
-        <translation>该文件说明每个 leader 纪元从哪里开始，副本据此商定在何处截断日志。此处它给出的纪元与批次不同。</translation>
-    </message>
-    <message>
-        <source>Files of two replicas mixed, or a damaged file.</source>
-        <translation>混合了两个副本的文件，或文件损坏。</translation>
     </message>
     <message>
         <source>Files</source>
@@ -3514,252 +2650,8 @@
         <translation>缺少的位移</translation>
     </message>
     <message>
-        <source>No start looks for missing offsets; a fetch there continues with the next record.</source>
-        <translation>启动不查找缺少的位移；在那里拉取会从下一条记录继续。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The offsets of segment %1 fall back at %n places, first at byte %2: base offset %3 follows offset %4.</source>
-        <translation>
-            <numerusform>段 %1 的位移有 %n 处倒退，第一处在第 %2 字节：起始位移 %3 跟在位移 %4 之后。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Last offset before</source>
-        <translation>之前的末位移</translation>
-    </message>
-    <message>
-        <source>The next start rebuilds the missing index of this segment; where an entry falls back behind the one before, it aborts.</source>
-        <translation>下次启动会重建该段缺少的索引；若有条目倒退到前一条目之前，则中止。</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment. If an index entry falls on the place, it empties the segment and drops all later ones; otherwise it lets it pass.</source>
-        <translation>下次启动会恢复该段。若有索引条目落在该处，则清空该段并丢弃后面所有的段；否则放过。</translation>
-    </message>
-    <message>
-        <source>A start that does not recover the segment does not notice; consumers read some offsets twice.</source>
-        <translation>不恢复该段的启动不会察觉；消费者会重复读取一些位移。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 lie below its base, the first is at byte %2 with last offset %3.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次低于其起始位移，第一个在第 %2 字节，末位移为 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A start that does not recover the segment does not notice.</source>
-        <translation>不恢复该段的启动不会察觉。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 are more than 2147483647 offsets away from its base; it must be split before the one at byte %2, offset %3.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次与其起始位移相差超过 2147483647；须在第 %2 字节、位移 %3 处的批次之前拆分。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Distance from the base</source>
-        <translation>与起始位移的距离</translation>
-    </message>
-    <message>
-        <source>Releases before 2.0 cannot split a segment; the start aborts.</source>
-        <translation>2.0 之前的版本无法拆分段；启动会中止。</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment, and refuses to split it because its last batch is within reach: it aborts.</source>
-        <translation>下次启动会恢复该段，因其最后一个批次未超出范围而拒绝拆分：启动中止。</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment and splits it.</source>
-        <translation>下次启动会恢复该段并将其拆分。</translation>
-    </message>
-    <message>
-        <source>A start that does not recover the segment does not notice. In a compacted topic the cleaner stops here.</source>
-        <translation>不恢复该段的启动不会察觉。在整理型主题中，整理器会停在此处。</translation>
-    </message>
-    <message>
-        <source>Segment %1 goes on to offset %2, but the next one begins at %3: both hold offsets from %3 on.</source>
-        <translation>段 %1 延续到位移 %2，但下一段始于 %3：两者都含有从 %3 起的位移。</translation>
-    </message>
-    <message>
         <source>Base offset of the next segment</source>
         <translation>下一段的起始位移</translation>
-    </message>
-    <message>
-        <source>Leader epoch of the overlapping batch</source>
-        <translation>重叠批次的 leader 纪元</translation>
-    </message>
-    <message>
-        <source>No start compares segments. Fetches by offset go to the later segment; consumers that read on from before meet the offsets twice.</source>
-        <translation>启动不比较各段。按位移拉取会转到后面的段；从前面连续读取的消费者会两次遇到这些位移。</translation>
-    </message>
-    <message>
-        <source>Offsets missing in all gaps</source>
-        <translation>所有缺口中缺少的位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: segment %1 has %n gaps of %2 offsets together, as compaction leaves them; the first is %3 to %4.</source>
-        <translation>
-            <numerusform>正常：段 %1 有 %n 个缺口，共 %2 个位移，整理会留下这样的缺口；第一个是 %3 至 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offsets never change, so what compaction removes leaves gaps.</source>
-        <translation>位移从不改变，因此整理移除的内容会留下缺口。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 has %n gaps, in which %2 records are lost; the first is %3 to %4.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个缺口，其中丢失 %2 条记录；第一个是 %3 至 %4。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 has %n gaps of %2 offsets together, the first is %3 to %4. Unless the topic was compacted once, the records there are lost.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个缺口，共 %2 个位移，第一个是 %3 至 %4。除非该主题曾被整理，否则那里的记录已丢失。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Segment %1 is missing: %2 is here and its .log is not, and offsets %3 to %4 are gone.</source>
-        <translation>缺少段 %1：%2 存在而其 .log 不存在，位移 %3 至 %4 已失去。</translation>
-    </message>
-    <message>
-        <source>Files that tell of it</source>
-        <translation>表明此事的文件</translation>
-    </message>
-    <message>
-        <source>The next start goes on without the segment and deletes the files that tell of it.</source>
-        <translation>下次启动会在没有该段的情况下继续，并删除表明此事的文件。</translation>
-    </message>
-    <message>
-        <source>Offsets %1 to %2 are lost: they are missing between segments %3 and %4.</source>
-        <translation>位移 %1 至 %2 已丢失：段 %3 与 %4 之间缺少它们。</translation>
-    </message>
-    <message>
-        <source>Offsets %1 to %2 are missing between segments %3 and %4. Unless the topic was compacted once, they are lost.</source>
-        <translation>段 %3 与 %4 之间缺少位移 %1 至 %2。除非该主题曾被整理，否则它们已丢失。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a replica that has the offsets; without one, they stay missing.</source>
-        <translation>从含有这些位移的副本重新拉取该分区；没有副本时，它们仍然缺少。</translation>
-    </message>
-    <message>
-        <source>The missing records.</source>
-        <translation>缺少的记录。</translation>
-    </message>
-    <message>
-        <source>Offsets fall back</source>
-        <translation>位移倒退</translation>
-    </message>
-    <message>
-        <source>The offsets of a log only rise. Where they fall, two histories of the partition are mixed: consumers read offsets twice or go in circles, and a recovery that meets the place at an index entry empties the segment and drops all later ones.</source>
-        <translation>日志的位移只增不减。倒退之处混合了分区的两段历史：消费者重复读取位移或循环不前；恢复若在索引条目处遇到它，会清空该段并丢弃后面所有的段。</translation>
-    </message>
-    <message>
-        <source>The log was cut to a wrong offset and written again: unclean leader election, a log end that fell back after index damage, or files of two replicas mixed.</source>
-        <translation>日志被截断到错误的位移后又重新写入：不干净的 leader 选举、索引损坏后日志末端倒退，或混合了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Find out by the leader epochs which of the two is right; cut out the other, or fetch the partition again from a healthy replica.</source>
-        <translation>按 leader 纪元判断两者中哪个正确；切除另一个，或从完好的副本重新拉取该分区。</translation>
-    </message>
-    <message>
-        <source>The records of the wrong range.</source>
-        <translation>错误范围内的记录。</translation>
-    </message>
-    <message>
-        <source>Offset below the segment&apos;s name</source>
-        <translation>位移低于段名</translation>
-    </message>
-    <message>
-        <source>The number in the name of a segment is a lower bound of its offsets. A recovery that meets a batch below it takes that for an overflow, refuses to split the segment and aborts the start.</source>
-        <translation>段名中的数字是其位移的下限。恢复遇到低于它的批次时会当作溢出，拒绝拆分该段并中止启动。</translation>
-    </message>
-    <message>
-        <source>Files were renamed by hand, or parts of two segments are mixed.</source>
-        <translation>文件被人工改名，或混合了两个段的部分内容。</translation>
-    </message>
-    <message>
-        <source>Find out where the batches belong, or fetch the partition again from a healthy replica.</source>
-        <translation>查明这些批次属于哪里，或从完好的副本重新拉取该分区。</translation>
-    </message>
-    <message>
-        <source>The batches below the base.</source>
-        <translation>低于起始位移的批次。</translation>
-    </message>
-    <message>
-        <source>Offset too far from the segment&apos;s name</source>
-        <translation>位移离段名太远</translation>
-    </message>
-    <message>
-        <source>Indexes keep offsets as 32-bit distances from the number in the segment&apos;s name. A batch further away cannot be indexed: compaction stops at it, and a recovery splits the segment.</source>
-        <translation>索引以 32 位距离保存位移，从段名中的数字算起。更远的批次无法编入索引：整理停在它那里，恢复会拆分该段。</translation>
-    </message>
-    <message>
-        <source>A compacted topic that 0.9 to 1.1 replicated from scratch.</source>
-        <translation>0.9 至 1.1 从头复制的整理型主题。</translation>
-    </message>
-    <message>
-        <source>Split the segment where the offset no longer fits, as the broker&apos;s recovery does.</source>
-        <translation>在位移放不下之处拆分该段，与 broker 的恢复相同。</translation>
-    </message>
-    <message>
-        <source>Segments overlap</source>
-        <translation>段重叠</translation>
-    </message>
-    <message>
-        <source>The end of a segment reaches past the start of the next one. Reads go to the next segment, so the two hold different answers for the same offsets.</source>
-        <translation>段的末端超过下一段的起点。读取会转到下一段，因此对相同的位移，两者给出不同的结果。</translation>
-    </message>
-    <message>
-        <source>An interrupted swap, a restored segment, or files of two replicas mixed.</source>
-        <translation>交换被中断、段从备份恢复，或混合了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Keep the generation that leader epochs and producer sequences prove right; cut the other.</source>
-        <translation>保留 leader 纪元和生产者序号证明正确的一代；切除另一代。</translation>
-    </message>
-    <message>
-        <source>The records of the wrong generation.</source>
-        <translation>错误一代的记录。</translation>
-    </message>
-    <message>
-        <source>Gap between batches</source>
-        <translation>批次之间的缺口</translation>
-    </message>
-    <message>
-        <source>Offsets without a record. Compaction leaves such gaps, and they are normal wherever a topic was ever compacted. In any other topic the records there are lost; consumers pass over the gap in silence.</source>
-        <translation>没有记录的位移。整理会留下这样的缺口，在曾被整理的主题中都属正常。在其他主题中，那里的记录已丢失；消费者会默默越过缺口。</translation>
-    </message>
-    <message>
-        <source>Compaction; otherwise a batch that was cut out of the log, or never reached the disk.</source>
-        <translation>整理；否则是批次被从日志中切除，或从未写到磁盘。</translation>
-    </message>
-    <message>
-        <source>Gap between segments</source>
-        <translation>段之间的缺口</translation>
-    </message>
-    <message>
-        <source>A segment begins after the offset that follows the one before. Fetches in the gap continue with the next data in silence.</source>
-        <translation>段的起点晚于前一段之后应接的位移。在缺口中拉取会默默从后面的数据继续。</translation>
-    </message>
-    <message>
-        <source>A segment was removed by hand, its directory entry was lost, or a recovery cut it because its index was missing.</source>
-        <translation>段被人工移除、其目录项丢失，或恢复因缺少索引而将其截断。</translation>
-    </message>
-    <message>
-        <source>Segment is missing</source>
-        <translation>缺少段</translation>
-    </message>
-    <message>
-        <source>Files that belong to a segment are here, and its .log is not, while offsets are missing at that place. The broker starts without a word, and deletes the files that tell of it.</source>
-        <translation>属于某段的文件存在，而其 .log 不存在，并且该处缺少位移。broker 启动时不作提示，并删除表明此事的文件。</translation>
-    </message>
-    <message>
-        <source>The .log was removed by hand, or its directory entry was lost in a power failure (before 3.0 the broker did not flush the directory).</source>
-        <translation>.log 被人工移除，或其目录项因断电丢失（3.0 之前 broker 不对目录刷盘）。</translation>
-    </message>
-    <message>
-        <source>Get the .log back from a backup or the file system before a broker starts here; otherwise fetch the partition again from a replica.</source>
-        <translation>在 broker 于此启动之前，从备份或文件系统找回 .log；否则从副本重新拉取该分区。</translation>
     </message>
     <message>
         <source>partition.metadata is missing</source>
@@ -4174,60 +3066,12 @@
         <translation>跟踪每个生产者都占用内存，因此有上限。超出后，直到下一个快照为止，不再给出未结束的事务、事务索引和快照的结论。</translation>
     </message>
     <message>
-        <source>Record offsets out of order</source>
-        <translation>记录位移顺序错误</translation>
-    </message>
-    <message>
-        <source>The offsets of the records in a batch must rise, and end within the batch. Consumers hand the records out as they stand, so offsets repeat or go back for them.</source>
-        <translation>批次中记录的位移必须递增，并在批次范围内结束。消费者原样给出记录，因此在它们看来位移会重复或倒退。</translation>
-    </message>
-    <message>
-        <source>Inner offsets of an old compressed message</source>
-        <translation>旧压缩消息的内层位移</translation>
-    </message>
-    <message>
-        <source>A compressed message of the formats before 0.11 numbers the messages in it, and consumers compute their offsets from these numbers. Where they are wrong, so are the offsets.</source>
-        <translation>0.11 以前格式的压缩消息为其中的消息编号，消费者由此计算位移。编号错误，位移也就错误。</translation>
-    </message>
-    <message>
-        <source>A faulty client or broker before 0.10.</source>
-        <translation>客户端或 0.10 以前的 broker 有缺陷。</translation>
-    </message>
-    <message>
-        <source>Largest timestamp of a batch is wrong</source>
-        <translation>批次的最大时间戳错误</translation>
-    </message>
-    <message>
-        <source>The header of a batch keeps the largest timestamp of its records. Time retention and searches for a time believe it and never look at the records.</source>
-        <translation>批次头保存其记录的最大时间戳。按时间保留和按时间查找都以它为准，从不查看记录。</translation>
-    </message>
-    <message>
         <source>Tombstones</source>
         <translation>墓碑</translation>
     </message>
     <message>
-        <source>A record without a value marks its key as deleted. Compaction removes such a record at the first pass after its delete horizon, which the first pass that sees it sets: now plus delete.retention.ms. Until then it stays.</source>
-        <translation>没有值的记录表示其键已删除。整理在删除界限之后的第一遍移除这样的记录；删除界限由第一次见到它的那一遍设定：当时时间加 delete.retention.ms。在此之前它会保留。</translation>
-    </message>
-    <message>
         <source>Keys were deleted.</source>
         <translation>删除了键。</translation>
-    </message>
-    <message>
-        <source>The broker hands batches on as they are and does not look inside.</source>
-        <translation>broker 原样转交批次，不看内部。</translation>
-    </message>
-    <message numerus="yes">
-        <source>In %n batches of segment %1 the record offsets don&apos;t rise within the batch, the first is at byte %2.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次的记录位移在批次内没有递增，第一个在第 %2 字节。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n compressed messages of segment %1 number their inner messages wrongly, the first is at byte %2: %3 to %4 under offset %5.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 条压缩消息的内层消息编号错误，第一条在第 %2 字节：位移 %5 之下为 %3 至 %4。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Magic</source>
@@ -4236,34 +3080,6 @@
     <message>
         <source>Inner messages</source>
         <translation>内层消息</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches of segment %1 have another largest timestamp than their records, the first is at byte %2: %3 in its header, %4 in its records.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 个批次的最大时间戳与其记录不一致，第一个在第 %2 字节：批次头中为 %3，记录中为 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Largest timestamp by the header</source>
-        <translation>批次头中的最大时间戳</translation>
-    </message>
-    <message>
-        <source>Largest timestamp of the records</source>
-        <translation>记录的最大时间戳</translation>
-    </message>
-    <message>
-        <source>The broker believes the header: time retention and searches for a time go by it.</source>
-        <translation>broker 以批次头为准：按时间保留和按时间查找都依据它。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: segment %1 holds %n tombstones, %2 of them with a delete horizon.</source>
-        <translation>
-            <numerusform>正常：段 %1 有 %n 个墓碑，其中 %2 个有删除界限。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compaction removes a tombstone at its first pass after the delete horizon; without one, a pass sets it first.</source>
-        <translation>整理在删除界限之后的第一遍移除墓碑；没有删除界限时，会先有一遍设定它。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -4322,246 +3138,28 @@
         <translation>已删除副本的记录。</translation>
     </message>
     <message>
-        <source>Normal: the log starts at offset %1, inside the batch of offsets %2 to %3.</source>
-        <translation>正常：日志从位移 %1 开始，位于位移 %2 至 %3 的批次之内。</translation>
-    </message>
-    <message>
-        <source>The broker sends the whole batch; clients drop the records before the offset that they asked for.</source>
-        <translation>broker 发送整个批次；客户端丢弃所请求位移之前的记录。</translation>
-    </message>
-    <message>
-        <source>The log ends at offset %1, but log-start-offset-checkpoint says that it starts at %2: the next start deletes all its segments.</source>
-        <translation>日志止于位移 %1，但 log-start-offset-checkpoint 给出的起点是 %2：下次启动会删除其所有段。</translation>
-    </message>
-    <message>
-        <source>The broker deletes every segment and begins with an empty one at %1.</source>
-        <translation>broker 会删除每个段，并从 %1 处的空段开始。</translation>
-    </message>
-    <message>
-        <source>The log ends at offset %1, but the high watermark is %2: %3 acknowledged records are missing.</source>
-        <translation>日志止于位移 %1，但高水位是 %2：缺少 %3 条已确认的记录。</translation>
-    </message>
-    <message>
-        <source>The log ends at offset %1, but it was flushed up to %2: %3 records are missing.</source>
-        <translation>日志止于位移 %1，但已刷盘到 %2：缺少 %3 条记录。</translation>
-    </message>
-    <message>
-        <source>The log ends at offset %1, but a producer snapshot was taken at %2: %3 records are missing.</source>
-        <translation>日志止于位移 %1，但在 %2 处有生产者快照：缺少 %3 条记录。</translation>
-    </message>
-    <message>
-        <source>Records missing, at least</source>
-        <translation>缺少的记录，至少</translation>
-    </message>
-    <message>
-        <source>The broker takes offset %1 for the end of the log and starts.</source>
-        <translation>broker 把位移 %1 当作日志末端并启动。</translation>
-    </message>
-    <message>
         <source>Base offset of the first segment</source>
         <translation>第一段的起始位移</translation>
-    </message>
-    <message>
-        <source>The log begins at offset %1, but the high watermark is %2: segments before it are missing.</source>
-        <translation>日志从位移 %1 开始，但高水位是 %2：之前的段缺失。</translation>
-    </message>
-    <message>
-        <source>The log begins at offset %1, but leader epoch %2 is still noted from offset %3 on: the segments before were not removed by the broker.</source>
-        <translation>日志从位移 %1 开始，但 leader 纪元 %2 仍记录为从位移 %3 起：之前的段不是由 broker 移除的。</translation>
-    </message>
-    <message>
-        <source>Start of the first leader epoch</source>
-        <translation>第一个 leader 纪元的起点</translation>
-    </message>
-    <message>
-        <source>Normal: the local log begins at offset %1; the partition begins at %2, in tiered storage.</source>
-        <translation>正常：本地日志从位移 %1 开始；分区从分层存储中的 %2 开始。</translation>
-    </message>
-    <message>
-        <source>Normal: the log begins at offset %1; what was before is deleted.</source>
-        <translation>正常：日志从位移 %1 开始；之前的内容已删除。</translation>
-    </message>
-    <message>
-        <source>The log starts where its first segment does.</source>
-        <translation>日志从其第一段的起点开始。</translation>
-    </message>
-    <message>
-        <source>Get the segments back from a backup, or fetch the partition again from a replica.</source>
-        <translation>从备份取回这些段，或从副本重新拉取该分区。</translation>
     </message>
     <message>
         <source>The records before the first segment.</source>
         <translation>第一段之前的记录。</translation>
     </message>
     <message>
-        <source>The broker starts with the log it finds; its log start becomes %1.</source>
-        <translation>broker 以找到的日志启动；日志起点变为 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n segments that are not the last one are empty, the first is %1.</source>
-        <translation>
-            <numerusform>正常：%n 个段为空且不是最后一段，第一个是 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Last empty one of the first 100</source>
-        <translation>前 100 个空段中的最后一个</translation>
-    </message>
-    <message>
-        <source>Readers pass over an empty segment; compaction joins it with its neighbours.</source>
-        <translation>读取会跳过空段；整理会把它与相邻段合并。</translation>
-    </message>
-    <message>
-        <source>Normal: the partition is empty; the next offset is %1.</source>
-        <translation>正常：分区为空；下一个位移是 %1。</translation>
-    </message>
-    <message>
-        <source>New records go there.</source>
-        <translation>新记录写在那里。</translation>
-    </message>
-    <message>
-        <source>%1 has no number in front, so the broker aborts its start.</source>
-        <translation>%1 前面没有数字，因此 broker 中止启动。</translation>
-    </message>
-    <message>
-        <source>The broker takes the file for one of a segment, reads no number in its name and aborts.</source>
-        <translation>broker 把该文件当作段的文件，在名称中读不到数字，因而中止。</translation>
-    </message>
-    <message>
-        <source>Name that the broker looks for</source>
-        <translation>broker 查找的名称</translation>
-    </message>
-    <message>
-        <source>The data in %1 is not read: the broker looks for %2.</source>
-        <translation>%1 中的数据不会被读取：broker 查找的是 %2。</translation>
-    </message>
-    <message>
-        <source>The next start creates an empty %1 and goes on with that.</source>
-        <translation>下次启动会创建空的 %1，并以它继续。</translation>
-    </message>
-    <message>
-        <source>%1 is not used: the broker looks for %2.</source>
-        <translation>%1 未被使用：broker 查找的是 %2。</translation>
-    </message>
-    <message>
-        <source>The broker ignores the file.</source>
-        <translation>broker 忽略该文件。</translation>
-    </message>
-    <message>
-        <source>A swap of segment %1 was interrupted: %2 is to replace its .log.</source>
-        <translation>段 %1 的替换被中断：%2 将取代其 .log。</translation>
-    </message>
-    <message>
-        <source>The next start finishes the swap, or undoes it where a .cleaned file shows that it was not complete.</source>
-        <translation>下次启动会完成替换；若有 .cleaned 文件表明替换不完整，则撤销它。</translation>
-    </message>
-    <message>
         <source>Log starts above offset 0</source>
         <translation>日志起点高于位移 0</translation>
-    </message>
-    <message>
-        <source>The first segment does not begin with offset 0, as after every deletion by retention. It is a loss where other files still count on what was before.</source>
-        <translation>第一段不从位移 0 开始，每次按保留策略删除之后都是如此。若其他文件仍依赖之前的内容，则是丢失。</translation>
-    </message>
-    <message>
-        <source>Retention, or deleted records; otherwise the first segments were removed by hand.</source>
-        <translation>保留，或记录被删除；否则是前面的段被人工移除。</translation>
     </message>
     <message>
         <source>End of the log is missing</source>
         <translation>日志末尾缺失</translation>
     </message>
     <message>
-        <source>Checkpoints and snapshots tell of offsets behind the end of the log. If this replica becomes leader, the others cut their logs to its end, and acknowledged records are gone everywhere.</source>
-        <translation>检查点和快照提到日志末端之后的位移。若此副本成为 leader，其他副本会把日志截断到它的末端，已确认的记录在各处都会丢失。</translation>
-    </message>
-    <message>
-        <source>The last segment was lost or removed, or older files were restored.</source>
-        <translation>最后一段丢失或被移除，或还原了较旧的文件。</translation>
-    </message>
-    <message>
-        <source>Do not let this replica lead. Fetch the partition again from one that has the records.</source>
-        <translation>不要让此副本成为 leader。从拥有这些记录的副本重新拉取该分区。</translation>
-    </message>
-    <message>
-        <source>The records behind the end, unless another replica has them.</source>
-        <translation>末端之后的记录，除非另一个副本有它们。</translation>
-    </message>
-    <message>
         <source>Empty segment</source>
         <translation>空段</translation>
     </message>
     <message>
-        <source>A segment without a byte that is not the last one. Compaction and forced rolls leave such segments; some older releases left one after every 2147483647 offsets of a compacted topic.</source>
-        <translation>一个没有任何字节的段，且不是最后一段。整理和强制滚动会留下这样的段；某些旧版本在整理型主题上每 2147483647 个位移留下一个。</translation>
-    </message>
-    <message>
-        <source>Compaction removed all its records, or a roll was forced before any was written.</source>
-        <translation>整理移除了其全部记录，或在写入任何记录之前被强制滚动。</translation>
-    </message>
-    <message>
         <source>Empty partition</source>
         <translation>空分区</translation>
-    </message>
-    <message>
-        <source>Nothing was written yet, everything was deleted, or the replica starts anew.</source>
-        <translation>尚未写入任何内容、全部已删除，或副本重新开始。</translation>
-    </message>
-    <message>
-        <source>File name that misleads the broker</source>
-        <translation>误导 broker 的文件名</translation>
-    </message>
-    <message>
-        <source>Names of segment files begin with a number of 20 digits. The broker takes every file with one of its suffixes for a segment file: a name without a number aborts its start, and for one of another length it creates an empty file of the right name and ignores the data.</source>
-        <translation>段文件的名称以 20 位数字开头。broker 把带有其后缀的每个文件都当作段文件：名称不含数字时启动中止；数字长度不对时，它用正确的名称创建一个空文件，并忽略数据。</translation>
-    </message>
-    <message>
-        <source>A backup made in place, an editor, or a file renamed by hand.</source>
-        <translation>就地制作的备份、编辑器，或人工重命名的文件。</translation>
-    </message>
-    <message>
-        <source>Move files that are not Kafka&apos;s out of the directory; give one with too few digits its full name.</source>
-        <translation>把不属于 Kafka 的文件移出目录；数字位数不足的文件改回完整名称。</translation>
-    </message>
-    <message>
-        <source>Interrupted swap</source>
-        <translation>被中断的交换</translation>
-    </message>
-    <message>
-        <source>Compaction was replacing a segment when the broker stopped: the old and the new file are both here. The next start finishes that.</source>
-        <translation>broker 停止时整理正在替换一个段：旧文件和新文件都在这里。下次启动会完成替换。</translation>
-    </message>
-    <message>
-        <source>The broker stopped while it replaced a segment.</source>
-        <translation>broker 在替换段时停止。</translation>
-    </message>
-    <message>
-        <source>Leave it to the next start.</source>
-        <translation>留给下次启动处理。</translation>
-    </message>
-    <message>
-        <source>Log start behind the log end</source>
-        <translation>日志起点在日志末端之后</translation>
-    </message>
-    <message>
-        <source>log-start-offset-checkpoint names an offset behind the end of the log. A broker deletes all segments of the partition when it starts.</source>
-        <translation>log-start-offset-checkpoint 给出的位移在日志末端之后。broker 启动时会删除该分区的所有段。</translation>
-    </message>
-    <message>
-        <source>Segments were removed, or restored from an older copy, and the checkpoint stayed.</source>
-        <translation>段被移除，或从较旧的副本恢复，而检查点保留未变。</translation>
-    </message>
-    <message>
-        <source>Lower the line of the partition in log-start-offset-checkpoint, or remove it, before a broker starts.</source>
-        <translation>在 broker 启动之前，调低 log-start-offset-checkpoint 中该分区的行，或移除该行。</translation>
-    </message>
-    <message>
-        <source>Log starts inside a batch</source>
-        <translation>日志起点在批次内部</translation>
-    </message>
-    <message>
-        <source>Records were deleted up to an offset inside a batch.</source>
-        <translation>记录被删除到某个批次内部的位移。</translation>
     </message>
     <message>
         <source>The producer snapshot %1 has %2 bytes; the smallest has %3.</source>
@@ -4862,162 +3460,12 @@
         <translation>干净启动不会为此读取日志：它会忘记 %1 个生产者和 %2 个未结束事务。</translation>
     </message>
     <message>
-        <source>As a number</source>
-        <translation>数值</translation>
-    </message>
-    <message>
-        <source>Offset of the record that has it</source>
-        <translation>含有它的记录的位移</translation>
-    </message>
-    <message>
-        <source>Time retention deletes from</source>
-        <translation>按时间保留可删除的起始时间</translation>
-    </message>
-    <message>
-        <source>Ages are judged at</source>
-        <translation>时间判断基准</translation>
-    </message>
-    <message>
-        <source>Segment %1 is dated to the year %2 by the record at offset %3: its timestamp %4 looks like microseconds given as milliseconds (%5).</source>
-        <translation>段 %1 因位移 %3 处的记录被定为 %2 年：其时间戳 %4 像是把微秒当作毫秒（%5）。</translation>
-    </message>
-    <message>
-        <source>Segment %1 is dated to the year %2 by the record at offset %3: its timestamp %4 looks like nanoseconds given as milliseconds (%5).</source>
-        <translation>段 %1 因位移 %3 处的记录被定为 %2 年：其时间戳 %4 像是把纳秒当作毫秒（%5）。</translation>
-    </message>
-    <message>
-        <source>Segment %1 is dated to the future by the record at offset %2: %3.</source>
-        <translation>段 %1 因位移 %2 处的记录被定为未来时间：%3。</translation>
-    </message>
-    <message>
-        <source>Time retention does not delete here; segments roll early.</source>
-        <translation>按时间保留在此不删除；段会提前滚动。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 the broker keeps this segment and every later one until the year %2.</source>
-        <translation>按 retention.ms %1，broker 会把该段及其后的每一段留到 %2 年。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 (default) the broker keeps this segment and every later one until the year %2.</source>
-        <translation>按 retention.ms %1（默认），broker 会把该段及其后的每一段留到 %2 年。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 the broker keeps this segment and every later one until %2.</source>
-        <translation>按 retention.ms %1，broker 会把该段及其后的每一段留到 %2。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 (default) the broker keeps this segment and every later one until %2.</source>
-        <translation>按 retention.ms %1（默认），broker 会把该段及其后的每一段留到 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments are dated to 1970, the first is %1 by the record at offset %2: timestamp %3 looks like seconds given as milliseconds (%4).</source>
-        <translation>
-            <numerusform>%n 个段被定为 1970 年，第一个是 %1，由位移 %2 处的记录所致：时间戳 %3 像是把秒当作毫秒（%4）。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments are older than the retention time, the first is %1: its newest record, offset %2, is of %3.</source>
-        <translation>
-            <numerusform>%n 个段早于保留时间，第一个是 %1：其最新记录（位移 %2）的时间是 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 time retention deletes since %2, so this goes at its next check.</source>
-        <translation>按 retention.ms %1，按时间保留自 %2 起即可删除它，因此下次检查时会删除。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 (default) time retention deletes since %2, so this goes at its next check.</source>
-        <translation>按 retention.ms %1（默认），按时间保留自 %2 起即可删除它，因此下次检查时会删除。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments are older than the retention time and wait behind segment %2; the first is %1, of %3.</source>
-        <translation>
-            <numerusform>%n 个段早于保留时间，在段 %2 之后等待；第一个是 %1，时间是 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Newest time of the segment that is kept</source>
-        <translation>被保留的段的最新时间</translation>
-    </message>
-    <message>
-        <source>Retention deletes from the oldest segment on, and stops at segment %1, whose newest record is of %2.</source>
-        <translation>保留从最旧的段开始删除，停在段 %1，其最新记录的时间是 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments hold no timestamp, the first is %1; retention goes by the modification time of the .log, %2.</source>
-        <translation>
-            <numerusform>%n 个段没有时间戳，第一个是 %1；保留按 .log 的修改时间 %2 进行。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments hold no timestamp, the first is %1; retention goes by the modification time of the .log.</source>
-        <translation>
-            <numerusform>%n 个段没有时间戳，第一个是 %1；保留按 .log 的修改时间进行。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 that is too old since %2: the broker deletes it at its next check.</source>
-        <translation>按 retention.ms %1，它自 %2 起已过旧：broker 会在下次检查时删除它。</translation>
-    </message>
-    <message>
-        <source>With retention.ms %1 (default) that is too old since %2: the broker deletes it at its next check.</source>
-        <translation>按 retention.ms %1（默认），它自 %2 起已过旧：broker 会在下次检查时删除它。</translation>
-    </message>
-    <message>
-        <source>A copy with a new modification time is kept for another %1.</source>
-        <translation>带有新修改时间的副本文件会再保留 %1。</translation>
-    </message>
-    <message>
         <source>Timestamp in the future</source>
         <translation>未来的时间戳</translation>
     </message>
     <message>
-        <source>Time retention deletes from the oldest segment on and stops at the first whose newest record is not old enough. One record dated to the future keeps its segment and every later one on the disk. It also makes segments roll early.</source>
-        <translation>按时间保留从最旧的段开始删除，停在第一个最新记录不够旧的段。一条时间在未来的记录会使其段及其后的每一段留在磁盘上，还会使段提前滚动。</translation>
-    </message>
-    <message>
-        <source>A producer with a wrong clock, or one that gives microseconds or nanoseconds as milliseconds. Brokers before 4.0 accept that by default.</source>
-        <translation>生产者时钟错误，或把微秒、纳秒当作毫秒给出。4.0 之前的 broker 默认接受。</translation>
-    </message>
-    <message>
-        <source>Set retention.bytes for a while, or delete the records up to the end of the segment with kafka-delete-records; the file itself is sound.</source>
-        <translation>暂时设置 retention.bytes，或用 kafka-delete-records 删除到该段末尾为止的记录；文件本身完好。</translation>
-    </message>
-    <message>
-        <source>The records that are deleted so.</source>
-        <translation>由此被删除的记录。</translation>
-    </message>
-    <message>
-        <source>Older than the retention time</source>
-        <translation>早于保留时间</translation>
-    </message>
-    <message>
-        <source>Time retention goes by the timestamps of the records, not by when they arrived. A segment whose newest record is older than retention.ms is deleted at the next check, if no earlier segment is kept.</source>
-        <translation>按时间保留依据记录的时间戳，而不是到达时间。若没有更早的段被保留，最新记录早于 retention.ms 的段会在下次检查时删除。</translation>
-    </message>
-    <message>
-        <source>Old data, a replay with the old timestamps, or a client that gives seconds as milliseconds.</source>
-        <translation>旧数据、带旧时间戳的重放，或客户端把秒当作毫秒给出。</translation>
-    </message>
-    <message>
-        <source>To keep the records, raise retention.ms before a broker starts here.</source>
-        <translation>要保留这些记录，请在 broker 于此启动之前调高 retention.ms。</translation>
-    </message>
-    <message>
         <source>Records without timestamps</source>
         <translation>没有时间戳的记录</translation>
-    </message>
-    <message>
-        <source>No record of the segment has a timestamp, so time retention goes by the modification time of its .log. A plain copy puts the deletion off; a restore with old times brings it on.</source>
-        <translation>该段的记录都没有时间戳，因此按时间保留依据其 .log 的修改时间。普通复制会推迟删除；带旧时间的还原会使删除提前。</translation>
-    </message>
-    <message>
-        <source>Data of 0.9 and older, or a client that sends -1.</source>
-        <translation>0.9 及更旧版本的数据，或发送 -1 的客户端。</translation>
-    </message>
-    <message>
-        <source>Keep the modification time of the file whenever it is copied.</source>
-        <translation>每次复制文件时都保留其修改时间。</translation>
     </message>
     <message>
         <source>The transaction index of segment %1 has %2 bytes, which is %3 more than whole entries of 34 bytes take.</source>
@@ -6272,40 +4720,8 @@
         </translation>
     </message>
     <message>
-        <source>The partition has one segment, and that is empty. A broker goes on at its base offset.</source>
-        <translation>该分区只有一个段，且为空。broker 会从其起始位移继续写入。</translation>
-    </message>
-    <message>
-        <source>Records before the log start are deleted for readers, though they share a batch with others and stay in the file. A replica may begin at such an offset too.</source>
-        <translation>日志起始位移之前的记录对读取者而言已删除，但它们与其他记录同在一个批次中，因此仍留在文件里。副本也可能从这样的位移开始。</translation>
-    </message>
-    <message>
-        <source>Records of an earlier segment are newer than those behind it.</source>
-        <translation>较早的段中有些记录比其后的记录更新。</translation>
-    </message>
-    <message>
         <source>To delete the records sooner, use kafka-delete-records or retention.bytes.</source>
         <translation>要更早删除这些记录，请使用 kafka-delete-records 或 retention.bytes。</translation>
-    </message>
-    <message>
-        <source>Normal: segment %1 keeps records of %2, older than the retention time, because its newest record, offset %3, is of %4.</source>
-        <translation>正常：段 %1 保留着 %2 的记录，它们早于保留时间，因为其最新的记录（位移 %3）的时间为 %4。</translation>
-    </message>
-    <message>
-        <source>Oldest batch of the segment is of</source>
-        <translation>段中最旧批次的时间</translation>
-    </message>
-    <message>
-        <source>Retention deletes whole segments. This is the active one: it holds %1, and rolls at %2 (segment.bytes) or when segment.ms has passed.</source>
-        <translation>保留只删除整个段。这是活动段：现有 %1，达到 %2（segment.bytes）或超过 segment.ms 时滚动。</translation>
-    </message>
-    <message>
-        <source>Retention deletes whole segments: with retention.ms %1 this one goes from %2 on.</source>
-        <translation>保留只删除整个段：retention.ms 为 %1 时，该段从 %2 起可被删除。</translation>
-    </message>
-    <message>
-        <source>Retention deletes whole segments: with retention.ms %1 (default) this one goes from %2 on.</source>
-        <translation>保留只删除整个段：retention.ms 为 %1（默认值）时，该段从 %2 起可被删除。</translation>
     </message>
     <message>
         <source>No copy can be written: %1.</source>
@@ -6680,10 +5096,6 @@
     <message>
         <source>%1 has damage: %2 bytes without a batch, %3 batches with a wrong checksum, %4 out of order.</source>
         <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
-    </message>
-    <message>
-        <source>Split the file between batches into segments named by their first offsets.</source>
-        <translation>在批次之间把文件拆分为以第一个位移命名的段。</translation>
     </message>
     <message>
         <source>This is normal, so there is nothing to repair.</source>
@@ -8050,6 +6462,1442 @@
     <message>
         <source>If the partition had data, restore it before startup.</source>
         <translation>如果该分区原有数据，在启动前恢复。</translation>
+    </message>
+    <message>
+        <source>Record count in the header</source>
+        <translation>批次头中的记录数</translation>
+    </message>
+    <message>
+        <source>Earliest delete horizon</source>
+        <translation>最早的删除期限</translation>
+    </message>
+    <message>
+        <source>Latest delete horizon</source>
+        <translation>最晚的删除期限</translation>
+    </message>
+    <message>
+        <source>A bug in the producer&apos;s client library.</source>
+        <translation>生产者客户端库存在缺陷。</translation>
+    </message>
+    <message>
+        <source>The broker serves the batch without decoding it. Consumers can fail on it, and so can the log cleaner in a compacted topic.</source>
+        <translation>broker 不解码就发出该批次。消费者读到它时可能报错，压实主题的日志清理器也是如此。</translation>
+    </message>
+    <message>
+        <source>The broker serves the batch unchanged, so consumers can see wrong or duplicate offsets.</source>
+        <translation>broker 会原样发出该批次，消费者可能看到错误或重复的偏移量。</translation>
+    </message>
+    <message>
+        <source>The stored batches cannot be repaired. Fix or upgrade the client that wrote them.</source>
+        <translation>已存储的批次无法修复。请修正或升级写入这些批次的客户端。</translation>
+    </message>
+    <message>
+        <source>Invalid last offset delta</source>
+        <translation>最后偏移量增量无效</translation>
+    </message>
+    <message>
+        <source>The last offset delta determines how many offsets a batch occupies. If it is negative or too small for the record count, different records share an offset.</source>
+        <translation>最后偏移量增量决定批次占用多少个偏移量。若它为负数或相对于记录数过小，不同的记录就会共用同一个偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid last offset delta in %n batches of segment {segment}, the first at position {position}: {lastOffsetDelta} with a record count of {recordsCount}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的最后偏移量增量无效（始于物理位置 {position}）：增量为 {lastOffsetDelta}，记录数为 {recordsCount}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A third-party client wrote to a broker older than Kafka 1.1. Newer brokers reject such batches.</source>
+        <translation>第三方客户端向 Kafka 1.1 之前的 broker 写入了数据。较新的 broker 会拒绝这样的批次。</translation>
+    </message>
+    <message>
+        <source>Empty batch</source>
+        <translation>空批次</translation>
+    </message>
+    <message>
+        <source>Log compaction keeps the header of an emptied batch to preserve a producer&apos;s last sequence number or the last offset. Clients must skip it, but some old clients get stuck.</source>
+        <translation>日志压实会保留已清空批次的批次头，以保存生产者的最后序列号或最后的偏移量。客户端应当跳过它，但部分旧客户端会卡住。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: log compaction left %n empty batches in segment {segment}, the first at position {position}.</source>
+        <translation>
+            <numerusform>正常：日志压实在日志段 {segment} 中留下了 %n 个空批次（始于物理位置 {position}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction.</source>
+        <translation>日志压实。</translation>
+    </message>
+    <message>
+        <source>Brokers and current clients skip empty batches.</source>
+        <translation>broker 和较新的客户端会跳过空批次。</translation>
+    </message>
+    <message>
+        <source>Unknown batch attributes</source>
+        <translation>未知的批次属性</translation>
+    </message>
+    <message>
+        <source>The batch sets attribute bits that no known Kafka version defines. The CRC covers them, so they were written that way. Consumers ignore them.</source>
+        <translation>批次设置了已知 Kafka 版本均未定义的属性位。这些位在 CRC 的校验范围内，说明写入时就是如此。消费者会忽略它们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown attribute bits in %n batches of segment {segment}, the first at position {position}: the attributes field is {attributes}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次含有未知的属性位（始于物理位置 {position}）：属性字段为 {attributes}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A newer message format or a third-party client.</source>
+        <translation>更新的消息格式，或第三方客户端。</translation>
+    </message>
+    <message>
+        <source>Brokers and clients use only the lowest seven bits.</source>
+        <translation>broker 和客户端只使用最低的七位。</translation>
+    </message>
+    <message>
+        <source>Log compaction marks a batch with the time after which its tombstones or its transaction marker may be removed. This time is stored in the base timestamp field.</source>
+        <translation>日志压实会在批次上标记一个时间，此后即可移除其中的墓碑记录或事务标记。该时间存放在起始时间戳字段中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: %n batches in segment {segment} have delete horizons from {firstDeleteHorizon} to {lastDeleteHorizon}.</source>
+        <translation>
+            <numerusform>正常：日志段 {segment} 中有 %n 个批次带有删除期限，范围为 {firstDeleteHorizon} 至 {lastDeleteHorizon}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction in Kafka 3.1 or later.</source>
+        <translation>Kafka 3.1 或更高版本的日志压实。</translation>
+    </message>
+    <message>
+        <source>The first compaction after the delete horizon removes the tombstones or the transaction marker.</source>
+        <translation>删除期限之后的第一次日志压实会移除墓碑记录或事务标记。</translation>
+    </message>
+    <message>
+        <source>Undecodable records</source>
+        <translation>记录无法解码</translation>
+    </message>
+    <message>
+        <source>The CRC is valid, so the batch is stored as it was written, but its records cannot be decoded. Consumers fail on it, and the log cleaner marks the partition as uncleanable.</source>
+        <translation>CRC 有效，说明批次与写入时一致，但其中的记录无法解码。消费者读到它时会报错，日志清理器会将该分区标记为不可清理。</translation>
+    </message>
+    <message>
+        <source>Compression codec</source>
+        <translation>压缩算法</translation>
+    </message>
+    <message numerus="yes">
+        <source>Records cannot be decoded in %n batches of segment {segment}, the first at position {position}, although the CRC is valid.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 有效，但记录无法解码（始于物理位置 {position}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A compression bug in the client, or memory corruption before the CRC was computed.</source>
+        <translation>客户端的压缩实现存在缺陷，或计算 CRC 之前内存已损坏。</translation>
+    </message>
+    <message>
+        <source>Make consumers seek past the batch, or remove it.</source>
+        <translation>让消费者通过 seek 跳过该批次，或将其移除。</translation>
+    </message>
+    <message>
+        <source>Wrong record count</source>
+        <translation>记录数错误</translation>
+    </message>
+    <message>
+        <source>Consumers compare the record count in the batch header with the records they decode. If the two differ, they fail on the batch.</source>
+        <translation>消费者会将批次头中的记录数与解码出的记录比较，两者不一致时会报错。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong record count in %n batches of segment {segment}, the first at position {position}: the header declares {recordsCount}, which does not match the content.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的记录数错误（始于物理位置 {position}）：批次头声明为 {recordsCount}，与实际内容不符。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Make consumers seek past the batch.</source>
+        <translation>让消费者通过 seek 跳过该批次。</translation>
+    </message>
+    <message>
+        <source>Invalid record offsets</source>
+        <translation>记录偏移量无效</translation>
+    </message>
+    <message>
+        <source>Record offsets must increase and stay within the offset range of their batch. Otherwise consumers see offsets that repeat or go back.</source>
+        <translation>记录的偏移量必须递增，且不得超出所在批次的偏移量范围；否则消费者会看到重复或回退的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Record offsets are out of order or out of range in %n batches of segment {segment}, the first at position {position}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的记录偏移量乱序或越界（始于物理位置 {position}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Invalid inner offsets in a compressed message</source>
+        <translation>压缩消息的内部偏移量无效</translation>
+    </message>
+    <message>
+        <source>In message formats v0 and v1, a compressed wrapper message numbers its inner messages. Consumers compute offsets from these numbers, so wrong numbers give wrong offsets.</source>
+        <translation>在 v0 和 v1 消息格式中，压缩的外层消息会为内部消息编号。消费者据此计算偏移量，编号错误会导致偏移量错误。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid inner offsets in %n batches of segment {segment}, the first at position {position}: {first} to {last} in a compressed message with offset {wrapper}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的内部偏移量无效（始于物理位置 {position}）：偏移量为 {wrapper} 的压缩消息，其内部偏移量为 {first} 至 {last}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bug in a client, or in a broker older than Kafka 0.10.</source>
+        <translation>客户端或 Kafka 0.10 之前的 broker 存在缺陷。</translation>
+    </message>
+    <message>
+        <source>Wrong max timestamp</source>
+        <translation>最大时间戳错误</translation>
+    </message>
+    <message>
+        <source>A batch header stores the largest timestamp of its records. Time-based retention and timestamp lookups rely on this value without verifying it.</source>
+        <translation>批次头中存有其记录的最大时间戳。基于时间的保留策略和按时间戳查找都依赖该值，且不做校验。</translation>
+    </message>
+    <message>
+        <source>Max timestamp in the header</source>
+        <translation>批次头中的最大时间戳</translation>
+    </message>
+    <message>
+        <source>Max timestamp of the records</source>
+        <translation>记录的最大时间戳</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong max timestamp in %n batches of segment {segment}, the first at position {position}: {maxTimestamp} in the header, {recordsMaxTimestamp} in the records.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的最大时间戳错误（始于物理位置 {position}）：批次头中为 {maxTimestamp}，记录中为 {recordsMaxTimestamp}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Time-based retention and timestamp lookups use the value in the header.</source>
+        <translation>基于时间的保留策略和按时间戳查找使用的是批次头中的值。</translation>
+    </message>
+    <message>
+        <source>A record with a null value marks its key as deleted. Log compaction keeps it for delete.retention.ms so that consumers can see the deletion. Since Kafka 3.1, the first compaction stores that deadline in the batch as the delete horizon.</source>
+        <translation>值为 null 的记录表示其键已被删除。日志压实会将其保留 delete.retention.ms，以便消费者看到这次删除。自 Kafka 3.1 起，第一次压实会把这一期限作为删除期限写入批次。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: segment {segment} contains %n tombstones ({withHorizon} with a delete horizon).</source>
+        <translation>
+            <numerusform>正常：日志段 {segment} 中有 %n 条墓碑记录（{withHorizon} 条带有删除期限）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A tombstone survives its first compaction. A later compaction removes it once delete.retention.ms has passed.</source>
+        <translation>墓碑记录在第一次日志压实时会保留，超过 delete.retention.ms 后由之后的压实移除。</translation>
+    </message>
+    <message>
+        <source>Batch too large to check</source>
+        <translation>批次过大，无法检查</translation>
+    </message>
+    <message>
+        <source>The decompressed batch is larger than Seglens reads at once, so its records were not checked.</source>
+        <translation>该批次解压后超出 Seglens 一次可读取的大小，因此未检查其中的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Records were not checked in %n batches of segment {segment}, the first at position {position}: the decompressed size exceeds {limit}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的记录未经检查（始于物理位置 {position}）：解压后的大小超过 {limit}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker does not limit the decompressed size of a batch.</source>
+        <translation>broker 不限制批次解压后的大小。</translation>
+    </message>
+    <message>
+        <source>Rebuild leader-epoch-checkpoint from the leader epochs of the batches.</source>
+        <translation>根据批次中的 Leader Epoch 重建 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Entries for leader epochs without any batch.</source>
+        <translation>没有任何批次的 Leader Epoch 的条目。</translation>
+    </message>
+    <message>
+        <source>After a leader change, replicas can truncate to the wrong offset and diverge.</source>
+        <translation>leader 切换后，副本可能截断到错误的偏移量，导致数据不一致。</translation>
+    </message>
+    <message>
+        <source>Out-of-order leader epochs</source>
+        <translation>Leader Epoch 乱序</translation>
+    </message>
+    <message>
+        <source>Leader epochs never decrease along a log. Here, records of an older leader follow those of a newer one, so replicas that compare epochs can truncate to the wrong offset.</source>
+        <translation>日志中的 Leader Epoch 不会减小。此处旧 leader 的记录出现在新 leader 的记录之后，副本比较 Epoch 时可能截断到错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The leader epoch decreases %n times in segment {segment}, first at offset {offset}: epoch {leaderEpoch} follows epoch {leaderEpochBefore} (offset {offsetBefore}).</source>
+        <translation>
+            <numerusform>日志段 {segment} 中的 Leader Epoch 回退了 %n 次，首次在偏移量 {offset}：Epoch {leaderEpoch} 出现在 Epoch {leaderEpochBefore}（偏移量 {offsetBefore}）之后。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mixed files from two replicas, segments restored from a backup, or a bit flip.</source>
+        <translation>混用了两个副本的文件、从备份还原了日志段，或发生位翻转。</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a healthy replica.</source>
+        <translation>从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>Records that exist only on this replica.</source>
+        <translation>仅存在于此副本上的记录。</translation>
+    </message>
+    <message>
+        <source>Implausible leader epoch</source>
+        <translation>Leader Epoch 异常</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover the leader epoch of a batch. Log recovery copies a corrupt value into leader-epoch-checkpoint, and the replica then reports an epoch that never existed.</source>
+        <translation>批次的 Leader Epoch 不在 CRC 的校验范围内。日志恢复会把损坏的值写入 leader-epoch-checkpoint，之后副本会报告一个从未存在过的 Epoch。</translation>
+    </message>
+    <message>
+        <source>Nearest known leader epoch</source>
+        <translation>最邻近的已知 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment {segment}: the nearest known epoch is {neighbourEpoch}.</source>
+        <translation>日志段 {segment} 物理位置 {batchPosition} 处的 Leader Epoch {leaderEpoch} 异常：最邻近的已知 Epoch 为 {neighbourEpoch}。</translation>
+    </message>
+    <message>
+        <source>A bit flip in the batch header.</source>
+        <translation>批次头中发生位翻转。</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover this field, so the broker uses the wrong value.</source>
+        <translation>该字段不在 CRC 的校验范围内，因此 broker 会使用错误的值。</translation>
+    </message>
+    <message>
+        <source>Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.</source>
+        <translation>将该字段改为相邻批次的 Epoch，并重建 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Malformed leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 格式错误</translation>
+    </message>
+    <message>
+        <source>The broker reads leader-epoch-checkpoint when it loads the partition. A parse error takes the whole log dir offline or makes startup fail.</source>
+        <translation>broker 加载分区时会读取 leader-epoch-checkpoint。解析出错会使整个日志目录离线，或导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>Malformed line {line} in leader-epoch-checkpoint: {reason}</source>
+        <translation>leader-epoch-checkpoint 第 {line} 行格式错误：{reason}</translation>
+    </message>
+    <message>
+        <source>A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit.</source>
+        <translation>断电（Kafka 3.7 不会对此文件刷盘）、磁盘已满，或手动编辑。</translation>
+    </message>
+    <message>
+        <source>Leader epochs and start offsets must not be negative. The broker rejects such an entry and fails to start.</source>
+        <translation>Leader Epoch 和起始偏移量不能为负数。broker 会拒绝这样的条目，导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n negative entries in leader-epoch-checkpoint, starting with epoch {epoch}, start offset {start}.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 中有 %n 个负数条目，第一个为 Epoch {epoch}、起始偏移量 {start}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Out-of-order entries in leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 条目乱序</translation>
+    </message>
+    <message>
+        <source>Leader epochs and their start offsets must both increase. The broker drops entries that conflict with a later one.</source>
+        <translation>Leader Epoch 及其起始偏移量都必须递增。broker 会丢弃与后面条目冲突的条目。</translation>
+    </message>
+    <message>
+        <source>Batches that contradict the remaining entries</source>
+        <translation>与剩余条目矛盾的批次数</translation>
+    </message>
+    <message>
+        <source>Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.</source>
+        <translation>leader-epoch-checkpoint 条目乱序：broker 会保留 {entries} 个条目中的 {kept} 个。</translation>
+    </message>
+    <message>
+        <source>The broker stopped between truncating the log and writing this file.</source>
+        <translation>broker 在截断日志之后、写入此文件之前停止。</translation>
+    </message>
+    <message>
+        <source>Rewrite the file without the conflicting entries.</source>
+        <translation>重写该文件，去掉冲突的条目。</translation>
+    </message>
+    <message>
+        <source>Rewrite the file without the conflicting entries, then run the check again.</source>
+        <translation>重写该文件，去掉冲突的条目，然后重新检查。</translation>
+    </message>
+    <message>
+        <source>Leader epoch at or beyond the log end offset</source>
+        <translation>Leader Epoch 不早于日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>An entry in leader-epoch-checkpoint starts at or beyond the log end offset. The broker drops it when it loads the partition.</source>
+        <translation>leader-epoch-checkpoint 中某个条目的起始偏移量不小于日志末端偏移量。broker 加载分区时会将其丢弃。</translation>
+    </message>
+    <message>
+        <source>Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.</source>
+        <translation>Leader Epoch {epoch} 从偏移量 {start} 开始，大于日志末端偏移量 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The replica became leader and received no records, or the log was truncated.</source>
+        <translation>副本成为 leader 后没有收到记录，或日志被截断。</translation>
+    </message>
+    <message>
+        <source>Remove the entry, or let the broker drop it at startup.</source>
+        <translation>删除该条目，或交由 broker 在启动时丢弃。</translation>
+    </message>
+    <message>
+        <source>Normal: leader epoch {epoch} starts at the log end offset {logEnd} and has no records.</source>
+        <translation>正常：Leader Epoch {epoch} 从日志末端偏移量 {logEnd} 开始，其中没有记录。</translation>
+    </message>
+    <message>
+        <source>Leader epoch below the log start offset</source>
+        <translation>Leader Epoch 早于日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>The first entry in leader-epoch-checkpoint starts below the log start offset. This is harmless, and the broker adjusts the entry itself.</source>
+        <translation>leader-epoch-checkpoint 第一个条目的起始偏移量小于日志起始偏移量。这没有危害，broker 会自行调整该条目。</translation>
+    </message>
+    <message>
+        <source>Normal: leader epoch {epoch} starts at offset {start}, below the log start offset {logStart}.</source>
+        <translation>正常：Leader Epoch {epoch} 从偏移量 {start} 开始，小于日志起始偏移量 {logStart}。</translation>
+    </message>
+    <message>
+        <source>Missing or empty leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 缺失或为空</translation>
+    </message>
+    <message>
+        <source>The batches have leader epochs, but leader-epoch-checkpoint lists none. The broker restores them only for segments that it recovers. Without them, a follower truncates to its high watermark and can diverge from the leader.</source>
+        <translation>批次带有 Leader Epoch，但 leader-epoch-checkpoint 中没有任何条目。broker 只会为执行日志恢复的日志段补回条目。缺少这些条目时，follower 会截断到高水位，可能与 leader 不一致。</translation>
+    </message>
+    <message>
+        <source>Latest leader epoch in the log</source>
+        <translation>日志中最新的 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.</source>
+        <translation>leader-epoch-checkpoint 缺失，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
+    </message>
+    <message>
+        <source>The file was deleted or emptied manually, or the message format was downgraded.</source>
+        <translation>文件被手动删除或清空，或消息格式曾被降级。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.</source>
+        <translation>leader-epoch-checkpoint 中没有条目，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint does not match the log</source>
+        <translation>leader-epoch-checkpoint 与日志不一致</translation>
+    </message>
+    <message>
+        <source>The file records the start offset of each leader epoch, and replicas use it to decide where to truncate. Its entries differ from the epochs stored in the batches.</source>
+        <translation>该文件记录每个 Leader Epoch 的起始偏移量，副本据此决定截断位置。其中的条目与批次中存储的 Epoch 不一致。</translation>
+    </message>
+    <message numerus="yes">
+        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, {epoch} in the file.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致，第一个位于偏移量 {offset}：批次中的 Epoch 为 {leaderEpoch}，文件中为 {epoch}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mixed files from two replicas, or a corrupt file.</source>
+        <translation>混用了两个副本的文件，或文件损坏。</translation>
+    </message>
+    <message numerus="yes">
+        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, no entry for that offset in the file.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致，第一个位于偏移量 {offset}：批次中的 Epoch 为 {leaderEpoch}，文件中没有涵盖该偏移量的条目。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Position of the batch</source>
+        <translation>批次的物理位置</translation>
+    </message>
+    <message>
+        <source>Previous leader epoch</source>
+        <translation>前一个 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>First corrupt position</source>
+        <translation>首个损坏位置</translation>
+    </message>
+    <message>
+        <source>Corrupt bytes</source>
+        <translation>损坏的字节数</translation>
+    </message>
+    <message>
+        <source>Expected offset</source>
+        <translation>预期偏移量</translation>
+    </message>
+    <message>
+        <source>Position of the next valid batch</source>
+        <translation>下一个有效批次的物理位置</translation>
+    </message>
+    <message>
+        <source>Base offset of the next valid batch</source>
+        <translation>下一个有效批次的起始偏移量</translation>
+    </message>
+    <message>
+        <source>Missing offsets (at least)</source>
+        <translation>缺失的偏移量数（至少）</translation>
+    </message>
+    <message>
+        <source>Stored batch length</source>
+        <translation>存储的批次长度</translation>
+    </message>
+    <message>
+        <source>Length that matches the CRC</source>
+        <translation>与 CRC 匹配的长度</translation>
+    </message>
+    <message>
+        <source>Truncate the segment after its last valid batch and rebuild its indexes.</source>
+        <translation>在最后一个有效批次之后截断日志段，并重建其索引。</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a healthy replica. If there is none, remove only the corrupt bytes and keep the batches after them.</source>
+        <translation>从健康的副本恢复该分区。若没有健康的副本，则只移除损坏的字节，保留其后的批次。</translation>
+    </message>
+    <message>
+        <source>The records in the corrupt bytes. They leave an offset gap.</source>
+        <translation>损坏字节中的记录，会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>Consumers and followers cannot read past this position.</source>
+        <translation>消费者和 follower 无法越过此位置继续读取。</translation>
+    </message>
+    <message>
+        <source>Consumers and followers cannot read past this position. If log recovery covers this segment, it discards everything from here on.</source>
+        <translation>消费者和 follower 无法越过此位置继续读取。若日志恢复涉及此日志段，此位置之后的数据都会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise they stay, and consumers cannot read past them.</source>
+        <translation>只有在非正常关闭之后，日志恢复才会截断这些字节；否则它们会保留，消费者无法越过它们继续读取。</translation>
+    </message>
+    <message>
+        <source>Corrupt batch length at position {from} of segment {segment}: {lengthField} instead of {rightLength}. The records are intact.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度损坏：应为 {rightLength}，实际为 {lengthField}。记录完好。</translation>
+    </message>
+    <message>
+        <source>Set the length field to {rightLength}, which matches the CRC.</source>
+        <translation>将长度字段改为与 CRC 匹配的 {rightLength}。</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch</source>
+        <translation>最后一个批次不完整</translation>
+    </message>
+    <message>
+        <source>The last batch of a segment was only partly written. Log recovery truncates it. Without recovery it stays, and consumers cannot read past it.</source>
+        <translation>日志段的最后一个批次只写入了一部分。日志恢复会将其截断；若不执行日志恢复，它会保留，消费者无法越过它继续读取。</translation>
+    </message>
+    <message>
+        <source>Declared batch size</source>
+        <translation>声明的批次大小</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.</source>
+        <translation>日志段 {segment} 的最后一个批次不完整：{declared} 字节中只写入了 {written} 字节。</translation>
+    </message>
+    <message>
+        <source>A crash or power failure during a write, a full disk, or an incomplete copy.</source>
+        <translation>写入时崩溃或断电、磁盘已满，或复制不完整。</translation>
+    </message>
+    <message>
+        <source>Truncate the incomplete batch and rebuild the indexes of the segment.</source>
+        <translation>截断不完整的批次，并重建该日志段的索引。</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch in segment {segment}: only {bytes} at position {from}, less than a batch header.</source>
+        <translation>日志段 {segment} 的最后一个批次不完整：物理位置 {from} 处只有 {bytes}，不足一个批次头。</translation>
+    </message>
+    <message>
+        <source>The broker appends new batches after the incomplete one, where consumers cannot read them.</source>
+        <translation>broker 会在不完整的批次之后追加新批次，消费者无法读到这些批次。</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a healthy replica, because offsets are missing before the next segment.</source>
+        <translation>下一个日志段之前有偏移量缺失，请从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>The missing records, unless another replica has them.</source>
+        <translation>缺失的记录（除非其他副本中还有）。</translation>
+    </message>
+    <message>
+        <source>Segment ends in zeros</source>
+        <translation>日志段末尾为零</translation>
+    </message>
+    <message>
+        <source>Zeros follow the last batch. Log recovery truncates them. In the active segment after a clean shutdown, the broker reads them as a batch of size 0 and fails to start.</source>
+        <translation>最后一个批次之后全是零，日志恢复会将其截断。若出现在正常关闭后的活跃段中，broker 会将其当作大小为 0 的批次，导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} ends in {bytes} of zeros, starting at position {from}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 全为零。</translation>
+    </message>
+    <message>
+        <source>log.preallocate, or a power failure before the file system wrote the data.</source>
+        <translation>启用了 log.preallocate，或文件系统写入数据之前断电。</translation>
+    </message>
+    <message>
+        <source>Zeros inside a segment</source>
+        <translation>日志段中间出现零</translation>
+    </message>
+    <message>
+        <source>A range of the segment is zero-filled, and valid batches follow it. Consumers and followers cannot read past the zeros. Log recovery truncates the log there and discards everything after them.</source>
+        <translation>日志段中有一段被零填充，其后仍有有效批次。消费者和 follower 无法越过这些零继续读取。日志恢复会在此处截断，并丢弃其后的全部数据。</translation>
+    </message>
+    <message>
+        <source>Position of the zeros</source>
+        <translation>零的起始物理位置</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.</source>
+        <translation>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，该处的记录已丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，%n 条记录已丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>The content of a batch does not match its CRC. The broker serves it unchecked, and consumers fail on it. Log recovery truncates the log at this batch.</source>
+        <translation>批次内容与其 CRC 不匹配。broker 不经校验就将其发出，消费者读到时会报错。日志恢复会在此批次处截断日志。</translation>
+    </message>
+    <message>
+        <source>Batch size</source>
+        <translation>批次大小</translation>
+    </message>
+    <message>
+        <source>Position of a possible bit flip</source>
+        <translation>可能发生位翻转的物理位置</translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配（始于物理位置 {position}）：存储值 {storedCrc}，计算值 {computedCrc}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in memory, on disk or on the network, or a partly overwritten file.</source>
+        <translation>内存、磁盘或网络中发生位翻转，或文件被部分覆盖。</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a healthy replica. If there is none, remove only the corrupt batches.</source>
+        <translation>从健康的副本恢复该分区。若没有健康的副本，则只移除损坏的批次。</translation>
+    </message>
+    <message>
+        <source>The records of the removed batches. They leave an offset gap.</source>
+        <translation>被移除批次中的记录，会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>Corrupt batch header</source>
+        <translation>批次头损坏</translation>
+    </message>
+    <message>
+        <source>The length field of a batch locates the next batch. If it is wrong, the broker cannot find the valid batches that follow, and log recovery truncates them.</source>
+        <translation>批次的长度字段用于定位下一个批次。该字段出错时，broker 找不到其后的有效批次，日志恢复会将它们截断。</translation>
+    </message>
+    <message>
+        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: too small for a batch. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：小于批次的最小长度。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Corrupt bytes in a batch header.</source>
+        <translation>批次头中有字节损坏。</translation>
+    </message>
+    <message>
+        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的数据无法读取。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Batch length too large</source>
+        <translation>批次长度过大</translation>
+    </message>
+    <message>
+        <source>A length that points past the end of the file looks like an incomplete last batch to the broker. Log recovery truncates the log there, including any valid batches that follow.</source>
+        <translation>长度超出文件末尾时，broker 会将其视为不完整的最后一个批次。日志恢复会在此处截断，其后的有效批次也会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: past the end of the file. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：超出文件末尾。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Invalid magic byte</source>
+        <translation>magic 字节无效</translation>
+    </message>
+    <message>
+        <source>The magic byte identifies the message format of a batch, and the CRC does not cover it. Clients reject a batch with a wrong magic byte.</source>
+        <translation>magic 字节标识批次的消息格式，不在 CRC 的校验范围内。客户端会拒绝 magic 字节错误的批次。</translation>
+    </message>
+    <message>
+        <source>Stored magic</source>
+        <translation>存储的 magic</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid magic byte in %n batches of segment {segment}, the first at position {position}: {magic} instead of 2. The records are intact.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 magic 字节无效（始于物理位置 {position}）：应为 2，实际为 {magic}。记录完好。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in the magic byte.</source>
+        <translation>magic 字节发生位翻转。</translation>
+    </message>
+    <message>
+        <source>The broker serves the batch, and clients reject it.</source>
+        <translation>broker 会发出该批次，客户端会拒绝它。</translation>
+    </message>
+    <message>
+        <source>Set the magic byte to 2, which matches the CRC.</source>
+        <translation>将 magic 字节改为与 CRC 匹配的 2。</translation>
+    </message>
+    <message>
+        <source>Corrupt base offset or leader epoch</source>
+        <translation>起始偏移量或 Leader Epoch 损坏</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover the base offset and leader epoch of a batch. This batch has a valid CRC, but one of these fields contradicts the adjacent batches.</source>
+        <translation>批次的起始偏移量和 Leader Epoch 不在 CRC 的校验范围内。此批次的 CRC 有效，但其中一个字段与相邻批次矛盾。</translation>
+    </message>
+    <message>
+        <source>Expected base offset</source>
+        <translation>预期的起始偏移量</translation>
+    </message>
+    <message>
+        <source>Next leader epoch</source>
+        <translation>后一个 Leader Epoch</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: base offset {baseOffset} instead of {expectedBaseOffset}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：起始偏移量应为 {expectedBaseOffset}，实际为 {baseOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in the first 16 bytes of the batch.</source>
+        <translation>批次的前 16 个字节中发生位翻转。</translation>
+    </message>
+    <message>
+        <source>Set the field to the value that fits the adjacent batches.</source>
+        <translation>将该字段改为与相邻批次一致的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：Leader Epoch 为 {leaderEpoch}，而前后分别为 {leaderEpochBefore} 和 {leaderEpochAfter}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment ends in unreadable data</source>
+        <translation>日志段末尾的数据无法读取</translation>
+    </message>
+    <message>
+        <source>The bytes after the last valid batch cannot be parsed. Any batches that were stored there are lost. Log recovery truncates the log at this position.</source>
+        <translation>最后一个有效批次之后的字节无法解析，原先存放在该处的批次已丢失。日志恢复会在此位置截断日志。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 无法读取。</translation>
+    </message>
+    <message>
+        <source>The end of the file was overwritten, or contains blocks of another file.</source>
+        <translation>文件末尾被覆盖，或混入了其他文件的数据块。</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a healthy replica. If there is none, truncate the segment after its last valid batch.</source>
+        <translation>从健康的副本恢复该分区。若没有健康的副本，则在最后一个有效批次之后截断日志段。</translation>
+    </message>
+    <message>
+        <source>Any records in the unreadable bytes.</source>
+        <translation>无法读取的字节中可能包含的记录。</translation>
+    </message>
+    <message>
+        <source>Segment larger than 2 GiB</source>
+        <translation>日志段超过 2 GiB</translation>
+    </message>
+    <message>
+        <source>Positions in a segment are 32-bit integers. The broker cannot open a .log file larger than 2147483647 bytes and fails to start.</source>
+        <translation>日志段中的物理位置是 32 位整数。broker 无法打开超过 2147483647 字节的 .log 文件，会启动失败。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.</source>
+        <translation>日志段 {segment} 过大，broker 无法打开：{logSize}，上限为 2147483647 字节。</translation>
+    </message>
+    <message>
+        <source>Segment files were concatenated manually.</source>
+        <translation>日志段文件被手动拼接。</translation>
+    </message>
+    <message>
+        <source>Split the file at batch boundaries into segments named after their base offsets.</source>
+        <translation>在批次边界处将文件拆分为多个日志段，并以各自的起始偏移量命名。</translation>
+    </message>
+    <message>
+        <source>Segment larger than segment.bytes</source>
+        <translation>日志段超过 segment.bytes</translation>
+    </message>
+    <message>
+        <source>The segment exceeds segment.bytes by more than one batch. This is valid: the setting was higher when it was written, or log compaction merged segments.</source>
+        <translation>日志段超出 segment.bytes 一个批次以上。这是合法的：写入时该配置更大，或日志压实合并了日志段。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} ({logSize}) is larger than segment.bytes ({segmentBytes}).</source>
+        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes（{segmentBytes}）。</translation>
+    </message>
+    <message>
+        <source>segment.bytes was higher when the segment was written.</source>
+        <translation>写入该日志段时 segment.bytes 的值更大。</translation>
+    </message>
+    <message>
+        <source>The broker reads segments of up to 2147483647 bytes.</source>
+        <translation>broker 可以读取不超过 2147483647 字节的日志段。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} ({logSize}) is larger than the default segment.bytes ({segmentBytes}).</source>
+        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes 的默认值（{segmentBytes}）。</translation>
+    </message>
+    <message>
+        <source>Mixed message formats</source>
+        <translation>消息格式混用</translation>
+    </message>
+    <message>
+        <source>Batches in an older message format remain after an upgrade, and the broker still reads them. An older format after a newer one indicates a downgrade. Formats v0 and v1 support neither leader epochs nor transactions.</source>
+        <translation>升级后会留下旧消息格式的批次，broker 仍可读取。旧格式出现在新格式之后说明发生过降级。v0 和 v1 格式不支持 Leader Epoch 和事务。</translation>
+    </message>
+    <message>
+        <source>Previous magic</source>
+        <translation>之前的 magic</translation>
+    </message>
+    <message>
+        <source>New magic</source>
+        <translation>之后的 magic</translation>
+    </message>
+    <message>
+        <source>Message format downgrade at offset {offset}: v{magic} follows v{magicBefore}.</source>
+        <translation>偏移量 {offset} 处消息格式降级：v{magic} 出现在 v{magicBefore} 之后。</translation>
+    </message>
+    <message>
+        <source>message.format.version was lowered.</source>
+        <translation>message.format.version 被调低。</translation>
+    </message>
+    <message>
+        <source>The broker reads both formats. The older one supports neither leader epochs nor transactions.</source>
+        <translation>broker 可以读取这两种格式。旧格式不支持 Leader Epoch 和事务。</translation>
+    </message>
+    <message>
+        <source>Normal: the message format changes from v{magicBefore} to v{magic} at offset {offset}.</source>
+        <translation>正常：消息格式在偏移量 {offset} 处由 v{magicBefore} 变为 v{magic}。</translation>
+    </message>
+    <message>
+        <source>An upgrade, or log compaction that rewrote old batches.</source>
+        <translation>升级，或日志压实重写了旧批次。</translation>
+    </message>
+    <message>
+        <source>The broker still reads older message formats.</source>
+        <translation>broker 仍可读取旧的消息格式。</translation>
+    </message>
+    <message>
+        <source>Wrong segment name</source>
+        <translation>日志段名称错误</translation>
+    </message>
+    <message>
+        <source>The file name of a segment is its base offset, a lower bound for its offsets. With a wrong name, fetches read the wrong file and log recovery can fail.</source>
+        <translation>日志段的文件名即其起始偏移量，是其中偏移量的下界。名称错误时，拉取请求会读错文件，日志恢复也可能失败。</translation>
+    </message>
+    <message>
+        <source>Base offset in the file name</source>
+        <translation>文件名中的起始偏移量</translation>
+    </message>
+    <message>
+        <source>Last offset of the previous segment</source>
+        <translation>上一个日志段的最后偏移量</translation>
+    </message>
+    <message>
+        <source>Wrong segment name: segment {segment} starts at offset {firstOffset}.</source>
+        <translation>日志段名称错误：日志段 {segment} 从偏移量 {firstOffset} 开始。</translation>
+    </message>
+    <message>
+        <source>Files were renamed manually or copied from another partition.</source>
+        <translation>文件被手动重命名，或复制自其他分区。</translation>
+    </message>
+    <message>
+        <source>The broker selects segments by name, so fetches can return the wrong records.</source>
+        <translation>broker 按名称选择日志段，因此拉取请求可能返回错误的记录。</translation>
+    </message>
+    <message>
+        <source>Rename all files of the segment after its first offset, if that fits between the adjacent segments.</source>
+        <translation>若不与相邻日志段冲突，将该日志段的所有文件按其第一个偏移量重命名。</translation>
+    </message>
+    <message>
+        <source>Previous offset</source>
+        <translation>前一个偏移量</translation>
+    </message>
+    <message>
+        <source>Restore the partition from a replica that has these offsets.</source>
+        <translation>从包含这些偏移量的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>Consumers skip the missing offsets without an error.</source>
+        <translation>消费者会跳过缺失的偏移量，不会报错。</translation>
+    </message>
+    <message>
+        <source>Out-of-order offsets</source>
+        <translation>偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offsets in a log must increase. Where they go back, two histories of the partition are mixed, and consumers read offsets twice or loop. If log recovery detects this at an index entry, it empties the segment and deletes all later ones.</source>
+        <translation>日志中的偏移量必须递增。偏移量回退说明分区的两段历史混在了一起，消费者会重复读取或陷入循环。若日志恢复在某个索引项处发现此问题，会清空该日志段并删除其后的所有日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Out-of-order offsets in %n batches of segment {segment}, the first at position {position}: base offset {firstOffset} follows offset {offsetBefore}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量乱序（始于物理位置 {position}）：起始偏移量 {firstOffset} 出现在偏移量 {offsetBefore} 之后。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An unclean leader election, a log end offset that went back because of a corrupt index, or mixed files from two replicas.</source>
+        <translation>发生了 unclean leader 选举、索引损坏导致日志末端偏移量回退，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Consumers can read some offsets twice.</source>
+        <translation>消费者可能重复读取部分偏移量。</translation>
+    </message>
+    <message>
+        <source>Use the leader epochs to decide which range is correct and remove the other, or restore the partition from a healthy replica.</source>
+        <translation>根据 Leader Epoch 判断哪一段正确并移除另一段，或从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>The records of the removed range.</source>
+        <translation>被移除范围内的记录。</translation>
+    </message>
+    <message>
+        <source>If the entries of the rebuilt offset index are out of order too, the broker fails to start.</source>
+        <translation>若重建出的偏移量索引项同样乱序，broker 会启动失败。</translation>
+    </message>
+    <message>
+        <source>If the entries of the rebuilt offset index are out of order too, the broker empties this segment and deletes all later ones.</source>
+        <translation>若重建出的偏移量索引项同样乱序，broker 会清空此日志段并删除其后的所有日志段。</translation>
+    </message>
+    <message>
+        <source>Offset below the segment&apos;s base offset</source>
+        <translation>偏移量小于日志段的起始偏移量</translation>
+    </message>
+    <message>
+        <source>No offset in a segment may be below the base offset in its file name. Log recovery treats such a batch as an offset overflow, cannot split the segment and fails.</source>
+        <translation>日志段中的偏移量不得小于文件名中的起始偏移量。日志恢复会将这样的批次视为偏移量溢出，又无法拆分该日志段，因而失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Offsets out of range in %n batches of segment {segment}, the first at position {position}: last offset {lastOffset} is below the segment&apos;s base offset.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量越界（始于物理位置 {position}）：最后偏移量 {lastOffset} 小于日志段的起始偏移量。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Files were renamed manually, or parts of two segments are mixed.</source>
+        <translation>文件被手动重命名，或两个日志段的内容混在了一起。</translation>
+    </message>
+    <message>
+        <source>Find the segment that these batches belong to, or restore the partition from a healthy replica.</source>
+        <translation>查明这些批次属于哪个日志段，或从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>The batches below the base offset.</source>
+        <translation>小于起始偏移量的批次。</translation>
+    </message>
+    <message>
+        <source>Segment offset overflow</source>
+        <translation>日志段偏移量溢出</translation>
+    </message>
+    <message>
+        <source>Indexes store 32-bit offsets relative to the base offset of the segment, so a batch beyond that range cannot be indexed. Since Kafka 2.0, log recovery splits the segment if its last batch overflows. Otherwise recovery fails.</source>
+        <translation>索引存储的是相对于日志段起始偏移量的 32 位相对偏移量，超出此范围的批次无法建立索引。自 Kafka 2.0 起，若最后一个批次溢出，日志恢复会拆分该日志段；否则恢复会失败。</translation>
+    </message>
+    <message>
+        <source>Relative offset</source>
+        <translation>相对偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Offset overflow in %n batches of segment {segment}, the first at position {position}: relative offset {distance} exceeds 2147483647. The segment must be split before that batch.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量溢出（始于物理位置 {position}）：相对偏移量 {distance} 超过 2147483647。必须在该批次之前拆分日志段。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
+        <translation>Kafka 0.9 至 1.1 从头复制了一个压实主题。</translation>
+    </message>
+    <message>
+        <source>In a compacted topic, the log cleaner cannot clean this segment until it is split.</source>
+        <translation>在压实主题中，此日志段被拆分之前，日志清理器无法清理它。</translation>
+    </message>
+    <message>
+        <source>Split the segment where the relative offset overflows, as log recovery does.</source>
+        <translation>像日志恢复那样，在相对偏移量溢出处拆分日志段。</translation>
+    </message>
+    <message>
+        <source>Overlapping segments</source>
+        <translation>日志段重叠</translation>
+    </message>
+    <message>
+        <source>A segment contains offsets at or above the base offset of the next segment. The two can hold different records for the same offset.</source>
+        <translation>日志段中含有不小于下一个日志段起始偏移量的偏移量。两者在同一偏移量上可能存有不同的记录。</translation>
+    </message>
+    <message>
+        <source>Overlapping segments: segment {segment} ends at offset {lastOffset}, but the next segment starts at {nextBase}.</source>
+        <translation>日志段重叠：日志段 {segment} 到偏移量 {lastOffset} 结束，而下一个日志段从 {nextBase} 开始。</translation>
+    </message>
+    <message>
+        <source>An interrupted segment swap, a restored segment, or mixed files from two replicas.</source>
+        <translation>日志段替换被中断、还原了某个日志段，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Fetches for these offsets read the later segment. A fetch that starts before them can return the records of the earlier one.</source>
+        <translation>拉取这些偏移量时读取的是后一个日志段；从更早位置开始的拉取则可能返回前一个日志段中的记录。</translation>
+    </message>
+    <message>
+        <source>Use leader epochs and producer sequence numbers to decide which range is correct, and remove the other.</source>
+        <translation>根据 Leader Epoch 和生产者序列号判断哪一段正确，并移除另一段。</translation>
+    </message>
+    <message>
+        <source>Offset gap between batches</source>
+        <translation>批次之间存在偏移量空缺</translation>
+    </message>
+    <message>
+        <source>Some offsets have no record. This is normal in a topic that has ever been compacted. In any other topic the records are lost, and consumers skip the gap without an error.</source>
+        <translation>部分偏移量没有对应的记录。对于压实过的主题，这是正常现象；对于其他主题，则说明记录已丢失，消费者会跳过空缺而不报错。</translation>
+    </message>
+    <message>
+        <source>Missing offsets in all gaps</source>
+        <translation>所有空缺中缺失的偏移量数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first from {firstMissing} to {lastMissing}. Unless the topic has ever been compacted, records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），第一处为 {firstMissing} 至 {lastMissing}。除非该主题曾被压实，否则记录已丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction, or a batch that was removed from the log or never reached the disk.</source>
+        <translation>日志压实，或某个批次被从日志中移除、或从未写入磁盘。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Lost records: segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first from {firstMissing} to {lastMissing}.</source>
+        <translation>
+            <numerusform>记录丢失：日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），第一处为 {firstMissing} 至 {lastMissing}。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: compacted segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first from {firstMissing} to {lastMissing}.</source>
+        <translation>
+            <numerusform>正常：已压实的日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），第一处为 {firstMissing} 至 {lastMissing}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction removes records and never renumbers the remaining ones.</source>
+        <translation>日志压实会移除记录，但不会改变其余记录的偏移量。</translation>
+    </message>
+    <message>
+        <source>Offset gap between segments</source>
+        <translation>日志段之间存在偏移量空缺</translation>
+    </message>
+    <message>
+        <source>Offsets are missing between the end of one segment and the start of the next. A fetch inside the gap returns the next available record without an error.</source>
+        <translation>一个日志段的末尾与下一个日志段的开头之间缺少偏移量。在空缺内拉取会返回下一条可用的记录，不会报错。</translation>
+    </message>
+    <message>
+        <source>Offset gap from {firstMissing} to {lastMissing} between segments {previous} and {segment}. Unless the topic has ever been compacted, records are lost.</source>
+        <translation>日志段 {previous} 与 {segment} 之间缺少偏移量 {firstMissing} 至 {lastMissing}。除非该主题曾被压实，否则记录已丢失。</translation>
+    </message>
+    <message>
+        <source>A segment was deleted manually, lost its directory entry, or was truncated during the recovery of a missing index.</source>
+        <translation>日志段被手动删除、目录项丢失，或因索引缺失而在日志恢复时被截断。</translation>
+    </message>
+    <message>
+        <source>Lost records: offset gap from {firstMissing} to {lastMissing} between segments {previous} and {segment}.</source>
+        <translation>记录丢失：日志段 {previous} 与 {segment} 之间缺少偏移量 {firstMissing} 至 {lastMissing}。</translation>
+    </message>
+    <message>
+        <source>Missing segment</source>
+        <translation>日志段缺失</translation>
+    </message>
+    <message>
+        <source>Index or snapshot files of a segment exist, but its .log file and its offsets are missing. The broker starts without the segment and deletes the orphaned files.</source>
+        <translation>日志段的索引或快照文件还在，但其 .log 文件和相应的偏移量已缺失。broker 会在缺少该日志段的情况下启动，并删除这些孤立文件。</translation>
+    </message>
+    <message>
+        <source>Orphaned files</source>
+        <translation>孤立文件数</translation>
+    </message>
+    <message>
+        <source>Segment {segment} is missing, which leaves an offset gap from {firstMissing} to {lastMissing}. {file} has no .log file.</source>
+        <translation>日志段 {segment} 缺失，导致缺少偏移量 {firstMissing} 至 {lastMissing}。{file} 没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>The .log file was deleted manually, or a power failure lost its directory entry (Kafka before 3.0 did not flush the directory).</source>
+        <translation>.log 文件被手动删除，或断电导致其目录项丢失（Kafka 3.0 之前不会对目录刷盘）。</translation>
+    </message>
+    <message>
+        <source>Restore the .log file from a backup before starting the broker, or restore the partition from a healthy replica.</source>
+        <translation>在启动 broker 之前从备份还原 .log 文件，或从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>The first segment has a base offset above 0, which is normal once retention has deleted segments. It indicates data loss if checkpoints still refer to earlier offsets.</source>
+        <translation>第一个日志段的起始偏移量大于 0，保留策略删除过日志段后这是正常现象。若检查点仍引用更早的偏移量，则说明有数据丢失。</translation>
+    </message>
+    <message>
+        <source>Start offset of the first leader epoch</source>
+        <translation>第一个 Leader Epoch 的起始偏移量</translation>
+    </message>
+    <message>
+        <source>Earlier segments are missing: the first segment starts at offset {firstBase}, above the high watermark {highWatermark}.</source>
+        <translation>更早的日志段缺失：第一个日志段从偏移量 {firstBase} 开始，大于高水位 {highWatermark}。</translation>
+    </message>
+    <message>
+        <source>The first segments were deleted manually.</source>
+        <translation>最前面的日志段被手动删除。</translation>
+    </message>
+    <message>
+        <source>Consumers cannot fetch offsets below {firstBase} from this replica.</source>
+        <translation>消费者无法从此副本拉取小于 {firstBase} 的偏移量。</translation>
+    </message>
+    <message>
+        <source>Restore the segments from a backup, or the partition from a healthy replica.</source>
+        <translation>从备份还原这些日志段，或从健康的副本恢复该分区。</translation>
+    </message>
+    <message>
+        <source>Earlier segments are missing: the first segment starts at offset {firstBase}, but leader epoch {epoch} still starts at offset {firstEpochStart}.</source>
+        <translation>更早的日志段缺失：第一个日志段从偏移量 {firstBase} 开始，而 Leader Epoch {epoch} 仍从偏移量 {firstEpochStart} 开始。</translation>
+    </message>
+    <message>
+        <source>Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.</source>
+        <translation>正常：第一个日志段从偏移量 {firstBase} 开始，更早的记录已被删除。</translation>
+    </message>
+    <message>
+        <source>Retention or a DeleteRecords request.</source>
+        <translation>保留策略或 DeleteRecords 请求。</translation>
+    </message>
+    <message>
+        <source>Normal: the local log starts at offset {firstBase}. Earlier records, from offset {logStart}, are in tiered storage.</source>
+        <translation>正常：本地日志从偏移量 {firstBase} 开始，从偏移量 {logStart} 起的更早记录位于分层存储中。</translation>
+    </message>
+    <message>
+        <source>A checkpoint or producer snapshot refers to offsets beyond the log end offset. If this replica becomes leader, its followers truncate to match, and acknowledged records are lost on all replicas.</source>
+        <translation>检查点或生产者快照引用了超出日志末端偏移量的偏移量。若此副本成为 leader，follower 会随之截断，已确认的记录将在所有副本上丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged records are missing: the log end offset is {logEnd}, but the high watermark is {expected}.</source>
+        <translation>
+            <numerusform>缺失 %n 条已确认的记录：日志末端偏移量为 {logEnd}，而高水位为 {expected}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The last segment was lost or deleted, or older files were restored.</source>
+        <translation>最后一个日志段丢失或被删除，或还原了较旧的文件。</translation>
+    </message>
+    <message>
+        <source>If this replica becomes leader, it reuses offsets from {logEnd}, and followers truncate their logs to match.</source>
+        <translation>若此副本成为 leader，它会从 {logEnd} 起重新分配偏移量，follower 也会随之截断日志。</translation>
+    </message>
+    <message>
+        <source>Do not let this replica become leader. Restore the partition from a replica that has the records.</source>
+        <translation>不要让此副本成为 leader。请从包含这些记录的副本恢复该分区。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records are missing: the log end offset is {logEnd}, but the recovery point is {expected}.</source>
+        <translation>
+            <numerusform>缺失 %n 条记录：日志末端偏移量为 {logEnd}，而恢复点为 {expected}。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records are missing: the log end offset is {logEnd}, but a producer snapshot was taken at offset {expected}.</source>
+        <translation>
+            <numerusform>缺失 %n 条记录：日志末端偏移量为 {logEnd}，而偏移量 {expected} 处有生产者快照。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A segment other than the active one is empty. Log compaction and forced rolls leave such segments. Some older Kafka versions left one for every 2147483647 offsets of a compacted topic.</source>
+        <translation>活跃段之外的某个日志段为空。日志压实和强制滚动会留下这样的日志段。部分旧版 Kafka 在压实主题中每 2147483647 个偏移量就会留下一个。</translation>
+    </message>
+    <message>
+        <source>Last empty segment (of the first 100)</source>
+        <translation>最后一个空日志段（前 100 个之中）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: %n inactive segments are empty, starting with segment {segment}.</source>
+        <translation>
+            <numerusform>正常：从日志段 {segment} 起有 %n 个非活跃段为空。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction removed all its records, or it was rolled while empty.</source>
+        <translation>日志压实移除了其中的全部记录，或该日志段为空时就发生了滚动。</translation>
+    </message>
+    <message>
+        <source>Fetches skip empty segments, and log compaction can merge them with adjacent ones.</source>
+        <translation>拉取时会跳过空日志段，日志压实可将其与相邻日志段合并。</translation>
+    </message>
+    <message>
+        <source>The only segment of the partition is empty. Its base offset is the log end offset.</source>
+        <translation>分区唯一的日志段为空，其起始偏移量就是日志末端偏移量。</translation>
+    </message>
+    <message>
+        <source>Normal: the partition is empty. The log end offset is {segment}.</source>
+        <translation>正常：分区为空，日志末端偏移量为 {segment}。</translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet, all records were deleted, or the replica was reset.</source>
+        <translation>尚未写入数据、记录已全部删除，或副本被重置。</translation>
+    </message>
+    <message>
+        <source>Invalid segment file name</source>
+        <translation>日志段文件名无效</translation>
+    </message>
+    <message>
+        <source>The broker treats every file with a segment suffix as a segment file and expects a 20-digit base offset as its name. A non-numeric name makes startup fail. With a different number of digits, the broker ignores the data in the file.</source>
+        <translation>broker 把带有日志段后缀的文件都当作日志段文件，并要求以 20 位的起始偏移量命名。名称不是数字会导致启动失败；位数不对时，broker 会忽略文件中的数据。</translation>
+    </message>
+    <message>
+        <source>Expected file name</source>
+        <translation>预期的文件名</translation>
+    </message>
+    <message>
+        <source>{file} is not a valid segment file name (expected {canonicalName}). The broker does not read its data.</source>
+        <translation>{file} 不是有效的日志段文件名（应为 {canonicalName}），broker 不会读取其中的数据。</translation>
+    </message>
+    <message>
+        <source>A backup or editor file in the partition directory, or a manual rename.</source>
+        <translation>分区目录中有备份文件或编辑器生成的文件，或文件被手动重命名。</translation>
+    </message>
+    <message>
+        <source>Move files that do not belong to Kafka out of the directory, and pad short segment names to 20 digits.</source>
+        <translation>将不属于 Kafka 的文件移出该目录，并把过短的日志段名称补足 20 位。</translation>
+    </message>
+    <message>
+        <source>The broker serves {canonicalName} instead, and creates it empty if it is missing.</source>
+        <translation>broker 会改用 {canonicalName}；若该文件不存在，则创建一个空文件。</translation>
+    </message>
+    <message>
+        <source>{file} is not a valid segment file name: the broker cannot parse a base offset from it.</source>
+        <translation>{file} 不是有效的日志段文件名：broker 无法从中解析出起始偏移量。</translation>
+    </message>
+    <message>
+        <source>The broker stopped while it was replacing a segment, so both the old and the new file exist. Startup completes the swap, or rolls it back if .cleaned files show that the new segment is incomplete.</source>
+        <translation>broker 在替换日志段的过程中停止，因此新旧文件同时存在。启动时会完成替换；若 .cleaned 文件表明新日志段不完整，则会回滚。</translation>
+    </message>
+    <message>
+        <source>Interrupted swap of segment {segment}: {file} has not replaced the .log file yet.</source>
+        <translation>日志段 {segment} 的替换被中断：{file} 尚未替换 .log 文件。</translation>
+    </message>
+    <message>
+        <source>The broker stopped during log compaction or a segment split.</source>
+        <translation>broker 在日志压实或拆分日志段期间停止。</translation>
+    </message>
+    <message>
+        <source>Let the broker resolve this at startup.</source>
+        <translation>交由 broker 在启动时处理。</translation>
+    </message>
+    <message>
+        <source>Log start offset beyond the log end offset</source>
+        <translation>日志起始偏移量大于日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>The offset in log-start-offset-checkpoint is greater than the log end offset. The broker then deletes all segments of the partition.</source>
+        <translation>log-start-offset-checkpoint 中的偏移量大于日志末端偏移量，broker 会因此删除该分区的所有日志段。</translation>
+    </message>
+    <message>
+        <source>Log start offset {logStart} in log-start-offset-checkpoint is beyond the log end offset {logEnd}. The broker treats all records as deleted.</source>
+        <translation>log-start-offset-checkpoint 中的日志起始偏移量 {logStart} 大于日志末端偏移量 {logEnd}，broker 会将所有记录视为已删除。</translation>
+    </message>
+    <message>
+        <source>Segments were deleted or restored from an older copy without updating the checkpoint.</source>
+        <translation>日志段被删除或从较旧的备份还原，而检查点没有更新。</translation>
+    </message>
+    <message>
+        <source>Before starting the broker, lower or remove the partition&apos;s entry in log-start-offset-checkpoint.</source>
+        <translation>在启动 broker 之前，调低或删除 log-start-offset-checkpoint 中该分区的条目。</translation>
+    </message>
+    <message>
+        <source>Log start offset inside a batch</source>
+        <translation>日志起始偏移量位于批次内部</translation>
+    </message>
+    <message>
+        <source>Records below the log start offset count as deleted, but stay on disk if they share a batch with later records. A follower&apos;s log can also start at such an offset.</source>
+        <translation>小于日志起始偏移量的记录视为已删除，但若与之后的记录同属一个批次，仍会留在磁盘上。follower 的日志也可能从这样的偏移量开始。</translation>
+    </message>
+    <message>
+        <source>Normal: log start offset {logStart} is inside the batch with offsets {first} to {last}.</source>
+        <translation>正常：日志起始偏移量 {logStart} 位于偏移量 {first} 至 {last} 的批次内部。</translation>
+    </message>
+    <message>
+        <source>A DeleteRecords request for an offset inside a batch.</source>
+        <translation>DeleteRecords 请求指定的偏移量位于批次内部。</translation>
+    </message>
+    <message>
+        <source>The broker sends the whole batch, and consumers skip the records below their fetch offset.</source>
+        <translation>broker 会发送整个批次，消费者会跳过小于其拉取偏移量的记录。</translation>
+    </message>
+    <message>
+        <source>Raw timestamp</source>
+        <translation>时间戳原始值</translation>
+    </message>
+    <message>
+        <source>Offset of that record</source>
+        <translation>该记录的偏移量</translation>
+    </message>
+    <message>
+        <source>Producer ID</source>
+        <translation>生产者 ID</translation>
+    </message>
+    <message>
+        <source>Eligible for deletion from</source>
+        <translation>可删除的起始时间</translation>
+    </message>
+    <message>
+        <source>With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The next retention check deletes it.</source>
+        <translation>按 retention.ms = {retention}，日志段 {segment} 已于 {deletableFrom} 过期，下一次保留策略检查会将其删除。</translation>
+    </message>
+    <message>
+        <source>With the default retention.ms ({retention}), segment {segment} expired at {deletableFrom}. The next retention check deletes it.</source>
+        <translation>按 retention.ms 的默认值（{retention}），日志段 {segment} 已于 {deletableFrom} 过期，下一次保留策略检查会将其删除。</translation>
+    </message>
+    <message>
+        <source>Time-based retention deletes the oldest segments first and stops at the first one that has not expired. A single future timestamp therefore keeps its segment and all later ones on disk. It can also make segments roll early.</source>
+        <translation>基于时间的保留策略从最旧的日志段开始删除，遇到第一个未过期的日志段即停止。因此，一个未来的时间戳就会使其所在及之后的所有日志段一直留在磁盘上，还可能导致日志段提前滚动。</translation>
+    </message>
+    <message>
+        <source>Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.</source>
+        <translation>日志段 {segment} 中偏移量 {offset} 处的时间戳在未来：{maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>A producer has a wrong clock, or sends microseconds or nanoseconds instead of milliseconds. Kafka before 4.0 accepts this by default.</source>
+        <translation>生产者的时钟错误，或发送的是微秒、纳秒而非毫秒。Kafka 4.0 之前默认接受这样的时间戳。</translation>
+    </message>
+    <message>
+        <source>Time-based retention does not apply to this partition, but segments can roll early.</source>
+        <translation>基于时间的保留策略不适用于此分区，但日志段可能提前滚动。</translation>
+    </message>
+    <message>
+        <source>The file is not corrupt. To free space, set retention.bytes temporarily, or run kafka-delete-records up to the end of this segment.</source>
+        <translation>文件并未损坏。如需释放空间，可临时设置 retention.bytes，或用 kafka-delete-records 删除到此日志段末尾为止的记录。</translation>
+    </message>
+    <message>
+        <source>The deleted records.</source>
+        <translation>被删除的记录。</translation>
+    </message>
+    <message>
+        <source>Future timestamp (year {year}) in segment {segment} at offset {offset}: {maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).</source>
+        <translation>日志段 {segment} 中偏移量 {offset} 处的时间戳在未来（{year} 年）：{maxTimestampValue} 像是微秒而非毫秒（{intended}）。</translation>
+    </message>
+    <message>
+        <source>Future timestamp (year {year}) in segment {segment} at offset {offset}: {maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).</source>
+        <translation>日志段 {segment} 中偏移量 {offset} 处的时间戳在未来（{year} 年）：{maxTimestampValue} 像是纳秒而非毫秒（{intended}）。</translation>
+    </message>
+    <message>
+        <source>With retention.ms = {retention}, this segment and all later ones are not deleted by age until {deletableFrom}.</source>
+        <translation>按 retention.ms = {retention}，在 {deletableFrom} 之前，此日志段及之后的所有日志段都不会因过期而被删除。</translation>
+    </message>
+    <message>
+        <source>With the default retention.ms ({retention}), this segment and all later ones are not deleted by age until {deletableFrom}.</source>
+        <translation>按 retention.ms 的默认值（{retention}），在 {deletableFrom} 之前，此日志段及之后的所有日志段都不会因过期而被删除。</translation>
+    </message>
+    <message>
+        <source>This segment and all later ones are not deleted by age until the year {year}.</source>
+        <translation>在 {year} 年之前，此日志段及之后的所有日志段都不会因过期而被删除。</translation>
+    </message>
+    <message>
+        <source>Records older than the retention time</source>
+        <translation>记录已超过保留时间</translation>
+    </message>
+    <message>
+        <source>Time-based retention uses record timestamps, not arrival times. A segment whose largest timestamp is older than retention.ms is deleted at the next retention check, unless an earlier segment is retained.</source>
+        <translation>基于时间的保留策略依据的是记录的时间戳，而非到达时间。最大时间戳超过 retention.ms 的日志段会在下一次检查时被删除，除非更早的日志段仍需保留。</translation>
+    </message>
+    <message>
+        <source>Timestamp of the blocking segment</source>
+        <translation>造成阻塞的日志段的时间戳</translation>
+    </message>
+    <message>
+        <source>Timestamp of the oldest batch</source>
+        <translation>最旧批次的时间戳</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments are past the retention time, starting with segment {segment}. Its newest record (offset {offset}) has timestamp {maxTimestamp}.</source>
+        <translation>
+            <numerusform>从日志段 {segment} 起有 %n 个日志段已超过保留时间。该日志段最新记录（偏移量 {offset}）的时间戳为 {maxTimestamp}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Old data, records replayed with their original timestamps, or a producer that sends seconds instead of milliseconds.</source>
+        <translation>数据较旧、记录带着原始时间戳被重放，或生产者发送的是秒而非毫秒。</translation>
+    </message>
+    <message>
+        <source>To keep the records, increase retention.ms before starting the broker.</source>
+        <translation>如需保留这些记录，请在启动 broker 之前调大 retention.ms。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Timestamps from 1970 in %n segments, starting with segment {segment}: {maxTimestampValue} at offset {offset} looks like seconds instead of milliseconds ({intended}).</source>
+        <translation>
+            <numerusform>从日志段 {segment} 起有 %n 个日志段的时间戳在 1970 年：偏移量 {offset} 处的 {maxTimestampValue} 像是秒而非毫秒（{intended}）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {blocker} blocks the deletion of %n expired segments, starting with segment {segment} (largest timestamp {maxTimestamp}).</source>
+        <translation>
+            <numerusform>日志段 {blocker} 阻止了 %n 个已过期日志段的删除，其中第一个是日志段 {segment}（最大时间戳 {maxTimestamp}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier segment has newer timestamps than the segments after it.</source>
+        <translation>靠前的日志段的时间戳比其后的日志段更新。</translation>
+    </message>
+    <message>
+        <source>Retention deletes segments in offset order and stops at segment {blocker}, which is dated {blockedByTimestamp}.</source>
+        <translation>保留策略按偏移量顺序删除日志段，并在日志段 {blocker}（时间为 {blockedByTimestamp}）处停止。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} retains expired records from {oldestTimestamp}, because its newest record (offset {offset}) has timestamp {maxTimestamp}.</source>
+        <translation>正常：日志段 {segment} 仍保留着 {oldestTimestamp} 的过期记录，因为其最新记录（偏移量 {offset}）的时间戳为 {maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>Retention deletes whole segments. With retention.ms = {retention}, this one expires at {deletableFrom}.</source>
+        <translation>保留策略以整个日志段为单位删除。按 retention.ms = {retention}，此日志段将于 {deletableFrom} 过期。</translation>
+    </message>
+    <message>
+        <source>Retention deletes whole segments. This active segment holds {size}, and rolls at {segmentBytes} (segment.bytes) or after segment.ms.</source>
+        <translation>保留策略以整个日志段为单位删除。此活跃段现有 {size}，达到 {segmentBytes}（segment.bytes）或超过 segment.ms 后滚动。</translation>
+    </message>
+    <message>
+        <source>No record in the segment has a timestamp, so time-based retention uses the modification time of the .log file. Copying the file can delay its deletion, and restoring an old modification time can trigger it.</source>
+        <translation>日志段中的记录都没有时间戳，因此基于时间的保留策略使用 .log 文件的修改时间。复制文件可能推迟删除，还原旧的修改时间则可能触发删除。</translation>
+    </message>
+    <message>
+        <source>Modification time of the .log file</source>
+        <translation>.log 文件的修改时间</translation>
+    </message>
+    <message numerus="yes">
+        <source>No timestamps in %n segments, starting with segment {segment}. Retention uses the modification time of the .log file.</source>
+        <translation>
+            <numerusform>从日志段 {segment} 起有 %n 个日志段没有时间戳。保留策略使用 .log 文件的修改时间。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data written by Kafka 0.9 or earlier, or a producer that sends timestamp -1.</source>
+        <translation>数据由 Kafka 0.9 或更早版本写入，或生产者发送的时间戳为 -1。</translation>
+    </message>
+    <message>
+        <source>A copy with a new modification time is retained for another {retention}.</source>
+        <translation>复制后若修改时间被更新，文件会再保留 {retention}。</translation>
+    </message>
+    <message>
+        <source>Preserve the modification time when you copy the file.</source>
+        <translation>复制文件时请保留其修改时间。</translation>
     </message>
 </context>
 <context>

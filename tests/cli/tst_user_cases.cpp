@@ -91,8 +91,8 @@ std::vector<Question> aboutRetention()
          oldRecordsBesideNewOnes,
          {"check", "DIR", "--now", "1700003600000", "--config", "retention.ms=600000"},
          finding("info", "ts-far-past", at("0")),
-         {"Normal: segment 0 keeps records of 2023-11-14 22:13:20.000 UTC, older than the retention time, because its "
-          "newest record, offset 59, is of 2023-11-14 23:12:20.000 UTC."}},
+         {"Normal: segment 0 retains expired records from 2023-11-14 22:13:20.000 UTC, because its newest record "
+          "(offset 59) has timestamp 2023-11-14 23:12:20.000 UTC."}},
         {{10, 21},
          "disk usage and file sizes disagree",
          indexAfterAKill,
@@ -296,7 +296,7 @@ std::vector<Question> aboutProducersAndTopics()
          emptyControlBatch,
          check(),
          finding("info", "batch-empty", at("0")),
-         {"Normal: the batch at byte 120 holds no records.",
+         {"Normal: log compaction left an empty batch in segment 0 at position 120.",
           "Normal: the control batch at offset 2 has no record; compaction removed its end marker."}},
         {{51},
          "the records of __consumer_offsets",

@@ -1,98 +1,169 @@
 // Catalogue rows of leader epochs: in batches (health checks 5) and in leader-epoch-checkpoint (8).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/log_row_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kLeaderEpochBatches = "health checks 5";
-constexpr const char* kFile = "health checks 8";
-constexpr const char* kFromBatches =
-    CORE_TEXT("core", "Write leader-epoch-checkpoint anew from the leader epochs of the batches.");
-constexpr const char* kLosesEmptyEpochs = CORE_TEXT("core", "Entries of leader epochs that wrote no batch.");
+constexpr FactSpec kEpochOfEntry{"epoch", FactKind::Number};
+constexpr FactSpec kEpochStart{"start", FactKind::LogOffset};
+constexpr const char* kEpochRebuildHow =
+    CORE_TEXT("core", "Rebuild leader-epoch-checkpoint from the leader epochs of the batches.");
+constexpr FixSpec kEpochRebuild{RepairVerb::LeaderEpochs, false, kEpochRebuildHow,
+                                CORE_TEXT("core", "Entries for leader epochs without any batch.")};
+constexpr const char* kEpochDivergence =
+    CORE_TEXT("core", "After a leader change, replicas can truncate to the wrong offset and diverge.");
 
 const CheckRow kLeaderEpochRows[] = {
-    {{"epoch-backwards", Depth::Walk, CORE_TEXT("core", "Leader epoch falls back"),
-      CORE_TEXT("core", "Leader epochs only grow along a log. Where one falls, records of an older leader follow those "
-                        "of a newer one, and replicas that compare epochs may cut their logs at a wrong offset."),
-      kLeaderEpochBatches},
-     CORE_TEXT("core", "Files of two replicas mixed, segments restored from a backup, or a flipped bit."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Fetch the partition again from a healthy replica."),
-     CORE_TEXT("core", "What only this replica holds.")},
-    {{"epoch-absurd", Depth::Walk, CORE_TEXT("core", "Leader epoch from nowhere"),
-      CORE_TEXT("core",
-                "The leader epoch of a batch is not covered by its checksum. A recovery takes the value over into "
-                "leader-epoch-checkpoint, and the replica then claims an epoch from the future."),
-      kLeaderEpochBatches},
-     CORE_TEXT("core", "A flipped bit in the header of the batch."),
-     RepairVerb::PatchHeader,
-     false,
-     CORE_TEXT("core", "Set the field to the epoch of its neighbours, and write leader-epoch-checkpoint anew.")},
-    {{"lepoch-malformed", Depth::Glance, CORE_TEXT("core", "leader-epoch-checkpoint cannot be read"),
-      CORE_TEXT("core",
-                "The broker reads leader-epoch-checkpoint when it opens the partition. What it cannot parse takes "
-                "the log dir offline or aborts the start, for all partitions."),
-      kFile},
-     CORE_TEXT("core", "A power failure (3.7 wrote the file without flushing it), a full disk, or an edit by hand."),
-     RepairVerb::LeaderEpochs,
-     false,
-     kFromBatches,
-     kLosesEmptyEpochs},
-    {{"lepoch-negative", Depth::Glance, CORE_TEXT("core", "Negative entry in leader-epoch-checkpoint"),
-      CORE_TEXT("core",
-                "Epochs and offsets are never negative. The broker refuses such an entry and aborts its start."),
-      kFile},
-     CORE_TEXT("core", "The file was overwritten or edited."),
-     RepairVerb::LeaderEpochs,
-     false,
-     kFromBatches,
-     kLosesEmptyEpochs},
-    {{"lepoch-non-monotonic", Depth::Walk, CORE_TEXT("core", "Entries of leader-epoch-checkpoint out of order"),
-      CORE_TEXT("core", "Epochs and their start offsets both rise. The broker drops entries that a later one "
-                        "contradicts."),
-      kFile},
-     CORE_TEXT("core", "The broker stopped between cutting the log and writing the file."),
-     RepairVerb::LeaderEpochs,
-     true,
-     CORE_TEXT("core", "Write the file without the entries that the broker drops.")},
-    {{"lepoch-beyond-leo", Depth::Walk, CORE_TEXT("core", "Leader epoch behind the log end"),
-      CORE_TEXT("core",
-                "An entry of leader-epoch-checkpoint begins at the end of the log or behind it. The broker drops "
-                "it when it starts."),
-      kFile},
-     CORE_TEXT("core", "The replica became leader and wrote nothing, or the log was cut."),
-     RepairVerb::LeaderEpochs,
-     true,
-     CORE_TEXT("core", "Nothing to do: the next start drops the entry.")},
-    {{"lepoch-below-start", Depth::Glance, CORE_TEXT("core", "Leader epoch before the log start"),
-      CORE_TEXT("core", "The first entry of leader-epoch-checkpoint begins before the log does. The broker moves it up "
-                        "when it starts."),
-      kFile},
-     CORE_TEXT("core", "Segments were deleted after the file was written."),
-     RepairVerb::LeaderEpochs,
-     true,
-     CORE_TEXT("core", "Nothing to do: the next start moves the entry to the log start.")},
-    {{"lepoch-missing-or-empty", Depth::Walk, CORE_TEXT("core", "Leader epochs are lost"),
-      CORE_TEXT("core", "Batches carry leader epochs, and leader-epoch-checkpoint knows none. The broker does not read "
-                        "them out of the log again; as a follower it then cuts its log by the high watermark, and may "
-                        "diverge from its leader."),
-      kFile},
-     CORE_TEXT("core", "The file was deleted or emptied by hand, or the message format was turned back once."),
-     RepairVerb::LeaderEpochs,
-     true,
-     kFromBatches},
-    {{"lepoch-mismatch-batches", Depth::Walk, CORE_TEXT("core", "leader-epoch-checkpoint contradicts the batches"),
-      CORE_TEXT("core", "The file says where each leader epoch begins, and replicas agree by it on where to cut their "
-                        "logs. Here it names another epoch than the batches do."),
-      kFile},
-     CORE_TEXT("core", "Files of two replicas mixed, or a damaged file."),
-     RepairVerb::LeaderEpochs,
-     false,
-     kFromBatches,
-     kLosesEmptyEpochs},
+    {.info = {"epoch-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order leader epochs"),
+              CORE_TEXT("core",
+                        "Leader epochs never decrease along a log. Here, records of an older leader follow those of a "
+                        "newer one, so replicas that compare epochs can truncate to the wrong offset."),
+              "health checks 5"},
+     .facts = {kLogEpoch, kLogEpochBefore, {"offset", FactKind::LogOffset}, {"offsetBefore", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "The leader epoch decreases %n times in segment {segment}, first at offset {offset}: "
+                                  "epoch {leaderEpoch} follows epoch {leaderEpochBefore} (offset {offsetBefore})."),
+                      "The leader epoch decreases in segment {segment} at offset {offset}: epoch {leaderEpoch} follows "
+                      "epoch {leaderEpochBefore} (offset {offsetBefore})."},
+          .cause = CORE_TEXT("core", "Mixed files from two replicas, segments restored from a backup, or a bit flip."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kEpochDivergence,
+          .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Restore the partition from a healthy replica."),
+                  CORE_TEXT("core", "Records that exist only on this replica.")}}},
+    {.info = {"epoch-absurd", Depth::Walk, CORE_TEXT("core", "Implausible leader epoch"),
+              CORE_TEXT("core",
+                        "The CRC does not cover the leader epoch of a batch. Log recovery copies a corrupt value into "
+                        "leader-epoch-checkpoint, and the replica then reports an epoch that never existed."),
+              "health checks 5"},
+     .facts = {kLogEpoch,
+               kLogBatchPosition,
+               {"neighbourEpoch", FactKind::Number, CORE_TEXT("core", "Nearest known leader epoch")}},
+     .text =
+         {.message = {CORE_TEXT("core", "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
+                                        "{segment}: the nearest known epoch is {neighbourEpoch}.")},
+          .cause = CORE_TEXT("core", "A bit flip in the batch header."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
+          .fix = {RepairVerb::PatchHeader, false,
+                  CORE_TEXT(
+                      "core",
+                      "Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.")}}},
+    {.info = {"lepoch-malformed", Depth::Glance, CORE_TEXT("core", "Malformed leader-epoch-checkpoint"),
+              CORE_TEXT("core", "The broker reads leader-epoch-checkpoint when it loads the partition. A parse error "
+                                "takes the whole log dir offline or makes startup fail."),
+              "health checks 8"},
+     .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
+               {"position", FactKind::Byte, CORE_TEXT("core", "Position")},
+               {"reason", FactKind::Words}},
+     .text = {.message = {CORE_TEXT("core", "Malformed line {line} in leader-epoch-checkpoint: {reason}")},
+              .cause = CORE_TEXT("core",
+                                 "A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit."),
+              .effect = BrokerEffect::DirOffline,
+              .fix = kEpochRebuild},
+     .variants = {kLogStopsStartup}},
+    {.info = {"lepoch-negative", Depth::Glance, CORE_TEXT("core", "Negative entry in leader-epoch-checkpoint"),
+              CORE_TEXT("core", "Leader epochs and start offsets must not be negative. The broker rejects such an "
+                                "entry and fails to start."),
+              "health checks 8"},
+     .facts = {kEpochOfEntry, kEpochStart},
+     .text = {.message = {CORE_TEXT_N("core", "%n negative entries in leader-epoch-checkpoint, starting with epoch "
+                                              "{epoch}, start offset {start}."),
+                          "Negative entry in leader-epoch-checkpoint: epoch {epoch}, start offset {start}."},
+              .cause = CORE_TEXT("core", "The file was overwritten or edited."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = kEpochRebuild}},
+    {.info = {"lepoch-non-monotonic", Depth::Walk, CORE_TEXT("core", "Out-of-order entries in leader-epoch-checkpoint"),
+              CORE_TEXT("core", "Leader epochs and their start offsets must both increase. The broker drops entries "
+                                "that conflict with a later one."),
+              "health checks 8"},
+     .facts = {{"kept", FactKind::Count},
+               {"entries", FactKind::Count},
+               {"batches", FactKind::Count, CORE_TEXT("core", "Batches that contradict the remaining entries")}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.")},
+              .cause = CORE_TEXT("core", "The broker stopped between truncating the log and writing this file."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::LeaderEpochs, true,
+                      CORE_TEXT("core", "Rewrite the file without the conflicting entries.")}},
+     .variants = {{.variant = "contradicts-batches",
+                   .effect = BrokerEffect::DoesNotNotice,
+                   .inService = kEpochDivergence,
+                   .fix = {RepairVerb::LeaderEpochs, false,
+                           CORE_TEXT("core",
+                                     "Rewrite the file without the conflicting entries, then run the check again.")}}}},
+    {.info = {"lepoch-beyond-leo", Depth::Walk, CORE_TEXT("core", "Leader epoch at or beyond the log end offset"),
+              CORE_TEXT("core", "An entry in leader-epoch-checkpoint starts at or beyond the log end offset. The "
+                                "broker drops it when it loads the partition."),
+              "health checks 8"},
+     .facts = {kEpochOfEntry, kEpochStart, kLogEndOffset},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.")},
+              .cause = CORE_TEXT("core",
+                                 "The replica became leader and received no records, or the log was truncated."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::LeaderEpochs, true,
+                      CORE_TEXT("core", "Remove the entry, or let the broker drop it at startup.")}},
+     .variants = {{.variant = "at-end",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Normal: leader epoch {epoch} starts at the log end offset {logEnd} and has no records.")},
+                   .effect = BrokerEffect::Normal}}},
+    {.info = {"lepoch-below-start", Depth::Glance, CORE_TEXT("core", "Leader epoch below the log start offset"),
+              CORE_TEXT("core", "The first entry in leader-epoch-checkpoint starts below the log start offset. This is "
+                                "harmless, and the broker adjusts the entry itself."),
+              "health checks 8"},
+     .facts = {kEpochOfEntry, kEpochStart, {"logStart", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Normal: leader epoch {epoch} starts at offset {start}, below the log start offset {logStart}.")},
+              .cause = CORE_TEXT("core", "Segments were deleted after the file was written."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"lepoch-missing-or-empty", Depth::Walk, CORE_TEXT("core", "Missing or empty leader-epoch-checkpoint"),
+              CORE_TEXT("core", "The batches have leader epochs, but leader-epoch-checkpoint lists none. The broker "
+                                "restores them only for segments that it recovers. Without them, a follower truncates "
+                                "to its high watermark and can diverge from the leader."),
+              "health checks 8"},
+     .facts = {{"newestEpoch", FactKind::Number, CORE_TEXT("core", "Latest leader epoch in the log")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core", "leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.")},
+          .cause = CORE_TEXT("core", "The file was deleted or emptied manually, or the message format was downgraded."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kEpochDivergence,
+          .fix = {RepairVerb::LeaderEpochs, true, kEpochRebuildHow}},
+     .variants =
+         {{.variant = "empty",
+           .message = {CORE_TEXT(
+               "core",
+               "leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.")}}}},
+    {.info = {"lepoch-mismatch-batches", Depth::Walk,
+              CORE_TEXT("core", "leader-epoch-checkpoint does not match the log"),
+              CORE_TEXT("core", "The file records the start offset of each leader epoch, and replicas use it to decide "
+                                "where to truncate. Its entries differ from the epochs stored in the batches."),
+              "health checks 8"},
+     .facts = {kLogBatchPosition,
+               kLogEpoch,
+               kEpochOfEntry,
+               {"segment", FactKind::LogOffset, CORE_TEXT("core", "Segment of the batch")},
+               {"offset", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT_N("core", "leader-epoch-checkpoint does not match %n batches, the first at offset "
+                                              "{offset}: epoch {leaderEpoch} in the batch, {epoch} in the file."),
+                          "leader-epoch-checkpoint does not match the batch at offset {offset}: epoch {leaderEpoch} in "
+                          "the batch, {epoch} in the file."},
+              .cause = CORE_TEXT("core", "Mixed files from two replicas, or a corrupt file."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kEpochDivergence,
+              .fix = kEpochRebuild},
+     .variants = {{.variant = "no-entry",
+                   .message =
+                       {CORE_TEXT_N("core",
+                                    "leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: "
+                                    "epoch {leaderEpoch} in the batch, no entry for that offset in the file."),
+                        "leader-epoch-checkpoint does not match the batch at offset {offset}: epoch {leaderEpoch} in "
+                        "the batch, no entry for that offset in the file."}}}},
 };
 
 } // namespace

@@ -1,135 +1,345 @@
 // Catalogue rows of the log file: framing and checksums (health checks 4), and of reading itself (0).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/log_row_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kLogSection = "health checks 4";
-constexpr const char* kReplicaOrSalvage = CORE_TEXT(
-    "core", "Fetch the partition again from a healthy replica; without one, cut out the damaged bytes alone and "
-            "keep the batches behind them.");
-constexpr const char* kLosesDamaged = CORE_TEXT("core", "The records in the damaged bytes, which leave an offset gap.");
+constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
+constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt bytes")};
+constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
+constexpr FactSpec kDamageNextPosition{"nextGoodPosition", FactKind::Byte,
+                                       CORE_TEXT("core", "Position of the next valid batch")};
+constexpr FactSpec kDamageNextOffset{"nextGoodOffset", FactKind::LogOffset,
+                                     CORE_TEXT("core", "Base offset of the next valid batch")};
+constexpr FactSpec kDamageLost{"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")};
+constexpr FactSpec kDamageWatermark{"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")};
+constexpr FactSpec kDamageLength{"lengthField", FactKind::Number, CORE_TEXT("core", "Stored batch length")};
+constexpr FactSpec kDamageRightLength{"rightLength", FactKind::Number,
+                                      CORE_TEXT("core", "Length that matches the CRC")};
+constexpr FactSpec kLogFileSize{"logSize", FactKind::Size, CORE_TEXT("core", "Log size")};
+constexpr FixSpec kDamageTruncate{
+    RepairVerb::Truncate, true,
+    CORE_TEXT("core", "Truncate the segment after its last valid batch and rebuild its indexes.")};
+constexpr FixSpec kDamageSalvage{RepairVerb::Salvage, false,
+                                 CORE_TEXT("core", "Restore the partition from a healthy replica. If there is none, "
+                                                   "remove only the corrupt bytes and keep the batches after them."),
+                                 CORE_TEXT("core", "The records in the corrupt bytes. They leave an offset gap.")};
+constexpr FindingText kDamageNotRecovered{
+    .variant = "not-recovered",
+    .effect = BrokerEffect::DoesNotNotice,
+    .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position.")};
+constexpr FindingText kDamageRecovered{.variant = "recovered", .effect = BrokerEffect::MakesWorse};
+constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect = BrokerEffect::Repairs};
+// Startup cannot be predicted without the files of the log dir, so these two describe both possibilities.
+constexpr FindingText kDamageMaybeRecovered{
+    .variant = "maybe-recovered",
+    .effect = BrokerEffect::DoesNotNotice,
+    .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position. If log recovery covers "
+                                   "this segment, it discards everything from here on.")};
+constexpr FindingText kDamageTailMaybeRecovered{
+    .variant = "tail-maybe-recovered",
+    .effect = BrokerEffect::Repairs,
+    .inService = CORE_TEXT("core", "Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise "
+                                   "they stay, and consumers cannot read past them.")};
+constexpr FindingText kDamageLengthOnly{
+    .variant = "length-only",
+    .message = {CORE_TEXT("core", "Corrupt batch length at position {from} of segment {segment}: {lengthField} instead "
+                                  "of {rightLength}. The records are intact.")},
+    .fix = {RepairVerb::PatchHeader, false,
+            CORE_TEXT("core", "Set the length field to {rightLength}, which matches the CRC.")}};
 
 const CheckRow kLogRows[] = {
-    {{"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Torn last batch"),
-      CORE_TEXT("core", "The last batch was not written to its end. An unclean start cuts it off. After a clean start "
-                        "the broker appends behind the torn bytes, and readers stop there for good."),
-      kLogSection},
-     CORE_TEXT("core", "A crash or power failure while writing, a full disk, or a copy that was cut off."),
-     RepairVerb::Truncate,
-     true,
-     CORE_TEXT("core", "Cut the log after its last whole batch and rebuild its indexes."),
-     CORE_TEXT("core", "The incomplete batch.")},
-    {{"log-zero-tail", Depth::Walk, CORE_TEXT("core", "Log ends in zeros"),
-      CORE_TEXT("core",
-                "Zeros follow the last batch. An unclean start cuts them off. With the clean-shutdown marker the "
-                "broker takes them for a batch of size 0 and does not start."),
-      kLogSection},
-     CORE_TEXT("core", "log.preallocate, or a power failure on a file system that had not written the data yet."),
-     RepairVerb::Truncate,
-     true,
-     CORE_TEXT("core", "Cut the log after its last whole batch and rebuild its indexes.")},
-    {{"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside the log"),
-      CORE_TEXT("core", "Zeros stand where batches were, and good batches follow. Consumers and followers stop at the "
-                        "first zero, and a recovery cuts the log there and drops everything behind."),
-      kLogSection},
-     CORE_TEXT("core", "Pages that never reached the disk, or a copy that lost blocks."),
-     RepairVerb::Salvage,
-     false,
-     kReplicaOrSalvage,
-     kLosesDamaged},
-    {{"batch-crc-mismatch", Depth::Walk, CORE_TEXT("core", "Batch fails its checksum"),
-      CORE_TEXT("core", "The content of a batch is not what its writer stored. The broker sends it unseen; consumers "
-                        "refuse it and cannot get past it, and a recovery cuts the log there."),
-      kLogSection},
-     CORE_TEXT("core", "A flipped bit in memory, on the disk or on the way, or a part of the file overwritten."),
-     RepairVerb::Salvage,
-     false,
-     CORE_TEXT("core", "Fetch the partition again from a healthy replica; without one, cut out this batch alone."),
-     CORE_TEXT("core", "The records of the batch, which leave an offset gap.")},
-    {{"batch-length-invalid", Depth::Walk, CORE_TEXT("core", "Batch header damaged"),
-      CORE_TEXT("core",
-                "The length field of a batch says where the next one starts. Where it is wrong, the broker finds "
-                "nothing behind it, though good batches follow, and a recovery cuts the log there."),
-      kLogSection},
-     CORE_TEXT("core", "Damaged bytes in the header of a batch."),
-     RepairVerb::Salvage,
-     false,
-     kReplicaOrSalvage,
-     kLosesDamaged},
-    {{"batch-length-huge", Depth::Walk, CORE_TEXT("core", "Batch length reaches past the end of the file"),
-      CORE_TEXT("core",
-                "To the broker this looks like a torn last batch, though good batches follow. A recovery cuts the "
-                "log there without a word about damage."),
-      kLogSection},
-     CORE_TEXT("core", "Damaged bytes in the header of a batch."),
-     RepairVerb::Salvage,
-     false,
-     kReplicaOrSalvage,
-     kLosesDamaged},
-    {{"batch-magic-invalid", Depth::Walk, CORE_TEXT("core", "Unknown format of a batch"),
-      CORE_TEXT("core", "The magic byte tells the format of a batch and is not covered by its checksum. Clients refuse "
-                        "a format they don't know."),
-      kLogSection},
-     CORE_TEXT("core", "A flipped bit in the magic byte."),
-     RepairVerb::PatchHeader,
-     false,
-     CORE_TEXT("core", "Set the magic byte to 2: the checksum is right then.")},
-    {{"batch-header-outside-crc-damaged", Depth::Walk, CORE_TEXT("core", "Header field outside the checksum damaged"),
-      CORE_TEXT("core", "Base offset, length, leader epoch and magic of a batch are not covered by its checksum. The "
-                        "batch passes every test of the broker, yet the field disagrees with the batches around it."),
-      kLogSection},
-     CORE_TEXT("core", "A flipped bit in the first 16 bytes of the batch."),
-     RepairVerb::PatchHeader,
-     false,
-     CORE_TEXT("core", "Set the field to the value that goes with its neighbours.")},
-    {{"log-garbage-after-good", Depth::Walk, CORE_TEXT("core", "Log ends in bytes that are no batch"),
-      CORE_TEXT("core", "Behind the last good batch stand bytes that nothing can read. Whatever batches were there are "
-                        "lost; a recovery cuts the log there."),
-      kLogSection},
-     CORE_TEXT("core", "The end of the file was overwritten, or blocks of another file ended up in it."),
-     RepairVerb::Truncate,
-     false,
-     CORE_TEXT("core", "Fetch the partition again from a healthy replica; without one, cut the log after its last good "
-                       "batch."),
-     CORE_TEXT("core", "What the unreadable bytes were.")},
-    {{"log-size-limit", Depth::Glance, CORE_TEXT("core", "Log larger than 2 GiB"),
-      CORE_TEXT("core", "Positions in a segment are 32-bit numbers. A broker cannot open a .log of more than "
-                        "2147483647 bytes, and does not start."),
-      kLogSection},
-     CORE_TEXT("core", "Segment files were joined by hand."),
-     RepairVerb::Split,
-     true,
-     CORE_TEXT("core", "Split the file between batches into segments named by their first offsets.")},
-    {{"log-size-above-config", Depth::Glance, CORE_TEXT("core", "Log larger than segment.bytes"),
-      CORE_TEXT("core",
-                "The segment is larger than the setting lets it grow. That is legal; the setting was larger once, "
-                "or compaction joined segments."),
-      kLogSection},
-     CORE_TEXT("core", "segment.bytes was lowered after the segment was written."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"log-mixed-magic", Depth::Walk, CORE_TEXT("core", "Batches of several formats"),
-      CORE_TEXT("core", "Upgrades leave batches of older formats behind, which every release reads. An older format "
-                        "behind a newer one means that the format was turned back: leader epochs and transactions are "
-                        "lost on the way."),
-      kLogSection},
-     CORE_TEXT("core", "An upgrade; for an older format behind a newer one, a lowered message format version."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"log-wrong-segment-name", Depth::Walk, CORE_TEXT("core", "Segment with another segment's name"),
-      CORE_TEXT("core",
-                "The number in the name of a segment is a lower bound of its offsets. With a wrong one a recovery "
-                "aborts the start, and reads are served from the wrong file."),
-      kLogSection},
-     CORE_TEXT("core", "Files were renamed by hand, or copied from another partition."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Rename all files of the segment to its first offset, if that fits between its neighbours.")},
+    {.info = {"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Incomplete last batch"),
+              CORE_TEXT("core", "The last batch of a segment was only partly written. Log recovery truncates it. "
+                                "Without recovery it stays, and consumers cannot read past it."),
+              "health checks 4"},
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               {"announcedBytes", FactKind::Size, CORE_TEXT("core", "Declared batch size")},
+               {"written", FactKind::Count},
+               {"declared", FactKind::Count}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.")},
+              .cause =
+                  CORE_TEXT("core", "A crash or power failure during a write, a full disk, or an incomplete copy."),
+              .fix = {RepairVerb::Truncate, true,
+                      CORE_TEXT("core", "Truncate the incomplete batch and rebuild the indexes of the segment."),
+                      CORE_TEXT("core", "The incomplete batch.")}},
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  {.variant = "partial-header",
+                   .message = {CORE_TEXT("core", "Incomplete last batch in segment {segment}: only {bytes} at position "
+                                                 "{from}, less than a batch header.")}},
+                  {.variant = "appended-to",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT(
+                       "core",
+                       "The broker appends new batches after the incomplete one, where consumers cannot read them.")},
+                  {.variant = "gap-follows",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "Restore the partition from a healthy replica, because offsets are "
+                                             "missing before the next segment."),
+                           CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
+    {.info = {"log-zero-tail", Depth::Walk, CORE_TEXT("core", "Segment ends in zeros"),
+              CORE_TEXT("core", "Zeros follow the last batch. Log recovery truncates them. In the active segment after "
+                                "a clean shutdown, the broker reads them as a batch of size 0 and fails to start."),
+              "health checks 4"},
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
+              .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
+              .fix = kDamageTruncate},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered, kLogStopsStartup}},
+    {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
+              CORE_TEXT(
+                  "core",
+                  "A range of the segment is zero-filled, and valid batches follow it. Consumers and followers cannot "
+                  "read past the zeros. Log recovery truncates the log there and discards everything after them."),
+              "health checks 4"},
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               {"zeroFrom", FactKind::Byte, CORE_TEXT("core", "Position of the zeros")},
+               {"zeroBytes", FactKind::Count, CORE_TEXT("core", "Zero bytes")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core",
+              "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.")},
+          .cause = CORE_TEXT("core", "Pages that never reached the disk, or a copy that lost blocks."),
+          .fix = kDamageSalvage},
+     .variants =
+         {kDamageNotRecovered,
+          kDamageRecovered,
+          kDamageTailRecovered,
+          kDamageMaybeRecovered,
+          kDamageTailMaybeRecovered,
+          {.variant = "counted",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost."),
+                "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n record is lost."}}}},
+    {.info = {"batch-crc-mismatch", Depth::Walk, CORE_TEXT("core", "CRC mismatch"),
+              CORE_TEXT("core", "The content of a batch does not match its CRC. The broker serves it unchecked, and "
+                                "consumers fail on it. Log recovery truncates the log at this batch."),
+              "health checks 4"},
+     .facts = {kLogPosition,
+               kLogBaseOffset,
+               kLogLastOffset,
+               kDamageNextOffset,
+               {"storedCrc", FactKind::Hex32, CORE_TEXT("core", "Stored CRC")},
+               {"computedCrc", FactKind::Hex32, CORE_TEXT("core", "Computed CRC")},
+               {"bytes", FactKind::Size, CORE_TEXT("core", "Batch size")},
+               {"flippedByte", FactKind::Byte, CORE_TEXT("core", "Position of a possible bit flip")},
+               {"flippedBit", FactKind::Number, CORE_TEXT("core", "Flipped bit")}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
+                                          "{position}: stored {storedCrc}, computed {computedCrc}."),
+                      "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
+                      "computed {computedCrc}."},
+          .cause = CORE_TEXT("core", "A bit flip in memory, on disk or on the network, or a partly overwritten file."),
+          .fix =
+              {RepairVerb::Salvage, false,
+               CORE_TEXT(
+                   "core",
+                   "Restore the partition from a healthy replica. If there is none, remove only the corrupt batches."),
+               CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered}},
+    {.info = {"batch-length-invalid", Depth::Walk, CORE_TEXT("core", "Corrupt batch header"),
+              CORE_TEXT("core", "The length field of a batch locates the next batch. If it is wrong, the broker cannot "
+                                "find the valid batches that follow, and log recovery truncates them."),
+              "health checks 4"},
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               kDamageLength,
+               kDamageRightLength,
+               kLogBaseOffset,
+               {"end", FactKind::Byte}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Invalid batch length {lengthField} at position {from} of segment {segment}: too "
+                                    "small for a batch. The next valid batch is at position {end}.")},
+              .cause = CORE_TEXT("core", "Corrupt bytes in a batch header."),
+              .fix = kDamageSalvage},
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  kDamageLengthOnly,
+                  {.variant = "unreadable",
+                   .message = {CORE_TEXT("core", "Unreadable data at position {from} of segment {segment}. The next "
+                                                 "valid batch is at position {end}.")}}}},
+    {.info = {"batch-length-huge", Depth::Walk, CORE_TEXT("core", "Batch length too large"),
+              CORE_TEXT("core",
+                        "A length that points past the end of the file looks like an incomplete last batch to the "
+                        "broker. Log recovery truncates the log there, including any valid batches that follow."),
+              "health checks 4"},
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               kDamageLength,
+               kDamageRightLength,
+               kLogBaseOffset,
+               {"end", FactKind::Byte}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Invalid batch length {lengthField} at position {from} of segment {segment}: past "
+                                    "the end of the file. The next valid batch is at position {end}.")},
+              .cause = CORE_TEXT("core", "Corrupt bytes in a batch header."),
+              .fix = kDamageSalvage},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered, kDamageLengthOnly}},
+    {.info = {"batch-magic-invalid", Depth::Walk, CORE_TEXT("core", "Invalid magic byte"),
+              CORE_TEXT("core", "The magic byte identifies the message format of a batch, and the CRC does not cover "
+                                "it. Clients reject a batch with a wrong magic byte."),
+              "health checks 4"},
+     .facts = {kLogPosition, kLogBaseOffset, {"magic", FactKind::Number, CORE_TEXT("core", "Stored magic")}},
+     .text = {.message = {CORE_TEXT_N("core", "Invalid magic byte in %n batches of segment {segment}, the first at "
+                                              "position {position}: {magic} instead of 2. The records are intact."),
+                          "Invalid magic byte in the batch at position {position} of segment {segment}: {magic} "
+                          "instead of 2. The records are intact."},
+              .cause = CORE_TEXT("core", "A bit flip in the magic byte."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker serves the batch, and clients reject it."),
+              .fix = {RepairVerb::PatchHeader, false,
+                      CORE_TEXT("core", "Set the magic byte to 2, which matches the CRC.")}},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered}},
+    {.info = {"batch-header-outside-crc-damaged", Depth::Walk, CORE_TEXT("core", "Corrupt base offset or leader epoch"),
+              CORE_TEXT("core", "The CRC does not cover the base offset and leader epoch of a batch. This batch has a "
+                                "valid CRC, but one of these fields contradicts the adjacent batches."),
+              "health checks 4"},
+     .facts = {kLogBatchPosition,
+               kLogBaseOffset,
+               kLogEpoch,
+               kLogEpochBefore,
+               {"expectedBaseOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected base offset")},
+               {"leaderEpochAfter", FactKind::Number, CORE_TEXT("core", "Next leader epoch")}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt header in %n batches of segment {segment}, the first at position "
+                                      "{batchPosition}: base offset {baseOffset} instead of {expectedBaseOffset}."),
+                          "Corrupt header in the batch at position {batchPosition} of segment {segment}: base offset "
+                          "{baseOffset} instead of {expectedBaseOffset}."},
+              .cause = CORE_TEXT("core", "A bit flip in the first 16 bytes of the batch."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
+              .fix = {RepairVerb::PatchHeader, false,
+                      CORE_TEXT("core", "Set the field to the value that fits the adjacent batches.")}},
+     .variants = {{.variant = "leader-epoch",
+                   .message =
+                       {CORE_TEXT_N(
+                            "core",
+                            "Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: "
+                            "leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."),
+                        "Corrupt header in the batch at position {batchPosition} of segment {segment}: leader epoch "
+                        "{leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."}}}},
+    {.info = {"log-garbage-after-good", Depth::Walk, CORE_TEXT("core", "Segment ends in unreadable data"),
+              CORE_TEXT("core", "The bytes after the last valid batch cannot be parsed. Any batches that were stored "
+                                "there are lost. Log recovery truncates the log at this position."),
+              "health checks 4"},
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark, kDamageLength},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
+              .cause = CORE_TEXT("core", "The end of the file was overwritten, or contains blocks of another file."),
+              .fix = {RepairVerb::Truncate, false,
+                      CORE_TEXT("core", "Restore the partition from a healthy replica. If there is none, truncate the "
+                                        "segment after its last valid batch."),
+                      CORE_TEXT("core", "Any records in the unreadable bytes.")}},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered, kLogStopsStartup}},
+    {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
+              CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
+                                "than 2147483647 bytes and fails to start."),
+              "health checks 4"},
+     .facts = {kLogFileSize},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.")},
+              .cause = CORE_TEXT("core", "Segment files were concatenated manually."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Split, true,
+                      CORE_TEXT("core",
+                                "Split the file at batch boundaries into segments named after their base offsets.")}}},
+    {.info = {"log-size-above-config", Depth::Glance, CORE_TEXT("core", "Segment larger than segment.bytes"),
+              CORE_TEXT("core", "The segment exceeds segment.bytes by more than one batch. This is valid: the setting "
+                                "was higher when it was written, or log compaction merged segments."),
+              "health checks 4"},
+     .facts = {kLogFileSize, {"segmentBytes", FactKind::Size, CORE_TEXT("core", "segment.bytes")}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Normal: segment {segment} ({logSize}) is larger than segment.bytes ({segmentBytes}).")},
+              .cause = CORE_TEXT("core", "segment.bytes was higher when the segment was written."),
+              .effect = BrokerEffect::Normal,
+              .inService = CORE_TEXT("core", "The broker reads segments of up to 2147483647 bytes.")},
+     .variants =
+         {{.variant = "default",
+           .message = {CORE_TEXT(
+               "core",
+               "Normal: segment {segment} ({logSize}) is larger than the default segment.bytes ({segmentBytes}).")}}}},
+    {.info = {"log-mixed-magic", Depth::Walk, CORE_TEXT("core", "Mixed message formats"),
+              CORE_TEXT("core", "Batches in an older message format remain after an upgrade, and the broker still "
+                                "reads them. An older format after a newer one indicates a downgrade. Formats v0 and "
+                                "v1 support neither leader epochs nor transactions."),
+              "health checks 4"},
+     .facts = {{"magicBefore", FactKind::Number, CORE_TEXT("core", "Previous magic")},
+               {"magic", FactKind::Number, CORE_TEXT("core", "New magic")},
+               {"offset", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Message format downgrade at offset {offset}: v{magic} follows v{magicBefore}.")},
+              .cause = CORE_TEXT("core", "message.format.version was lowered."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT(
+                  "core",
+                  "The broker reads both formats. The older one supports neither leader epochs nor transactions."),
+              .fix = kLogNoFix},
+     .variants = {{.variant = "upgrade",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Normal: the message format changes from v{magicBefore} to v{magic} at offset {offset}.")},
+                   .cause = CORE_TEXT("core", "An upgrade, or log compaction that rewrote old batches."),
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core", "The broker still reads older message formats.")}}},
+    {.info = {"log-wrong-segment-name", Depth::Walk, CORE_TEXT("core", "Wrong segment name"),
+              CORE_TEXT("core", "The file name of a segment is its base offset, a lower bound for its offsets. With a "
+                                "wrong name, fetches read the wrong file and log recovery can fail."),
+              "health checks 4"},
+     .facts = {{"baseOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset in the file name")},
+               {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the first batch")},
+               {"previousLastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the previous segment")}},
+     .text = {.message = {CORE_TEXT("core", "Wrong segment name: segment {segment} starts at offset {firstOffset}.")},
+              .cause = CORE_TEXT("core", "Files were renamed manually or copied from another partition."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService =
+                  CORE_TEXT("core", "The broker selects segments by name, so fetches can return the wrong records."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Rename all files of the segment after its first offset, if that fits between "
+                                        "the adjacent segments.")}},
+     .variants = {kLogStopsStartup}},
 };
 
 const CheckRow kReadingRows[] = {

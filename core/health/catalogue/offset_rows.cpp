@@ -1,90 +1,181 @@
-// Catalogue rows of the offset ledger: what the offsets of batches say against each other, inside a segment (health
-// checks 5) and between segments (6).
+// Catalogue rows of offset order within a segment (health checks 5) and between segments (6).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/log_row_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kOffsetBatches = "health checks 5";
-constexpr const char* kSegments = "health checks 6";
-constexpr const char* kRefetch =
-    CORE_TEXT("core", "Fetch the partition again from a replica that has the offsets; without one, they stay missing.");
-constexpr const char* kLost = CORE_TEXT("core", "The missing records.");
+constexpr FactSpec kOffsetBefore{"offsetBefore", FactKind::LogOffset, CORE_TEXT("core", "Previous offset")};
+constexpr FactSpec kGapFirst{"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")};
+constexpr FactSpec kGapLast{"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")};
+constexpr FactSpec kGapSize{"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets")};
+constexpr FixSpec kGapRestore{RepairVerb::Propose, false,
+                              CORE_TEXT("core", "Restore the partition from a replica that has these offsets."),
+                              CORE_TEXT("core", "The missing records, unless another replica has them.")};
+constexpr const char* kGapSkipped = CORE_TEXT("core", "Consumers skip the missing offsets without an error.");
 
 const CheckRow kOffsetRows[] = {
-    {{"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Offsets fall back"),
-      CORE_TEXT("core", "The offsets of a log only rise. Where they fall, two histories of the partition are mixed: "
-                        "consumers read offsets twice or go in circles, and a recovery that meets the place at an "
-                        "index entry empties the segment and drops all later ones."),
-      kOffsetBatches},
-     CORE_TEXT("core", "The log was cut to a wrong offset and written again: unclean leader election, a log end that "
-                       "fell back after index damage, or files of two replicas mixed."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Find out by the leader epochs which of the two is right; cut out the other, or fetch the "
-                       "partition again from a healthy replica."),
-     CORE_TEXT("core", "The records of the wrong range.")},
-    {{"batch-offset-below-base", Depth::Walk, CORE_TEXT("core", "Offset below the segment's name"),
-      CORE_TEXT("core", "The number in the name of a segment is a lower bound of its offsets. A recovery that meets a "
-                        "batch below it takes that for an overflow, refuses to split the segment and aborts the "
-                        "start."),
-      kOffsetBatches},
-     CORE_TEXT("core", "Files were renamed by hand, or parts of two segments are mixed."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Find out where the batches belong, or fetch the partition again from a healthy replica."),
-     CORE_TEXT("core", "The batches below the base.")},
-    {{"batch-offset-overflow", Depth::Walk, CORE_TEXT("core", "Offset too far from the segment's name"),
-      CORE_TEXT("core", "Indexes keep offsets as 32-bit distances from the number in the segment's name. A batch "
-                        "further away cannot be indexed: compaction stops at it, and a recovery splits the segment."),
-      kOffsetBatches},
-     CORE_TEXT("core", "A compacted topic that 0.9 to 1.1 replicated from scratch."),
-     RepairVerb::Split,
-     true,
-     CORE_TEXT("core", "Split the segment where the offset no longer fits, as the broker's recovery does.")},
-    {{"batch-overlaps-next-segment", Depth::Walk, CORE_TEXT("core", "Segments overlap"),
-      CORE_TEXT("core", "The end of a segment reaches past the start of the next one. Reads go to the next segment, so "
-                        "the two hold different answers for the same offsets."),
-      kOffsetBatches},
-     CORE_TEXT("core", "An interrupted swap, a restored segment, or files of two replicas mixed."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Keep the generation that leader epochs and producer sequences prove right; cut the other."),
-     CORE_TEXT("core", "The records of the wrong generation.")},
-    {{"batch-offset-gap", Depth::Walk, CORE_TEXT("core", "Gap between batches"),
-      CORE_TEXT("core", "Offsets without a record. Compaction leaves such gaps, and they are normal wherever a topic "
-                        "was ever compacted. In any other topic the records there are lost; consumers pass over the "
-                        "gap in silence."),
-      kOffsetBatches},
-     CORE_TEXT("core", "Compaction; otherwise a batch that was cut out of the log, or never reached the disk."),
-     RepairVerb::Propose,
-     false,
-     kRefetch,
-     kLost},
-    {{"seg-gap", Depth::Walk, CORE_TEXT("core", "Gap between segments"),
-      CORE_TEXT("core", "A segment begins after the offset that follows the one before. Fetches in the gap continue "
-                        "with the next data in silence."),
-      kSegments},
-     CORE_TEXT("core", "A segment was removed by hand, its directory entry was lost, or a recovery cut it because its "
-                       "index was missing."),
-     RepairVerb::Propose,
-     false,
-     kRefetch,
-     kLost},
-    {{"seg-missing", Depth::Walk, CORE_TEXT("core", "Segment is missing"),
-      CORE_TEXT("core", "Files that belong to a segment are here, and its .log is not, while offsets are missing at "
-                        "that place. The broker starts without a word, and deletes the files that tell of it."),
-      kSegments},
-     CORE_TEXT("core", "The .log was removed by hand, or its directory entry was lost in a power failure (before 3.0 "
-                       "the broker did not flush the directory)."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core",
-               "Get the .log back from a backup or the file system before a broker starts here; otherwise fetch "
-               "the partition again from a replica."),
-     kLost},
+    {.info = {"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order offsets"),
+              CORE_TEXT("core", "Offsets in a log must increase. Where they go back, two histories of the partition "
+                                "are mixed, and consumers read offsets twice or loop. If log recovery detects this at "
+                                "an index entry, it empties the segment and deletes all later ones."),
+              "health checks 5"},
+     .facts = {kLogPosition,
+               kLogBaseOffset,
+               kOffsetBefore,
+               kLogEpochBefore,
+               kLogEpoch,
+               {"firstOffset", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Out-of-order offsets in %n batches of segment {segment}, the first at position "
+                                      "{position}: base offset {firstOffset} follows offset {offsetBefore}."),
+                          "Out-of-order offsets in the batch at position {position} of segment {segment}: base offset "
+                          "{firstOffset} follows offset {offsetBefore}."},
+              .cause = CORE_TEXT("core", "An unclean leader election, a log end offset that went back because of a "
+                                         "corrupt index, or mixed files from two replicas."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Use the leader epochs to decide which range is correct and remove the other, "
+                                        "or restore the partition from a healthy replica."),
+                      CORE_TEXT("core", "The records of the removed range.")}},
+     .variants = {{.variant = "no-index",
+                   .effect = BrokerEffect::WillNotStart,
+                   .inService = CORE_TEXT(
+                       "core",
+                       "If the entries of the rebuilt offset index are out of order too, the broker fails to start.")},
+                  {.variant = "recovered",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT("core", "If the entries of the rebuilt offset index are out of order too, "
+                                                  "the broker empties this segment and deletes all later ones.")}}},
+    {.info = {"batch-offset-below-base", Depth::Walk, CORE_TEXT("core", "Offset below the segment's base offset"),
+              CORE_TEXT("core", "No offset in a segment may be below the base offset in its file name. Log recovery "
+                                "treats such a batch as an offset overflow, cannot split the segment and fails."),
+              "health checks 5"},
+     .facts = {kLogPosition, kLogBaseOffset, kOffsetBefore, {"lastOffset", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Offsets out of range in %n batches of segment {segment}, the first at position "
+                                  "{position}: last offset {lastOffset} is below the segment's base offset."),
+                      "Offsets out of range in the batch at position {position} of segment {segment}: last offset "
+                      "{lastOffset} is below the segment's base offset."},
+          .cause = CORE_TEXT("core", "Files were renamed manually, or parts of two segments are mixed."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Find the segment that these batches belong to, or restore the partition from a healthy replica."),
+               CORE_TEXT("core", "The batches below the base offset.")}},
+     .variants = {kLogStopsStartup}},
+    {.info = {"batch-offset-overflow", Depth::Walk, CORE_TEXT("core", "Segment offset overflow"),
+              CORE_TEXT("core", "Indexes store 32-bit offsets relative to the base offset of the segment, so a batch "
+                                "beyond that range cannot be indexed. Since Kafka 2.0, log recovery splits the segment "
+                                "if its last batch overflows. Otherwise recovery fails."),
+              "health checks 5"},
+     .facts = {kLogPosition,
+               kLogBaseOffset,
+               kLogLastOffset,
+               {"distance", FactKind::Count, CORE_TEXT("core", "Relative offset")}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Offset overflow in %n batches of segment {segment}, the first at position {position}: relative "
+                       "offset {distance} exceeds 2147483647. The segment must be split before that batch."),
+                   "Offset overflow in the batch at position {position} of segment {segment}: relative offset "
+                   "{distance} exceeds 2147483647. The segment must be split before that batch."},
+              .cause = CORE_TEXT("core", "Kafka 0.9 to 1.1 replicated a compacted topic from scratch."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT(
+                  "core", "In a compacted topic, the log cleaner cannot clean this segment until it is split."),
+              .fix = {RepairVerb::Split, true,
+                      CORE_TEXT("core",
+                                "Split the segment where the relative offset overflows, as log recovery does.")}},
+     .variants = {kLogStopsStartup, {.variant = "recovered", .effect = BrokerEffect::Repairs}}},
+    {.info = {"batch-overlaps-next-segment", Depth::Walk, CORE_TEXT("core", "Overlapping segments"),
+              CORE_TEXT("core", "A segment contains offsets at or above the base offset of the next segment. The two "
+                                "can hold different records for the same offset."),
+              "health checks 5"},
+     .facts = {kLogEpoch,
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")},
+               {"nextBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the next segment")}},
+     .text = {.message = {CORE_TEXT("core", "Overlapping segments: segment {segment} ends at offset {lastOffset}, but "
+                                            "the next segment starts at {nextBase}.")},
+              .cause = CORE_TEXT("core",
+                                 "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
+                                             "before them can return the records of the earlier one."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Use leader epochs and producer sequence numbers to decide which range is "
+                                        "correct, and remove the other."),
+                      CORE_TEXT("core", "The records of the removed range.")}}},
+    {.info = {"batch-offset-gap", Depth::Walk, CORE_TEXT("core", "Offset gap between batches"),
+              CORE_TEXT("core",
+                        "Some offsets have no record. This is normal in a topic that has ever been compacted. In any "
+                        "other topic the records are lost, and consumers skip the gap without an error."),
+              "health checks 5"},
+     .facts = {kGapFirst,
+               kGapLast,
+               kGapSize,
+               {"missingInAll", FactKind::Count, CORE_TEXT("core", "Missing offsets in all gaps")}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first from "
+                       "{firstMissing} to {lastMissing}. Unless the topic has ever been compacted, records are lost."),
+                   "Segment {segment} has an offset gap from {firstMissing} to {lastMissing}. Unless the topic has "
+                   "ever been compacted, records are lost."},
+              .cause = CORE_TEXT("core",
+                                 "Log compaction, or a batch that was removed from the log or never reached the disk."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kGapSkipped,
+              .fix = kGapRestore},
+     .variants = {{.variant = "lost",
+                   .message =
+                       {CORE_TEXT_N("core", "Lost records: segment {segment} has %n offset gaps ({missingInAll} "
+                                            "offsets in total), the first from {firstMissing} to {lastMissing}."),
+                        "Lost records: segment {segment} has an offset gap from {firstMissing} to {lastMissing}."}},
+                  {.variant = "compacted",
+                   .message =
+                       {CORE_TEXT_N("core", "Normal: compacted segment {segment} has %n offset gaps ({missingInAll} "
+                                            "offsets in total), the first from {firstMissing} to {lastMissing}."),
+                        "Normal: compacted segment {segment} has an offset gap from {firstMissing} to {lastMissing}."},
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core",
+                                          "Log compaction removes records and never renumbers the remaining ones.")}}},
+    {.info = {"seg-gap", Depth::Walk, CORE_TEXT("core", "Offset gap between segments"),
+              CORE_TEXT("core", "Offsets are missing between the end of one segment and the start of the next. A fetch "
+                                "inside the gap returns the next available record without an error."),
+              "health checks 6"},
+     .facts = {kGapFirst, kGapLast, kGapSize, {"previous", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Offset gap from {firstMissing} to {lastMissing} between segments {previous} and "
+                                    "{segment}. Unless the topic has ever been compacted, records are lost.")},
+              .cause = CORE_TEXT("core", "A segment was deleted manually, lost its directory entry, or was truncated "
+                                         "during the recovery of a missing index."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kGapSkipped,
+              .fix = kGapRestore},
+     .variants = {{.variant = "lost",
+                   .message = {CORE_TEXT("core", "Lost records: offset gap from {firstMissing} to {lastMissing} "
+                                                 "between segments {previous} and {segment}.")}}}},
+    {.info = {"seg-missing", Depth::Walk, CORE_TEXT("core", "Missing segment"),
+              CORE_TEXT("core", "Index or snapshot files of a segment exist, but its .log file and its offsets are "
+                                "missing. The broker starts without the segment and deletes the orphaned files."),
+              "health checks 6"},
+     .facts = {kGapFirst, kGapLast, kGapSize, {"traces", FactKind::Count, CORE_TEXT("core", "Orphaned files")}},
+     .text = {.message = {CORE_TEXT("core", "Segment {segment} is missing, which leaves an offset gap from "
+                                            "{firstMissing} to {lastMissing}. {file} has no .log file.")},
+              .cause = CORE_TEXT("core", "The .log file was deleted manually, or a power failure lost its directory "
+                                         "entry (Kafka before 3.0 did not flush the directory)."),
+              .effect = BrokerEffect::MakesWorse,
+              .inService = kGapSkipped,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Restore the .log file from a backup before starting the broker, or restore "
+                                        "the partition from a healthy replica."),
+                      CORE_TEXT("core", "The missing records, unless another replica has them.")}}},
 };
 
 } // namespace

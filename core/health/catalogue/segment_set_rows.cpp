@@ -1,82 +1,164 @@
 // Catalogue rows of the segment set (health checks 6).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/log_row_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kSegmentSetSection = "health checks 6";
-constexpr const char* kSegmentSetNothing = CORE_TEXT("core", "Nothing to do.");
+constexpr FactSpec kSegmentSetLogStart{"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")};
 
 const CheckRow kSegmentSetRows[] = {
-    {{"seg-first-missing", Depth::Glance, CORE_TEXT("core", "Log starts above offset 0"),
-      CORE_TEXT("core", "The first segment does not begin with offset 0, as after every deletion by retention. It is a "
-                        "loss where other files still count on what was before."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "Retention, or deleted records; otherwise the first segments were removed by hand."),
-     RepairVerb::None,
-     false,
-     kSegmentSetNothing},
-    {{"seg-active-missing", Depth::Walk, CORE_TEXT("core", "End of the log is missing"),
-      CORE_TEXT("core", "Checkpoints and snapshots tell of offsets behind the end of the log. If this replica becomes "
-                        "leader, the others cut their logs to its end, and acknowledged records are gone everywhere."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "The last segment was lost or removed, or older files were restored."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Do not let this replica lead. Fetch the partition again from one that has the records."),
-     CORE_TEXT("core", "The records behind the end, unless another replica has them.")},
-    {{"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
-      CORE_TEXT("core", "A segment without a byte that is not the last one. Compaction and forced rolls leave such "
-                        "segments; some older releases left one after every 2147483647 offsets of a compacted topic."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "Compaction removed all its records, or a roll was forced before any was written."),
-     RepairVerb::None,
-     false,
-     kSegmentSetNothing},
-    {{"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
-      CORE_TEXT("core", "The partition has one segment, and that is empty. A broker goes on at its base offset."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "Nothing was written yet, everything was deleted, or the replica starts anew."),
-     RepairVerb::None,
-     false,
-     kSegmentSetNothing},
-    {{"seg-name-not-canonical", Depth::Glance, CORE_TEXT("core", "File name that misleads the broker"),
-      CORE_TEXT("core", "Names of segment files begin with a number of 20 digits. The broker takes every file with one "
-                        "of its suffixes for a segment file: a name without a number aborts its start, and for one of "
-                        "another length it creates an empty file of the right name and ignores the data."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "A backup made in place, an editor, or a file renamed by hand."),
-     RepairVerb::Names,
-     false,
-     CORE_TEXT("core", "Move files that are not Kafka's out of the directory; give one with too few digits its full "
-                       "name.")},
-    {{"seg-duplicate-base-swap", Depth::Glance, CORE_TEXT("core", "Interrupted swap"),
-      CORE_TEXT("core", "Compaction was replacing a segment when the broker stopped: the old and the new file are both "
-                        "here. The next start finishes that."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "The broker stopped while it replaced a segment."),
-     RepairVerb::None,
-     true,
-     CORE_TEXT("core", "Leave it to the next start.")},
-    {{"log-start-beyond-leo", Depth::Walk, CORE_TEXT("core", "Log start behind the log end"),
-      CORE_TEXT("core", "log-start-offset-checkpoint names an offset behind the end of the log. A broker deletes all "
-                        "segments of the partition when it starts."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "Segments were removed, or restored from an older copy, and the checkpoint stayed."),
-     RepairVerb::Checkpoint,
-     false,
-     CORE_TEXT("core", "Lower the line of the partition in log-start-offset-checkpoint, or remove it, before a broker "
-                       "starts.")},
-    {{"log-start-inside-batch", Depth::Walk, CORE_TEXT("core", "Log starts inside a batch"),
-      CORE_TEXT("core", "Records before the log start are deleted for readers, though they share a batch with others "
-                        "and stay in the file. A replica may begin at such an offset too."),
-      kSegmentSetSection},
-     CORE_TEXT("core", "Records were deleted up to an offset inside a batch."),
-     RepairVerb::None,
-     false,
-     kSegmentSetNothing},
+    {.info = {"seg-first-missing", Depth::Glance, CORE_TEXT("core", "Log starts above offset 0"),
+              CORE_TEXT("core",
+                        "The first segment has a base offset above 0, which is normal once retention has deleted "
+                        "segments. It indicates data loss if checkpoints still refer to earlier offsets."),
+              "health checks 6"},
+     .facts = {{"firstBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the first segment")},
+               {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")},
+               {"firstEpochStart", FactKind::LogOffset, CORE_TEXT("core", "Start offset of the first leader epoch")},
+               {"epoch", FactKind::Number},
+               {"logStart", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "Earlier segments are missing: the first segment starts at offset "
+                                            "{firstBase}, above the high watermark {highWatermark}.")},
+              .cause = CORE_TEXT("core", "The first segments were deleted manually."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "Consumers cannot fetch offsets below {firstBase} from this replica."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Restore the segments from a backup, or the partition from a healthy replica."),
+                      CORE_TEXT("core", "The records before the first segment.")}},
+     .variants = {{.variant = "leader-epoch",
+                   .message = {CORE_TEXT(
+                       "core", "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
+                               "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
+                  {.variant = "deleted",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.")},
+                   .cause = CORE_TEXT("core", "Retention or a DeleteRecords request."),
+                   .effect = BrokerEffect::Normal},
+                  {.variant = "tiered",
+                   .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
+                                                 "from offset {logStart}, are in tiered storage.")}}}},
+    {.info =
+         {"seg-active-missing", Depth::Walk, CORE_TEXT("core", "End of the log is missing"),
+          CORE_TEXT(
+              "core",
+              "A checkpoint or producer snapshot refers to offsets beyond the log end offset. If this replica becomes "
+              "leader, its followers truncate to match, and acknowledged records are lost on all replicas."),
+          "health checks 6"},
+     .facts = {kLogEndOffset,
+               {"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")},
+               {"expected", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "%n acknowledged records are missing: the log end offset is {logEnd}, but "
+                                          "the high watermark is {expected}."),
+                      "%n acknowledged record is missing: the log end offset is {logEnd}, but the high watermark is "
+                      "{expected}."},
+          .cause = CORE_TEXT("core", "The last segment was lost or deleted, or older files were restored."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets from {logEnd}, and "
+                                         "followers truncate their logs to match."),
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Do not let this replica become leader. Restore the partition from a replica that has the records."),
+               CORE_TEXT("core", "The missing records, unless another replica has them.")}},
+     .variants =
+         {{.variant = "recovery-point",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "%n records are missing: the log end offset is {logEnd}, but the recovery point is {expected}."),
+                "%n record is missing: the log end offset is {logEnd}, but the recovery point is {expected}."}},
+          {.variant = "snapshot",
+           .message = {CORE_TEXT_N("core", "%n records are missing: the log end offset is {logEnd}, but a producer "
+                                           "snapshot was taken at offset {expected}."),
+                       "%n record is missing: the log end offset is {logEnd}, but a producer snapshot was taken at "
+                       "offset {expected}."}}}},
+    {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
+              CORE_TEXT(
+                  "core",
+                  "A segment other than the active one is empty. Log compaction and forced rolls leave such segments. "
+                  "Some older Kafka versions left one for every 2147483647 offsets of a compacted topic."),
+              "health checks 6"},
+     .facts = {{"segments", FactKind::Count, CORE_TEXT("core", "Segments")},
+               {"lastEmpty", FactKind::LogOffset, CORE_TEXT("core", "Last empty segment (of the first 100)")}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Normal: %n inactive segments are empty, starting with segment {segment}."),
+                          "Normal: inactive segment {segment} is empty."},
+              .cause = CORE_TEXT("core", "Log compaction removed all its records, or it was rolled while empty."),
+              .effect = BrokerEffect::Normal,
+              .inService = CORE_TEXT(
+                  "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")}},
+    {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
+              CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
+              "health checks 6"},
+     .text = {.message = {CORE_TEXT("core", "Normal: the partition is empty. The log end offset is {segment}.")},
+              .cause = CORE_TEXT("core",
+                                 "Nothing has been written yet, all records were deleted, or the replica was reset."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"seg-name-not-canonical", Depth::Glance, CORE_TEXT("core", "Invalid segment file name"),
+              CORE_TEXT("core", "The broker treats every file with a segment suffix as a segment file and expects a "
+                                "20-digit base offset as its name. A non-numeric name makes startup fail. With a "
+                                "different number of digits, the broker ignores the data in the file."),
+              "health checks 6"},
+     .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"canonicalName", FactKind::Name, CORE_TEXT("core", "Expected file name")}},
+     .text = {.message = {CORE_TEXT("core", "{file} is not a valid segment file name (expected {canonicalName}). The "
+                                            "broker does not read its data.")},
+              .cause = CORE_TEXT("core", "A backup or editor file in the partition directory, or a manual rename."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Names, false,
+                      CORE_TEXT("core", "Move files that do not belong to Kafka out of the directory, and pad short "
+                                        "segment names to 20 digits.")}},
+     .variants = {{.variant = "log",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT(
+                       "core", "The broker serves {canonicalName} instead, and creates it empty if it is missing.")},
+                  {.variant = "not-numeric",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "{file} is not a valid segment file name: the broker cannot parse a base offset from it.")},
+                   .effect = BrokerEffect::WillNotStart}}},
+    {.info =
+         {"seg-duplicate-base-swap", Depth::Glance, CORE_TEXT("core", "Interrupted segment swap"),
+          CORE_TEXT(
+              "core",
+              "The broker stopped while it was replacing a segment, so both the old and the new file exist. Startup "
+              "completes the swap, or rolls it back if .cleaned files show that the new segment is incomplete."),
+          "health checks 6"},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Interrupted swap of segment {segment}: {file} has not replaced the .log file yet.")},
+              .cause = CORE_TEXT("core", "The broker stopped during log compaction or a segment split."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::None, true, CORE_TEXT("core", "Let the broker resolve this at startup.")}}},
+    {.info = {"log-start-beyond-leo", Depth::Walk, CORE_TEXT("core", "Log start offset beyond the log end offset"),
+              CORE_TEXT("core", "The offset in log-start-offset-checkpoint is greater than the log end offset. The "
+                                "broker then deletes all segments of the partition."),
+              "health checks 6"},
+     .facts = {kLogEndOffset, kSegmentSetLogStart},
+     .text = {.message = {CORE_TEXT("core", "Log start offset {logStart} in log-start-offset-checkpoint is beyond the "
+                                            "log end offset {logEnd}. The broker treats all records as deleted.")},
+              .cause = CORE_TEXT(
+                  "core", "Segments were deleted or restored from an older copy without updating the checkpoint."),
+              .effect = BrokerEffect::MakesWorse,
+              .fix = {RepairVerb::Checkpoint, false,
+                      CORE_TEXT("core", "Before starting the broker, lower or remove the partition's entry in "
+                                        "log-start-offset-checkpoint.")}}},
+    {.info = {"log-start-inside-batch", Depth::Walk, CORE_TEXT("core", "Log start offset inside a batch"),
+              CORE_TEXT("core", "Records below the log start offset count as deleted, but stay on disk if they share a "
+                                "batch with later records. A follower's log can also start at such an offset."),
+              "health checks 6"},
+     .facts = {kSegmentSetLogStart, {"first", FactKind::LogOffset}, {"last", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Normal: log start offset {logStart} is inside the batch with offsets {first} to {last}.")},
+              .cause = CORE_TEXT("core", "A DeleteRecords request for an offset inside a batch."),
+              .effect = BrokerEffect::Normal,
+              .inService = CORE_TEXT(
+                  "core",
+                  "The broker sends the whole batch, and consumers skip the records below their fetch offset.")}},
 };
 
 } // namespace

@@ -1,45 +1,153 @@
-// Catalogue rows of timestamps and time retention (health checks 5).
+// Catalogue rows of timestamps and time-based retention (health checks 5).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/log_row_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kTimestampSection = "health checks 5";
+constexpr FactSpec kAgeLargest{"maxTimestamp", FactKind::Time, CORE_TEXT("core", "Largest timestamp of the segment")};
+constexpr FactSpec kAgeValue{"maxTimestampValue", FactKind::Number, CORE_TEXT("core", "Raw timestamp")};
+constexpr FactSpec kAgeOffset{"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset of that record")};
+constexpr FactSpec kAgeProducer{"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
+constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, CORE_TEXT("core", "Eligible for deletion from")};
+constexpr FactSpec kAgeNow{"now", FactKind::Time, CORE_TEXT("core", "Reference time")};
+constexpr FactSpec kAgeRetention{"retention", FactKind::Duration};
+constexpr FactSpec kAgeIntended{"intended", FactKind::Time};
+constexpr FindingText kAgeLoss{.variant = "loss", .effect = BrokerEffect::MakesWorse};
+constexpr FindingText kAgeExpired{.variant = "expired",
+                                  .inService =
+                                      CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at "
+                                                        "{deletableFrom}. The next retention check deletes it.")};
+constexpr FindingText kAgeExpiredByDefault{
+    .variant = "expired-by-default",
+    .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), segment {segment} expired at "
+                                   "{deletableFrom}. The next retention check deletes it.")};
 
 const CheckRow kTimestampRows[] = {
-    {{"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
-      CORE_TEXT("core",
-                "Time retention deletes from the oldest segment on and stops at the first whose newest record is "
-                "not old enough. One record dated to the future keeps its segment and every later one on the "
-                "disk. It also makes segments roll early."),
-      kTimestampSection},
-     CORE_TEXT("core", "A producer with a wrong clock, or one that gives microseconds or nanoseconds as milliseconds. "
-                       "Brokers before 4.0 accept that by default."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Set retention.bytes for a while, or delete the records up to the end of the segment with "
-                       "kafka-delete-records; the file itself is sound."),
-     CORE_TEXT("core", "The records that are deleted so.")},
-    {{"ts-far-past", Depth::Walk, CORE_TEXT("core", "Older than the retention time"),
-      CORE_TEXT("core",
-                "Time retention goes by the timestamps of the records, not by when they arrived. A segment whose "
-                "newest record is older than retention.ms is deleted at the next check, if no earlier segment "
-                "is kept."),
-      kTimestampSection},
-     CORE_TEXT("core", "Old data, a replay with the old timestamps, or a client that gives seconds as milliseconds."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "To keep the records, raise retention.ms before a broker starts here.")},
-    {{"ts-missing", Depth::Walk, CORE_TEXT("core", "Records without timestamps"),
-      CORE_TEXT("core", "No record of the segment has a timestamp, so time retention goes by the modification time of "
-                        "its .log. A plain copy puts the deletion off; a restore with old times brings it on."),
-      kTimestampSection},
-     CORE_TEXT("core", "Data of 0.9 and older, or a client that sends -1."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Keep the modification time of the file whenever it is copied.")},
+    {.info = {"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
+              CORE_TEXT("core", "Time-based retention deletes the oldest segments first and stops at the first one "
+                                "that has not expired. A single future timestamp therefore keeps its segment and all "
+                                "later ones on disk. It can also make segments roll early."),
+              "health checks 5"},
+     .facts = {kAgeLargest,
+               kAgeValue,
+               kAgeOffset,
+               kLogBatchPosition,
+               kAgeProducer,
+               kAgeExpiry,
+               kAgeNow,
+               kAgeRetention,
+               kAgeIntended,
+               {"year", FactKind::Number}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
+              .cause = CORE_TEXT("core", "A producer has a wrong clock, or sends microseconds or nanoseconds instead "
+                                         "of milliseconds. Kafka before 4.0 accepts this by default."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT(
+                  "core", "Time-based retention does not apply to this partition, but segments can roll early."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "The file is not corrupt. To free space, set retention.bytes temporarily, or "
+                                        "run kafka-delete-records up to the end of this segment."),
+                      CORE_TEXT("core", "The deleted records.")}},
+     .variants = {{.variant = "microseconds",
+                   .message = {CORE_TEXT(
+                       "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                               "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")}},
+                  {.variant = "nanoseconds",
+                   .message = {CORE_TEXT(
+                       "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                               "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")}},
+                  {.variant = "blocks",
+                   .inService = CORE_TEXT("core", "With retention.ms = {retention}, this segment and all later ones "
+                                                  "are not deleted by age until {deletableFrom}.")},
+                  {.variant = "blocks-by-default",
+                   .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), this segment and all "
+                                                  "later ones are not deleted by age until {deletableFrom}.")},
+                  {.variant = "blocks-for-millennia",
+                   .inService = CORE_TEXT(
+                       "core", "This segment and all later ones are not deleted by age until the year {year}.")}}},
+    {.info =
+         {"ts-far-past", Depth::Walk, CORE_TEXT("core", "Records older than the retention time"),
+          CORE_TEXT(
+              "core",
+              "Time-based retention uses record timestamps, not arrival times. A segment whose largest timestamp is "
+              "older than retention.ms is deleted at the next retention check, unless an earlier segment is retained."),
+          "health checks 5"},
+     .facts = {kAgeLargest,
+               kAgeValue,
+               kAgeOffset,
+               kLogBatchPosition,
+               kAgeProducer,
+               kAgeExpiry,
+               kAgeNow,
+               kAgeRetention,
+               kAgeIntended,
+               {"blockedByTimestamp", FactKind::Time, CORE_TEXT("core", "Timestamp of the blocking segment")},
+               {"oldestTimestamp", FactKind::Time, CORE_TEXT("core", "Timestamp of the oldest batch")},
+               {"blocker", FactKind::LogOffset},
+               {"size", FactKind::Size},
+               {"segmentBytes", FactKind::Size}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "%n segments are past the retention time, starting with segment {segment}. Its "
+                                      "newest record (offset {offset}) has timestamp {maxTimestamp}."),
+                          "Segment {segment} is past the retention time. Its newest record (offset {offset}) has "
+                          "timestamp {maxTimestamp}."},
+              .cause = CORE_TEXT("core", "Old data, records replayed with their original timestamps, or a producer "
+                                         "that sends seconds instead of milliseconds."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "To keep the records, increase retention.ms before starting the broker.")}},
+     .variants =
+         {kAgeLoss,
+          kAgeExpired,
+          kAgeExpiredByDefault,
+          {.variant = "seconds",
+           .message = {CORE_TEXT_N(
+                           "core",
+                           "Timestamps from 1970 in %n segments, starting with segment {segment}: {maxTimestampValue} "
+                           "at offset {offset} looks like seconds instead of milliseconds ({intended})."),
+                       "Timestamps from 1970 in segment {segment}: {maxTimestampValue} at offset {offset} looks like "
+                       "seconds instead of milliseconds ({intended})."}},
+          {.variant = "blocked",
+           .message = {CORE_TEXT_N("core", "Segment {blocker} blocks the deletion of %n expired segments, starting "
+                                           "with segment {segment} (largest timestamp {maxTimestamp})."),
+                       "Segment {blocker} blocks the deletion of expired segment {segment} (largest timestamp "
+                       "{maxTimestamp})."},
+           .cause = CORE_TEXT("core", "An earlier segment has newer timestamps than the segments after it."),
+           .inService = CORE_TEXT("core", "Retention deletes segments in offset order and stops at segment {blocker}, "
+                                          "which is dated {blockedByTimestamp}."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "To delete the records sooner, use kafka-delete-records or retention.bytes.")}},
+          {.variant = "retained",
+           .message = {CORE_TEXT("core", "Normal: segment {segment} retains expired records from {oldestTimestamp}, "
+                                         "because its newest record (offset {offset}) has timestamp {maxTimestamp}.")},
+           .cause = "",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "Retention deletes whole segments. With retention.ms = {retention}, this one "
+                                          "expires at {deletableFrom}.")},
+          {.variant = "active",
+           .inService = CORE_TEXT("core", "Retention deletes whole segments. This active segment holds {size}, and "
+                                          "rolls at {segmentBytes} (segment.bytes) or after segment.ms.")}}},
+    {.info = {"ts-missing", Depth::Walk, CORE_TEXT("core", "Records without timestamps"),
+              CORE_TEXT("core", "No record in the segment has a timestamp, so time-based retention uses the "
+                                "modification time of the .log file. Copying the file can delay its deletion, and "
+                                "restoring an old modification time can trigger it."),
+              "health checks 5"},
+     .facts = {kAgeRetention,
+               kAgeExpiry,
+               {"logModified", FactKind::Time, CORE_TEXT("core", "Modification time of the .log file")}},
+     .text = {.message = {CORE_TEXT_N("core", "No timestamps in %n segments, starting with segment {segment}. "
+                                              "Retention uses the modification time of the .log file."),
+                          "No timestamps in segment {segment}. Retention uses the modification time of the .log file."},
+              .cause =
+                  CORE_TEXT("core", "Data written by Kafka 0.9 or earlier, or a producer that sends timestamp -1."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService =
+                  CORE_TEXT("core", "A copy with a new modification time is retained for another {retention}."),
+              .fix = {.how = CORE_TEXT("core", "Preserve the modification time when you copy the file.")}},
+     .variants = {kAgeLoss, kAgeExpired, kAgeExpiredByDefault}},
 };
 
 } // namespace

@@ -5,52 +5,13 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 
 namespace core {
 
 namespace {
 
-constexpr const char* kBatchShapeSection = "health checks 5";
-constexpr const char* kBatchShapeNothing = CORE_TEXT("core", "Nothing to do.");
 constexpr std::uint16_t kKnownBits = 0x7f;
-
-const CheckRow kBatchShapeRows[] = {
-    {{"batch-last-delta-invalid", Depth::Walk, CORE_TEXT("core", "Last offset of a batch cannot be"),
-      CORE_TEXT("core", "The header says how many offsets the batch takes. That number is negative, or smaller than "
-                        "the number of records, so offsets of different records collide."),
-      kBatchShapeSection},
-     CORE_TEXT("core", "A client other than Kafka's, on a broker before 1.1; newer brokers refuse it."),
-     RepairVerb::None,
-     false,
-     kBatchShapeNothing},
-    {{"batch-empty", Depth::Walk, CORE_TEXT("core", "Batch without records"),
-      CORE_TEXT("core", "Compaction leaves the bare header of a batch where the last sequence of a producer or the end "
-                        "of the log hangs on it. Clients have to skip it; some old ones stop there."),
-      kBatchShapeSection},
-     CORE_TEXT("core", "Compaction."),
-     RepairVerb::None,
-     false,
-     kBatchShapeNothing},
-    {{"batch-attributes-unknown-bits", Depth::Walk, CORE_TEXT("core", "Unknown attributes of a batch"),
-      CORE_TEXT("core",
-                "Attribute bits are set that no release so far knows. The checksum covers them, so a writer set "
-                "them; readers ignore them."),
-      kBatchShapeSection},
-     CORE_TEXT("core", "A newer format, or a client other than Kafka's."),
-     RepairVerb::None,
-     false,
-     kBatchShapeNothing},
-    {{"ts-delete-horizon", Depth::Walk, CORE_TEXT("core", "Delete horizon"),
-      CORE_TEXT("core", "Compaction has marked the batch with the time from which its tombstones or its transaction "
-                        "marker may go. It stands where other batches have their first timestamp."),
-      kBatchShapeSection},
-     CORE_TEXT("core", "Compaction by 3.1 or newer."),
-     RepairVerb::None,
-     false,
-     kBatchShapeNothing},
-};
 
 class BatchShapeCheck : public BatchCheck<BatchShapeCheck> {
 public:
@@ -100,14 +61,12 @@ public:
     }
 
 private:
-    Finding make(const char* id, Severity severity, const BatchPlaces& places)
+    FindingDraft draft(const char* id, Severity severity, const BatchPlaces& places)
     {
-        Finding finding = context_.make(id, severity, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
         addPlaces(finding, places.list);
         return finding;
     }
-    TextArg base() const { return arg::offset(segment_->base.value); }
-    static TextArg pos(const BatchPlaces& places) { return arg::byte(places.first.pos.value); }
 
     void reportBadDelta()
     {
@@ -115,21 +74,11 @@ private:
             return;
         }
         const BatchHeader& header = badDelta_.first;
-        Finding finding = make("batch-last-delta-invalid", Severity::Wrong, badDelta_);
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%n batches of segment %1 take fewer offsets than they have records, the first is at "
-                                 "byte %2: last offset delta %3 with %4 records."),
-             "The batch at byte %2 takes fewer offsets than it has records: last offset delta %3 with %4 records."},
-            {base(), pos(badDelta_), arg::number(header.lastOffsetDelta), arg::number(header.count)},
-            badDelta_.count()};
-        addEvidence(finding, CORE_TEXT("core", "Base offset of the batch"), "baseOffset",
-                    arg::offset(header.baseOffset.value));
-        addEvidence(finding, CORE_TEXT("core", "Last offset delta"), "lastOffsetDelta",
-                    arg::number(header.lastOffsetDelta));
-        addEvidence(finding, CORE_TEXT("core", "Records by the header"), "recordsCount", arg::number(header.count));
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The checksum is right and a start lets the batch pass; the next "
-                                                    "batch was given offsets by it."));
+        FindingDraft finding = draft("batch-last-delta-invalid", Severity::Wrong, badDelta_);
+        finding.fact("baseOffset", header.baseOffset)
+            .fact("lastOffsetDelta", header.lastOffsetDelta)
+            .fact("recordsCount", header.count)
+            .fact("position", badDelta_.first.pos);
         context_.report(std::move(finding));
     }
 
@@ -138,18 +87,10 @@ private:
         if (empty_.empty()) {
             return;
         }
-        Finding finding = make("batch-empty", Severity::Info, empty_);
-        finding.sentence = {
-            {CORE_TEXT_N("core", "Normal: %n batches of segment %1 hold no records, the first is at byte %2. "
-                                 "Compaction keeps their headers."),
-             "Normal: the batch at byte %2 holds no records. Compaction keeps its header."},
-            {base(), pos(empty_)},
-            empty_.count()};
-        addEvidence(finding, CORE_TEXT("core", "Offsets of the first one"), "baseOffset",
-                    arg::offset(empty_.first.baseOffset.value));
-        addEvidence(finding, CORE_TEXT("core", "Its last offset"), "lastOffset",
-                    arg::offset(empty_.first.lastOffset.value));
-        markNormal(finding, sentence(CORE_TEXT("core", "Every release since 0.11 reads past it.")));
+        FindingDraft finding = draft("batch-empty", Severity::Info, empty_);
+        finding.fact("baseOffset", empty_.first.baseOffset)
+            .fact("lastOffset", empty_.first.lastOffset)
+            .fact("position", empty_.first.pos);
         context_.report(std::move(finding));
     }
 
@@ -158,15 +99,8 @@ private:
         if (unknownBits_.empty()) {
             return;
         }
-        Finding finding = make("batch-attributes-unknown-bits", Severity::Info, unknownBits_);
-        finding.sentence = {{CORE_TEXT_N("core", "%n batches of segment %1 have attribute bits that no release knows, "
-                                                 "the first is at byte %2 with attributes %3."),
-                             "The batch at byte %2 has attribute bits that no release knows: attributes %3."},
-                            {base(), pos(unknownBits_), arg::number(unknownBits_.first.attributes)},
-                            unknownBits_.count()};
-        addEvidence(finding, CORE_TEXT("core", "Attributes"), "attributes", arg::number(unknownBits_.first.attributes));
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "Brokers and clients look at the lowest seven bits alone."));
+        FindingDraft finding = draft("batch-attributes-unknown-bits", Severity::Info, unknownBits_);
+        finding.fact("attributes", unknownBits_.first.attributes).fact("position", unknownBits_.first.pos);
         context_.report(std::move(finding));
     }
 
@@ -175,16 +109,8 @@ private:
         if (horizons_.empty()) {
             return;
         }
-        Finding finding = make("ts-delete-horizon", Severity::Info, horizons_);
-        finding.sentence = {{CORE_TEXT_N("core", "Normal: %n batches of segment %1 have a delete horizon, from %2 to "
-                                                 "%3."),
-                             "Normal: a batch of segment %1 has a delete horizon: %2."},
-                            {base(), arg::time(first_.value), arg::time(last_.value)},
-                            horizons_.count()};
-        addEvidence(finding, CORE_TEXT("core", "First delete horizon"), "firstDeleteHorizon", arg::time(first_.value));
-        addEvidence(finding, CORE_TEXT("core", "Last delete horizon"), "lastDeleteHorizon", arg::time(last_.value));
-        markNormal(finding, sentence(CORE_TEXT("core", "The first compaction after that time removes the tombstones or "
-                                                       "the marker.")));
+        FindingDraft finding = draft("ts-delete-horizon", Severity::Info, horizons_);
+        finding.fact("firstDeleteHorizon", first_).fact("lastDeleteHorizon", last_);
         context_.report(std::move(finding));
     }
 
@@ -199,11 +125,6 @@ private:
 };
 
 } // namespace
-
-std::span<const CheckRow> batchShapeRows()
-{
-    return kBatchShapeRows;
-}
 
 std::unique_ptr<WalkCheck> makeBatchShapeCheck(CheckContext& context)
 {

@@ -7,7 +7,6 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/leader_epoch_glance.h"
 #include "core/health/log/log_damage.h"
@@ -234,25 +233,17 @@ void LeaderEpochCheck::judgeLast()
 
 void LeaderEpochCheck::reportAbsurd(const Point& point, std::int32_t neighbour)
 {
-    Finding finding = context_.make("epoch-absurd", Severity::Wrong, point.segment, point.segment->log.name);
-    const TextArg pos = arg::byte(point.header.pos.value);
-    finding.sentence = sentence(CORE_TEXT("core", "The batch at byte %1 says leader epoch %2, but its neighbour says "
-                                                  "%3."),
-                                {pos, arg::number(point.epoch()), arg::number(neighbour)});
+    FindingDraft finding = context_.draft("epoch-absurd", Severity::Wrong, point.segment, point.segment->log.name);
     finding.places = {{static_cast<std::uint64_t>(point.header.pos.value) + at(kBatchV2, "partitionLeaderEpoch"),
                        fixedSize(FieldType::Int32), point.header.baseOffset}};
-    addEvidence(finding, CORE_TEXT("core", "Leader epoch as stored"), "leaderEpoch", arg::number(point.epoch()));
-    addEvidence(finding, CORE_TEXT("core", "Leader epoch of the neighbour"), "neighbourEpoch", arg::number(neighbour));
-    addEvidence(finding, CORE_TEXT("core", "Batch at byte"), "batchPosition", pos);
+    finding.fact("leaderEpoch", point.epoch())
+        .fact("neighbourEpoch", neighbour)
+        .fact("batchPosition", point.header.pos);
     if (onlyFlipBetween(point.epoch(), neighbour, neighbour)) { // else it may have been a later epoch
         setPatches(finding, {{finding.places.front().filePos, fixedSize(FieldType::Int32), point.epoch(), neighbour}});
     } else {
         setPatches(finding, {});
     }
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker =
-        sentence(CORE_TEXT("core", "The checksum does not cover the field, so recovery lets the batch pass, and "
-                                   "takes over what it says."));
     context_.report(std::move(finding));
 }
 
@@ -263,44 +254,27 @@ void LeaderEpochCheck::reportBackwards()
     }
     const BatchHeader& first = backwards_.places.first;
     const Point& newest = backwards_.newest;
-    Finding finding =
-        context_.make("epoch-backwards", Severity::Wrong, backwards_.segment, backwards_.segment->log.name);
-    finding.sentence = {
-        {CORE_TEXT_N("core", "The leader epochs of segment %1 fall back at %n places, first at offset %2: epoch %3 "
-                             "follows epoch %4 of offset %5."),
-         "The leader epochs of segment %1 fall back at offset %2: epoch %3 follows epoch %4 of offset %5."},
-        {arg::offset(backwards_.segment->base.value), arg::offset(first.baseOffset.value),
-         arg::number(first.partitionLeaderEpoch), arg::number(newest.epoch()),
-         arg::offset(newest.header.baseOffset.value)},
-        backwards_.places.count()};
+    FindingDraft finding =
+        context_.draft("epoch-backwards", Severity::Wrong, backwards_.segment, backwards_.segment->log.name);
     addPlaces(finding, std::move(backwards_.places.list));
-    addEvidence(finding, CORE_TEXT("core", "Leader epoch of the batch"), "leaderEpoch",
-                arg::number(first.partitionLeaderEpoch));
-    addEvidence(finding, CORE_TEXT("core", "Leader epoch before"), "leaderEpochBefore", arg::number(newest.epoch()));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "No start compares the leader epochs of batches. A recovery notes only "
-                                                "those that grow."));
+    finding.fact("leaderEpoch", first.partitionLeaderEpoch)
+        .fact("leaderEpochBefore", newest.epoch())
+        .fact("offset", first.baseOffset)
+        .fact("offsetBefore", newest.header.baseOffset);
     context_.report(std::move(finding));
     backwards_ = {};
 }
 
 void LeaderEpochCheck::reportLost()
 {
-    const bool absent = !context_.partition().leaderEpochs.has_value();
     if (!newest_) {
         return;
     }
-    Finding finding = context_.make("lepoch-missing-or-empty", Severity::Wrong, nullptr, kLeaderEpochFile);
-    finding.sentence = sentence(
-        absent ? CORE_TEXT("core", "leader-epoch-checkpoint is not there, though batches carry leader epochs up to %1.")
-               : CORE_TEXT("core", "leader-epoch-checkpoint has no entries, though batches carry leader epochs up to "
-                                   "%1."),
-        {arg::number(newest_->epoch())});
-    addEvidence(finding, CORE_TEXT("core", "Newest leader epoch of the batches"), "newestEpoch",
-                arg::number(newest_->epoch()));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "The broker starts with an empty file, and learns epochs of recovered "
-                                                "segments alone."));
+    FindingDraft finding = context_.draft("lepoch-missing-or-empty", Severity::Wrong, nullptr, kLeaderEpochFile);
+    finding.fact("newestEpoch", newest_->epoch());
+    if (context_.partition().leaderEpochs) {
+        finding.variant("empty");
+    }
     context_.report(std::move(finding));
 }
 
@@ -308,12 +282,8 @@ void LeaderEpochCheck::reportOrder()
 {
     const bool wrong = mismatch_.batches > 0;
     const std::vector<EpochEntry>& file = context_.partition().leaderEpochs->entries;
-    Finding finding =
-        context_.make("lepoch-non-monotonic", wrong ? Severity::Wrong : Severity::Info, nullptr, kLeaderEpochFile);
-    finding.sentence = sentence(
-        CORE_TEXT("core", "The entries of leader-epoch-checkpoint are out of order: the broker "
-                          "keeps %1 of %2."),
-        {arg::count(static_cast<std::int64_t>(entries_.size())), arg::count(static_cast<std::int64_t>(file.size()))});
+    FindingDraft finding =
+        context_.draft("lepoch-non-monotonic", wrong ? Severity::Wrong : Severity::Info, nullptr, kLeaderEpochFile);
     PlaceList places;
     auto kept = entries_.begin();
     for (const EpochEntry& entry : file) {
@@ -324,49 +294,28 @@ void LeaderEpochCheck::reportOrder()
         }
     }
     finding.places = std::move(places.first);
+    finding.fact("kept", entries_.size()).fact("entries", file.size());
     if (wrong) {
-        addEvidence(finding, CORE_TEXT("core", "Batches that contradict what is kept"), "batches",
-                    arg::count(mismatch_.batches));
-        finding.repair.automatic = false;
+        finding.variant("contradicts-batches").fact("batches", mismatch_.batches);
     }
-    finding.effect = wrong ? BrokerEffect::DoesNotNotice : BrokerEffect::Repairs;
-    finding.broker = sentence(CORE_TEXT("core", "The next start drops the entries that a later one contradicts, and "
-                                                "warns of it."));
     context_.report(std::move(finding));
 }
 
 void LeaderEpochCheck::reportMismatch()
 {
     const Point& first = mismatch_.first;
-    Finding finding = context_.make("lepoch-mismatch-batches", Severity::Wrong, nullptr, kLeaderEpochFile);
-    const std::vector<TextArg> args{arg::offset(first.header.baseOffset.value), arg::number(first.epoch()),
-                                    arg::number(mismatch_.entry ? mismatch_.entry->epoch : -1),
-                                    arg::offset(first.segment->base.value), arg::byte(first.header.pos.value)};
+    FindingDraft finding = context_.draft("lepoch-mismatch-batches", Severity::Wrong, nullptr, kLeaderEpochFile);
+    finding.count = static_cast<std::uint64_t>(mismatch_.batches);
+    finding.fact("segment", first.segment->base)
+        .fact("batchPosition", first.header.pos)
+        .fact("leaderEpoch", first.epoch())
+        .fact("offset", first.header.baseOffset);
     if (mismatch_.entry) {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n batches have another leader epoch than leader-epoch-checkpoint says: from offset %1 "
-                         "epoch %2, in the file epoch %3."),
-             "The batch of offset %1 has leader epoch %2, but leader-epoch-checkpoint says epoch %3 there."},
-            args,
-            mismatch_.batches};
+        finding.fact("epoch", mismatch_.entry->epoch);
         finding.places = {{mismatch_.entry->pos, 0, mismatch_.entry->startOffset}};
     } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n batches from offset %1 on have leader epoch %2, but leader-epoch-checkpoint begins "
-                         "behind them."),
-             "The batch of offset %1 has leader epoch %2, but leader-epoch-checkpoint begins behind it."},
-            args,
-            mismatch_.batches};
+        finding.variant("no-entry");
     }
-    finding.count = static_cast<std::uint64_t>(mismatch_.batches);
-    addEvidence(finding, CORE_TEXT("core", "Segment of the batch"), "segment", args[3]);
-    addEvidence(finding, CORE_TEXT("core", "Batch at byte"), "batchPosition", args[4]);
-    addEvidence(finding, CORE_TEXT("core", "Leader epoch of the batch"), "leaderEpoch", args[1]);
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "No start compares the file with the batches of segments that it does "
-                                                "not recover."));
     context_.report(std::move(finding));
 }
 
@@ -376,21 +325,11 @@ void LeaderEpochCheck::reportBeyond()
         return;
     }
     const EpochEntry& entry = *std::ranges::lower_bound(entries_, *end_, {}, &EpochEntry::startOffset);
-    const bool atEnd = entry.startOffset == *end_;
-    Finding finding = context_.make("lepoch-beyond-leo", Severity::Info, nullptr, kLeaderEpochFile);
+    FindingDraft finding = context_.draft("lepoch-beyond-leo", Severity::Info, nullptr, kLeaderEpochFile);
     finding.places = {{entry.pos, 0, entry.startOffset}};
-    const std::vector<TextArg> args{arg::number(entry.epoch), arg::offset(entry.startOffset.value),
-                                    arg::offset(end_->value)};
-    addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", args[2]);
-    if (atEnd) {
-        finding.sentence = sentence(
-            CORE_TEXT("core", "Normal: leader epoch %1 begins at the log end, %3: nothing was written in it."), args);
-        markNormal(finding, sentence(CORE_TEXT("core", "The next start drops the entry.")));
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Leader epoch %1 begins at offset %2, behind the log end at %3."), args);
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start drops the entry."));
+    finding.fact("epoch", entry.epoch).fact("start", entry.startOffset).fact("logEnd", *end_);
+    if (entry.startOffset == *end_) {
+        finding.variant("at-end");
     }
     context_.report(std::move(finding));
 }

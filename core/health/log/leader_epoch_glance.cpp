@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
-#include "core/health/frame/index_findings.h"
 
 namespace core {
 
@@ -16,23 +15,14 @@ bool isNegative(const EpochEntry& entry)
 
 void reportMalformed(CheckContext& context, const TextFileFault& fault)
 {
-    const ReleaseRules rules = rulesOf(context.release());
+    const ReleaseRules& rules = context.rules();
     const bool aborts = rules.epochFaultStopsStart || (fault.numberFormat && rules.numberFormatLeaks);
-    Finding finding =
-        context.make("lepoch-malformed", aborts ? Severity::Fatal : Severity::Offline, nullptr, kLeaderEpochFile);
-    finding.sentence = sentence(CORE_TEXT("core", "Line %1 of leader-epoch-checkpoint cannot be read: %2"),
-                                {arg::number(fault.line), arg::words(english(fault.what))});
+    FindingDraft finding =
+        context.draft("lepoch-malformed", aborts ? Severity::Fatal : Severity::Offline, nullptr, kLeaderEpochFile);
     finding.places = {{fault.pos, 0, {}}};
-    addEvidence(finding, CORE_TEXT("core", "Line"), "line", arg::number(fault.line));
-    addEvidence(finding, CORE_TEXT("core", "Byte"), "position", arg::byte(static_cast<std::int64_t>(fault.pos)));
+    finding.fact("line", fault.line).fact("position", fault.pos).fact("reason", english(fault.what));
     if (aborts) {
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start, for all partitions."));
-    } else {
-        finding.effect = BrokerEffect::DirOffline;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker takes the whole log dir offline, and stops if it has no "
-                                       "other."));
+        finding.variant("stops-startup");
     }
     context.report(std::move(finding));
 }
@@ -49,16 +39,9 @@ void reportNegative(CheckContext& context, const std::vector<EpochEntry>& entrie
         return;
     }
     const EpochEntry& first = *std::ranges::find_if(entries, isNegative);
-    Finding finding = context.make("lepoch-negative", Severity::Fatal, nullptr, kLeaderEpochFile);
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n entries of leader-epoch-checkpoint are negative, the first is epoch %1 "
-                             "from offset %2."),
-         "An entry of leader-epoch-checkpoint is negative: epoch %1 from offset %2."},
-        {arg::number(first.epoch), arg::offset(first.startOffset.value)},
-        static_cast<std::int64_t>(places.count)};
+    FindingDraft finding = context.draft("lepoch-negative", Severity::Fatal, nullptr, kLeaderEpochFile);
     addPlaces(finding, std::move(places));
-    finding.effect = BrokerEffect::WillNotStart;
-    finding.broker = sentence(CORE_TEXT("core", "The broker aborts its start, for all partitions."));
+    finding.fact("epoch", first.epoch).fact("start", first.startOffset);
     context.report(std::move(finding));
 }
 
@@ -74,13 +57,9 @@ void reportBelowStart(CheckContext& context, const EpochEntry& first)
     if (removedByHand) {
         return; // seg-first-missing
     }
-    Finding finding = context.make("lepoch-below-start", Severity::Info, nullptr, kLeaderEpochFile);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "Normal: leader epoch %1 is noted from offset %2 on, the log starts at "
-                                   "%3."),
-                 {arg::number(first.epoch), arg::offset(first.startOffset.value), arg::offset(start->value)});
+    FindingDraft finding = context.draft("lepoch-below-start", Severity::Info, nullptr, kLeaderEpochFile);
     finding.places = {{first.pos, 0, first.startOffset}};
-    markNormal(finding, sentence(CORE_TEXT("core", "The next start moves the entry up to the log start.")));
+    finding.fact("epoch", first.epoch).fact("start", first.startOffset).fact("logStart", *start);
     context.report(std::move(finding));
 }
 

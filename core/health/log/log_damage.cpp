@@ -16,50 +16,20 @@ constexpr auto kLegacyCrc = place<std::uint32_t>(kMessageV1, "crc");
 
 } // namespace
 
-void tellBrokerAboutDamage(const CheckContext& context, const DamagePlace& place, Finding& finding)
+const char* recoveryVariant(const CheckContext& context, const Segment& segment, bool validBatchesFollow)
 {
-    const Segment& segment = *place.segment;
-    const bool missingIndex = !segment.index && context.startRecoversMissingIndex();
+    const bool tail = segment.isActive() && !validBatchesFollow;
+    const bool forMissingIndex =
+        !segment.index && context.startRecoversMissingIndex() && context.start() != StartKind::Unclean;
     switch (context.recovers(segment)) {
     case Tri::Yes:
-        if (missingIndex && context.start() != StartKind::Unclean) {
-            finding.effect = BrokerEffect::MakesWorse;
-            finding.broker =
-                sentence(CORE_TEXT("core", "The .index is missing, so the next start recovers the segment and "
-                                           "cuts it there; later segments stay, behind an offset gap."));
-        } else if (!segment.isActive()) {
-            finding.effect = BrokerEffect::MakesWorse;
-            finding.broker =
-                sentence(CORE_TEXT("core", "The next start cuts the log there and deletes all later segments."));
-        } else if (place.goodBehind) {
-            finding.effect = BrokerEffect::MakesWorse;
-            finding.broker =
-                sentence(CORE_TEXT("core", "The next start cuts the log there, with the good batches behind."));
-        } else {
-            finding.effect = BrokerEffect::Repairs;
-            finding.broker = sentence(CORE_TEXT("core", "The next start cuts it off and goes on from there."));
-        }
-        return;
+        return tail && !forMissingIndex ? "tail-recovered" : "recovered";
     case Tri::No:
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The next start does not read there. Consumers and followers stop at it."));
-        return;
+        return "not-recovered";
     case Tri::Unknown:
         break;
     }
-    if (segment.isActive() && !place.goodBehind) {
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker =
-            sentence(CORE_TEXT("core", "An unclean start cuts it off. A clean start leaves it, and appends "
-                                       "behind it."));
-        return;
-    }
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker =
-        sentence(CORE_TEXT("core", "A clean start does not read there. An unclean start with a recovery point "
-                                   "at or below this segment cuts the log there, and drops everything "
-                                   "behind."));
+    return tail ? "tail-maybe-recovered" : "maybe-recovered";
 }
 
 std::optional<WholeButLength> wholeButLength(Bytes log, const DamagedRange& range)

@@ -1,18 +1,12 @@
 #pragma once
-// Words for damage of a log that its walk found: what the broker's recovery does about it, and what is lost.
+// Shared by the checks for corrupt bytes in a segment.
 
 #include "core/health/frame/check_context.h"
 
 namespace core {
 
-/// How a start treats bytes that it cannot read, by where they stand.
-struct DamagePlace {
-    const Segment* segment = nullptr;
-    bool goodBehind = false; // good batches follow in the same segment
-};
-
-/// The next start visits the place: it cuts the log there, and drops what is behind.
-void tellBrokerAboutDamage(const CheckContext& context, const DamagePlace& place, Finding& finding);
+/// The variant that says whether log recovery reaches corrupt bytes, and whether it truncates valid data with them.
+const char* recoveryVariant(const CheckContext& context, const Segment& segment, bool validBatchesFollow);
 
 /// Bytes that the walk could not read, seen as a batch of which the length field alone is wrong.
 struct WholeButLength {

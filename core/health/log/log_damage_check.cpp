@@ -4,7 +4,6 @@
 #include <array>
 
 #include "core/format/batch_layout.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/bit_flip.h"
 #include "core/health/log/log_damage.h"
@@ -99,13 +98,16 @@ private:
     void reportBadCrc();
     void reportBadMagic();
     bool losesWithNext(const RangeFault& fault) const;
-    Finding rangeFinding(const char* id, Severity severity, RangeFault& fault);
-    void addLost(const RangeFault& fault, Finding& finding) const;
-    Finding make(const char* id, Severity severity) const
+    FindingDraft rangeFinding(const char* id, Severity severity, RangeFault& fault);
+    void addLost(const RangeFault& fault, FindingDraft& finding) const;
+    FindingDraft draft(const char* id, Severity severity) const
     {
-        return context_.make(id, severity, at_.segment, at_.segment->log.name);
+        return context_.draft(id, severity, at_.segment, at_.segment->log.name);
     }
-    DamagePlace placeOf(std::uint64_t pos) const { return {at_.segment, at_.lastGood > pos}; }
+    const char* recoveryAt(FilePos pos) const
+    {
+        return recoveryVariant(context_, *at_.segment, at_.lastGood > static_cast<std::uint64_t>(pos.value));
+    }
 
     CheckContext& context_;
     State at_;
@@ -186,44 +188,35 @@ void LogDamageCheck::endSegment(const WalkSummary&)
     reportGarbage(at_.garbageAtEnd);
 }
 
-Finding LogDamageCheck::rangeFinding(const char* id, Severity severity, RangeFault& fault)
+FindingDraft LogDamageCheck::rangeFinding(const char* id, Severity severity, RangeFault& fault)
 {
-    Finding finding = make(id, severity);
-    addEvidence(finding, CORE_TEXT("core", "First damaged byte"), "from", arg::byte(fault.first.from.value));
-    addEvidence(finding, CORE_TEXT("core", "Damaged bytes"), "bytes",
-                arg::size(static_cast<std::int64_t>(fault.bytes)));
+    FindingDraft finding = draft(id, severity);
+    finding.fact("from", fault.first.from).fact("bytes", fault.bytes);
     if (fault.first.expected) {
-        addEvidence(finding, CORE_TEXT("core", "Next offset expected there"), "expectedOffset",
-                    arg::offset(fault.first.expected->value));
+        finding.fact("expectedOffset", *fault.first.expected);
     }
     if (fault.first.nextGood) {
-        addEvidence(finding, CORE_TEXT("core", "Next good batch at byte"), "nextGoodPosition",
-                    arg::byte(static_cast<std::int64_t>(fault.first.end())));
-        addEvidence(finding, CORE_TEXT("core", "Its base offset"), "nextGoodOffset",
-                    arg::offset(fault.first.nextGood->value));
+        finding.fact("nextGoodPosition", fault.first.end()).fact("nextGoodOffset", *fault.first.nextGood);
     }
     addPlaces(finding, fault.places);
-    tellBrokerAboutDamage(context_, placeOf(static_cast<std::uint64_t>(fault.first.from.value)), finding);
+    finding.variant(recoveryAt(fault.first.from));
     return finding;
 }
 
 /// Offsets between the last good batch and what is known to come next.
-void LogDamageCheck::addLost(const RangeFault& fault, Finding& finding) const
+void LogDamageCheck::addLost(const RangeFault& fault, FindingDraft& finding) const
 {
     const Offset from = fault.first.expected.value_or(at_.segment->base);
     if (const auto inside = countBetween(from, fault.first.nextGood)) {
-        addEvidence(finding, CORE_TEXT("core", "Offsets without a record now"), "lostOffsets", arg::count(*inside));
+        finding.fact("lostOffsets", *inside);
     } else if (fault.first.atEnd && at_.segment->nextBase) {
         if (const auto missing = countBetween(from, at_.segment->nextBase)) {
-            addEvidence(finding, CORE_TEXT("core", "Offsets missing before the next segment"), "lostOffsets",
-                        arg::count(*missing));
+            finding.fact("lostOffsets", *missing);
         }
     } else if (fault.first.atEnd && context_.partition().highWatermark) {
-        addEvidence(finding, CORE_TEXT("core", "High watermark"), "highWatermark",
-                    arg::offset(context_.partition().highWatermark->value));
+        finding.fact("highWatermark", *context_.partition().highWatermark);
         if (const auto known = countBetween(from, context_.partition().highWatermark)) {
-            addEvidence(finding, CORE_TEXT("core", "Acknowledged records that are missing, at least"), "lostOffsets",
-                        arg::count(*known));
+            finding.fact("lostOffsets", *known);
         }
     }
 }
@@ -240,35 +233,21 @@ void LogDamageCheck::reportTorn(RangeFault& fault)
     if (fault.places.empty()) {
         return;
     }
-    Finding finding = rangeFinding("log-torn-tail", Severity::Loss, fault);
-    const auto there = static_cast<std::int64_t>(fault.first.bytes);
+    FindingDraft finding = rangeFinding("log-torn-tail", Severity::Loss, fault);
     if (fault.first.bytes <= kSmallTail) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "The last %n bytes of segment %1, from byte %2 on, are too few for a batch."),
-             "The last byte of segment %1, byte %2, is too little for a batch."},
-            {arg::offset(at_.segment->base.value), arg::byte(fault.first.from.value)},
-            there};
+        finding.variant("partial-header");
     } else {
         const std::int64_t whole = static_cast<std::int64_t>(kLogOverhead) + fault.first.sizeField;
-        finding.sentence = sentence(CORE_TEXT("core", "The last batch is torn: %1 of %2 bytes were written."),
-                                    {arg::count(there), arg::count(whole)});
-        addEvidence(finding, CORE_TEXT("core", "Bytes that its length field announces"), "announcedBytes",
-                    arg::size(whole));
+        // The message uses exact counts, because two rounded sizes can look equal.
+        finding.fact("announcedBytes", whole).fact("written", fault.first.bytes).fact("declared", whole);
     }
     addLost(fault, finding);
     if (at_.segment->isActive() && context_.wasClosed() && context_.recovers(*at_.segment) == Tri::No) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "A clean start leaves the torn bytes and appends new batches behind "
-                                       "them, where readers never get."));
+        finding.variant("appended-to");
     }
     finding.repair.automatic = at_.segment->isActive();
     if (losesWithNext(fault)) {
-        finding.repair = {
-            RepairVerb::Propose, false,
-            sentence(CORE_TEXT("core", "Fetch the partition again from a healthy replica: offsets are missing "
-                                       "before the next segment.")),
-            sentence(CORE_TEXT("core", "Without a replica, the missing offsets."))};
+        finding.variant("gap-follows");
     }
     context_.report(std::move(finding));
 }
@@ -279,17 +258,10 @@ void LogDamageCheck::reportZeroTail(RangeFault& fault)
         return;
     }
     const bool abortsStart = at_.segment->isActive() && context_.wasClosed();
-    Finding finding = rangeFinding("log-zero-tail", abortsStart ? Severity::Fatal : Severity::Loss, fault);
-    finding.sentence = sentence(CORE_TEXT("core", "The last %1 bytes of segment %2, from byte %3 on, are zeros."),
-                                {arg::count(static_cast<std::int64_t>(fault.first.bytes)),
-                                 arg::offset(at_.segment->base.value), arg::byte(fault.first.from.value)});
+    FindingDraft finding = rangeFinding("log-zero-tail", abortsStart ? Severity::Fatal : Severity::Loss, fault);
     addLost(fault, finding);
     if (abortsStart) {
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Looking for the log end, the broker meets a batch of size 0 and aborts "
-                                       "its start. Since 2.8 the start after that is unclean and cuts the "
-                                       "zeros off."));
+        finding.variant("stops-startup");
     }
     context_.report(std::move(finding));
 }
@@ -299,24 +271,12 @@ void LogDamageCheck::reportZeroHole(RangeFault& fault)
     if (fault.places.empty()) {
         return;
     }
-    Finding finding = rangeFinding("log-zero-hole", Severity::Loss, fault);
-    const TextArg zeros = arg::count(static_cast<std::int64_t>(fault.first.zeroBytes));
-    const TextArg base = arg::offset(at_.segment->base.value);
-    const TextArg from = arg::byte(static_cast<std::int64_t>(fault.first.zeroFrom));
+    FindingDraft finding = rangeFinding("log-zero-hole", Severity::Loss, fault);
     const auto lost = countBetween(fault.first.expected.value_or(at_.segment->base), fault.first.nextGood);
     if (lost && context_.compacted() != Tri::Yes) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%1 bytes of zeros inside segment %2, from byte %3: %n records are lost."),
-             "%1 bytes of zeros inside segment %2, from byte %3: %n record is lost."},
-            {zeros, base, from},
-            lost};
-    } else {
-        finding.sentence = sentence(
-            CORE_TEXT("core", "%1 bytes of zeros inside segment %2, from byte %3: the records there are lost."),
-            {zeros, base, from});
+        finding.variant("counted").plural(*lost);
     }
-    addEvidence(finding, CORE_TEXT("core", "Zeros from byte"), "zeroFrom", from);
-    addEvidence(finding, CORE_TEXT("core", "Zero bytes"), "zeroBytes", zeros);
+    finding.fact("zeroFrom", fault.first.zeroFrom).fact("zeroBytes", fault.first.zeroBytes);
     addLost(fault, finding);
     context_.report(std::move(finding));
 }
@@ -326,47 +286,19 @@ void LogDamageCheck::reportHeader(const char* id, RangeFault& fault, bool length
     if (fault.places.empty()) {
         return;
     }
-    Finding finding = rangeFinding(id, Severity::Loss, fault);
-    const DamagedRange& first = fault.first;
-    const TextArg from = arg::byte(first.from.value);
-    addEvidence(finding, CORE_TEXT("core", "Length field as stored"), "lengthField", arg::number(first.sizeField));
+    FindingDraft finding = rangeFinding(id, Severity::Loss, fault);
+    finding.fact("lengthField", fault.first.sizeField).fact("end", fault.first.end());
     if (lengthOnly) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The length field of the batch at byte %1 says %2, and the batch is "
-                                       "whole with %3."),
-                     {from, arg::number(first.sizeField), arg::number(fault.whole->rightLength)});
-        addEvidence(finding, CORE_TEXT("core", "Length with which the checksum is right"), "rightLength",
-                    arg::number(fault.whole->rightLength));
-        addEvidence(finding, CORE_TEXT("core", "Base offset of the batch"), "baseOffset",
-                    arg::offset(fault.whole->baseOffset.value));
-        finding.repair = {RepairVerb::PatchHeader,
-                          false,
-                          sentence(CORE_TEXT("core", "Set the length field to %1: the checksum is right then."),
-                                   {arg::number(fault.whole->rightLength)}),
-                          {}};
+        finding.variant("length-only")
+            .fact("rightLength", fault.whole->rightLength)
+            .fact("baseOffset", fault.whole->baseOffset);
         setPatches(finding, std::move(at_.lengthPatches));
-        context_.report(std::move(finding));
-        return;
-    }
-    const TextArg bytes = arg::count(static_cast<std::int64_t>(first.bytes));
-    const TextArg next = arg::byte(static_cast<std::int64_t>(first.end()));
-    if (first.kind == DamageKind::LengthHuge) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The batch at byte %1 has a length of %2, past the end of the file, "
-                                       "though a good batch follows at byte %3."),
-                     {from, arg::number(first.sizeField), next});
-    } else if (first.kind == DamageKind::LengthInvalid) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The batch at byte %1 has a length of %2, too small for a batch; the "
-                                       "next good one follows at byte %3."),
-                     {from, arg::number(first.sizeField), next});
     } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "%1 bytes from byte %2 on are no batch; the next good one follows at "
-                                       "byte %3."),
-                     {bytes, from, next});
+        if (fault.first.kind == DamageKind::Garbage) {
+            finding.variant("unreadable");
+        }
+        addLost(fault, finding);
     }
-    addLost(fault, finding);
     context_.report(std::move(finding));
 }
 
@@ -375,20 +307,12 @@ void LogDamageCheck::reportGarbage(RangeFault& fault)
     if (fault.places.empty()) {
         return;
     }
-    Finding finding = rangeFinding("log-garbage-after-good", Severity::Loss, fault);
-    finding.sentence = sentence(CORE_TEXT("core", "The last %1 bytes of segment %2, from byte %3 on, are no batch."),
-                                {arg::count(static_cast<std::int64_t>(fault.first.bytes)),
-                                 arg::offset(at_.segment->base.value), arg::byte(fault.first.from.value)});
-    addEvidence(finding, CORE_TEXT("core", "Length field as stored"), "lengthField",
-                arg::number(fault.first.sizeField));
+    FindingDraft finding = rangeFinding("log-garbage-after-good", Severity::Loss, fault);
+    finding.fact("lengthField", fault.first.sizeField);
     addLost(fault, finding);
     const bool walkedByClean = at_.segment->isActive() && context_.wasClosed() && fault.first.sizeField < kMinSizeField;
     if (walkedByClean) {
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Looking for the log end, the broker meets a length below 14 and aborts "
-                                       "its start. Since 2.8 the start after that is unclean and cuts the "
-                                       "bytes off."));
+        finding.variant("stops-startup");
     }
     context_.report(std::move(finding));
 }
@@ -403,25 +327,14 @@ void LogDamageCheck::reportBadCrc()
     const BatchHeader& header = first.header;
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const bool recovered = context_.recovers(*at_.segment) == Tri::Yes;
-    Finding finding = make("batch-crc-mismatch", recovered ? Severity::Loss : Severity::Wrong);
-    const std::vector<TextArg> args{arg::byte(header.pos.value), arg::hex32(header.crc), arg::hex32(first.computedCrc),
-                                    arg::offset(at_.segment->base.value)};
-    finding.sentence = {{CORE_TEXT_N("core", "%n batches of segment %4 fail their checksums, the first is at byte %1: "
-                                             "stored %2, computed %3."),
-                         "The batch at byte %1 fails its checksum: stored %2, computed %3."},
-                        args,
-                        static_cast<std::int64_t>(fault.places.count)};
-    addEvidence(finding, CORE_TEXT("core", "Stored CRC"), "storedCrc", arg::hex32(header.crc));
-    addEvidence(finding, CORE_TEXT("core", "Computed CRC"), "computedCrc", arg::hex32(first.computedCrc));
-    addEvidence(finding, CORE_TEXT("core", "Base offset of the batch"), "baseOffset",
-                arg::offset(header.baseOffset.value));
-    addEvidence(finding, CORE_TEXT("core", "Last offset of the batch"), "lastOffset",
-                arg::offset(header.lastOffset.value));
-    addEvidence(finding, CORE_TEXT("core", "Bytes of the batch"), "bytes",
-                arg::size(static_cast<std::int64_t>(header.size)));
+    FindingDraft finding = draft("batch-crc-mismatch", recovered ? Severity::Loss : Severity::Wrong);
+    finding.fact("storedCrc", header.crc)
+        .fact("computedCrc", first.computedCrc)
+        .fact("baseOffset", header.baseOffset)
+        .fact("lastOffset", header.lastOffset)
+        .fact("bytes", header.size);
     if (fault.next) {
-        addEvidence(finding, CORE_TEXT("core", "Next good batch has base offset"), "nextGoodOffset",
-                    arg::offset(fault.next->value));
+        finding.fact("nextGoodOffset", *fault.next);
     }
     const std::uint64_t from = header.isLegacy() ? kLegacyCrcFrom : kCrcFrom;
     const CrcKind kind = header.isLegacy() ? CrcKind::Crc32 : CrcKind::Crc32c;
@@ -431,13 +344,10 @@ void LogDamageCheck::reportBadCrc()
     if (flip) {
         const std::uint64_t field = header.isLegacy() ? at(kMessageV1, "crc") : at(kBatchV2, "crc");
         const std::uint64_t byte = pos + (flip->inChecksum ? field : from) + flip->byte;
-        addEvidence(finding, CORE_TEXT("core", "One flipped bit would explain it, at byte"), "flippedByte",
-                    arg::byte(static_cast<std::int64_t>(byte)));
-        addEvidence(finding, CORE_TEXT("core", "Flipped bit"), "flippedBit", arg::number(flip->bit));
+        finding.fact("flippedByte", byte).fact("flippedBit", flip->bit);
     }
-    const DamagePlace place = placeOf(pos);
+    finding.variant(recoveryAt(header.pos)).fact("position", header.pos);
     addPlaces(finding, std::move(fault.places));
-    tellBrokerAboutDamage(context_, place, finding);
     context_.report(std::move(finding));
 }
 
@@ -448,25 +358,12 @@ void LogDamageCheck::reportBadMagic()
         return;
     }
     const BatchHeader& header = fault.first.header;
-    Finding finding = make("batch-magic-invalid", Severity::Wrong);
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n batches of segment %1 have a wrong magic byte, the first is at byte %2 "
-                             "with magic %3; their checksums are right for magic 2."),
-         "The batch at byte %2 has magic %3, and its checksum is right for magic 2."},
-        {arg::offset(at_.segment->base.value), arg::byte(header.pos.value), arg::number(header.magic)},
-        static_cast<std::int64_t>(fault.places.count)};
-    addEvidence(finding, CORE_TEXT("core", "Magic as stored"), "magic", arg::number(header.magic));
-    addEvidence(finding, CORE_TEXT("core", "Base offset of the batch"), "baseOffset",
-                arg::offset(header.baseOffset.value));
-    const DamagePlace place = placeOf(static_cast<std::uint64_t>(header.pos.value));
+    FindingDraft finding = draft("batch-magic-invalid", Severity::Wrong);
+    finding.fact("magic", header.magic).fact("baseOffset", header.baseOffset).fact("position", header.pos);
     setPatches(finding, std::move(at_.magicPatches));
     addPlaces(finding, std::move(fault.places));
     if (header.isLegacy()) { // read as a message of magic 0 or 1, which fails its checksum
-        tellBrokerAboutDamage(context_, place, finding);
-    } else {
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "Recovery does not look at the magic byte and lets the batch pass; "
-                                                    "clients refuse it."));
+        finding.variant(recoveryAt(header.pos));
     }
     context_.report(std::move(finding));
 }

@@ -5,7 +5,6 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/log_damage.h"
 
@@ -320,27 +319,15 @@ void LogHeaderCheck::reportWrongName()
     }
     const Tri recovers = context_.recovers(*segment_);
     const bool aborts = whollyBelow && recovers == Tri::Yes;
-    Finding finding = context_.make("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, segment_,
-                                    segment_->log.name);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "Segment %1 begins with offset %2: its name does not fit its content."),
-                 {arg::offset(base.value), arg::offset(first_->baseOffset.value)});
+    FindingDraft finding = context_.draft("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, segment_,
+                                          segment_->log.name);
     finding.places = {{static_cast<std::uint64_t>(first_->pos.value), first_->size, first_->baseOffset}};
-    addEvidence(finding, CORE_TEXT("core", "Base offset by name"), "baseOffset", arg::offset(base.value));
-    addEvidence(finding, CORE_TEXT("core", "Base offset of the first batch"), "firstOffset",
-                arg::offset(first_->baseOffset.value));
+    finding.fact("baseOffset", base).fact("firstOffset", first_->baseOffset);
     if (previousLast_) {
-        addEvidence(finding, CORE_TEXT("core", "Last offset of the segment before"), "previousLastOffset",
-                    arg::offset(previousLast_->value));
+        finding.fact("previousLastOffset", *previousLast_);
     }
     if (aborts) {
-        finding.effect = BrokerEffect::WillNotStart;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The next start recovers this segment, finds offsets below its base and "
-                                       "aborts."));
-    } else {
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The broker serves the segment under the offsets of its name."));
+        finding.variant("stops-startup");
     }
     context_.report(std::move(finding));
 }
@@ -348,42 +335,19 @@ void LogHeaderCheck::reportWrongName()
 void LogHeaderCheck::reportFaults(HeaderFaults& faults)
 {
     const BatchHeader& header = faults.first;
-    Finding finding =
-        context_.make("batch-header-outside-crc-damaged", Severity::Wrong, faults.segment, faults.segment->log.name);
-    const auto count = static_cast<std::int64_t>(faults.places.count);
-    const TextArg pos = arg::byte(header.pos.value);
+    FindingDraft finding =
+        context_.draft("batch-header-outside-crc-damaged", Severity::Wrong, faults.segment, faults.segment->log.name);
     if (faults.field == HeaderFaults::Field::BaseOffset) {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n batches have a header field that disagrees with their neighbours: the one at byte %1 "
-                         "says base offset %2, between the others there is room for %3."),
-             "The batch at byte %1 says base offset %2, but between its neighbours there is room for %3."},
-            {pos, arg::offset(header.baseOffset.value), arg::offset(faults.low)},
-            count};
-        addEvidence(finding, CORE_TEXT("core", "Base offset as stored"), "baseOffset",
-                    arg::offset(header.baseOffset.value));
-        addEvidence(finding, CORE_TEXT("core", "Base offset by its neighbours"), "expectedBaseOffset",
-                    arg::offset(faults.low));
+        finding.fact("baseOffset", header.baseOffset).fact("expectedBaseOffset", faults.low);
     } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n batches have a header field that disagrees with their neighbours: the one at byte %1 "
-                         "says leader epoch %2, its neighbours %3 and %4."),
-             "The batch at byte %1 says leader epoch %2, but its neighbours say %3 and %4."},
-            {pos, arg::number(header.partitionLeaderEpoch), arg::number(faults.low), arg::number(faults.high)},
-            count};
-        addEvidence(finding, CORE_TEXT("core", "Leader epoch as stored"), "leaderEpoch",
-                    arg::number(header.partitionLeaderEpoch));
-        addEvidence(finding, CORE_TEXT("core", "Leader epoch before"), "leaderEpochBefore", arg::number(faults.low));
-        addEvidence(finding, CORE_TEXT("core", "Leader epoch after"), "leaderEpochAfter", arg::number(faults.high));
+        finding.variant("leader-epoch")
+            .fact("leaderEpoch", header.partitionLeaderEpoch)
+            .fact("leaderEpochBefore", faults.low)
+            .fact("leaderEpochAfter", faults.high);
     }
-    addEvidence(finding, CORE_TEXT("core", "Batch at byte"), "batchPosition", pos);
+    finding.fact("batchPosition", header.pos);
     setPatches(finding, std::move(faults.patches));
     addPlaces(finding, std::move(faults.places));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker =
-        sentence(CORE_TEXT("core", "The checksum does not cover the field, so recovery lets the batch pass, and "
-                                   "takes over what it says."));
     context_.report(std::move(finding));
 }
 
@@ -395,26 +359,12 @@ void LogHeaderCheck::reportMagic()
     // Compaction by 4.x writes old formats anew, so that an untouched older format may follow.
     const bool down = stepDown_ && context_.compacted() != Tri::Yes;
     const MagicStep& step = down ? *stepDown_ : *firstStep_;
-    Finding finding = context_.make("log-mixed-magic", down ? Severity::Degraded : Severity::Info, step.segment,
-                                    step.segment->log.name);
+    FindingDraft finding = context_.draft("log-mixed-magic", down ? Severity::Degraded : Severity::Info, step.segment,
+                                          step.segment->log.name);
     finding.places = {{static_cast<std::uint64_t>(step.header.pos.value), step.header.size, step.header.baseOffset}};
-    const std::vector<TextArg> args{arg::number(step.before), arg::number(step.header.magic),
-                                    arg::offset(step.header.baseOffset.value)};
-    addEvidence(finding, CORE_TEXT("core", "Magic before"), "magicBefore", args[0]);
-    addEvidence(finding, CORE_TEXT("core", "Magic from here on"), "magic", args[1]);
-    if (down) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The older format of magic %2 follows magic %1 from offset %3 on."), args);
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Every release reads both. The older format has no leader epochs and no "
-                                       "transactions."));
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Normal: the format changes from magic %1 to magic %2 at offset %3, as "
-                                       "after an upgrade."),
-                     args);
-        markNormal(finding, sentence(CORE_TEXT("core", "Every release reads the older formats.")));
+    finding.fact("magicBefore", step.before).fact("magic", step.header.magic).fact("offset", step.header.baseOffset);
+    if (!down) {
+        finding.variant("upgrade");
     }
     context_.report(std::move(finding));
 }

@@ -2,7 +2,6 @@
 // and neither a checksum nor a broker's start tells.
 
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/record_audit.h"
 #include "core/io/pages_behind.h"
@@ -11,70 +10,6 @@
 namespace core {
 
 namespace {
-
-constexpr const char* kSection = "health checks 5";
-
-const CheckRow kRows[] = {
-    {{"batch-undecodable", Depth::Decode, CORE_TEXT("core", "Records that cannot be decoded"),
-      CORE_TEXT("core", "The checksum is right, so the bytes are as they were written, but they are no records. "
-                        "Consumers stop at the batch, and compaction gives the partition up."),
-      kSection},
-     CORE_TEXT("core", "A client that compressed wrongly, or memory that was damaged before the checksum was made."),
-     RepairVerb::Salvage,
-     false,
-     CORE_TEXT("core", "Let the consumers seek past the batch, or cut it out."),
-     CORE_TEXT("core", "The records of the batch.")},
-    {{"batch-count-mismatch", Depth::Decode, CORE_TEXT("core", "Another number of records than the header says"),
-      CORE_TEXT("core", "Consumers compare the number in the header with what they read. Where the two differ, they "
-                        "fail at the batch."),
-      kSection},
-     CORE_TEXT("core", "A faulty client."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Let the consumers seek past the batch."),
-     CORE_TEXT("core", "The records of the batch.")},
-    {{"batch-record-deltas-bad", Depth::Decode, CORE_TEXT("core", "Record offsets out of order"),
-      CORE_TEXT("core", "The offsets of the records in a batch must rise, and end within the batch. Consumers hand the "
-                        "records out as they stand, so offsets repeat or go back for them."),
-      kSection},
-     CORE_TEXT("core", "A faulty client."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"legacy-inner-offsets", Depth::Decode, CORE_TEXT("core", "Inner offsets of an old compressed message"),
-      CORE_TEXT("core", "A compressed message of the formats before 0.11 numbers the messages in it, and consumers "
-                        "compute their offsets from these numbers. Where they are wrong, so are the offsets."),
-      kSection},
-     CORE_TEXT("core", "A faulty client or broker before 0.10."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"ts-max-mismatch", Depth::Decode, CORE_TEXT("core", "Largest timestamp of a batch is wrong"),
-      CORE_TEXT("core", "The header of a batch keeps the largest timestamp of its records. Time retention and searches "
-                        "for a time believe it and never look at the records."),
-      kSection},
-     CORE_TEXT("core", "A faulty client."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"compacted-leftover-tombstones", Depth::Decode, CORE_TEXT("core", "Tombstones"),
-      CORE_TEXT("core", "A record without a value marks its key as deleted. Compaction removes such a record at the "
-                        "first pass after its delete horizon, which the first pass that sees it sets: now plus "
-                        "delete.retention.ms. Until then it stays."),
-      "health checks 6"},
-     CORE_TEXT("core", "Keys were deleted."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"batch-over-read-limit", Depth::Decode, CORE_TEXT("core", "Batch above the limit for reading"),
-      CORE_TEXT("core",
-                "The batch decompresses to more than Seglens reads at once. Nothing is said about its records."),
-      kSection},
-     "",
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-};
 
 class RecordsCheck : public BatchCheck<RecordsCheck> {
 public:
@@ -247,45 +182,31 @@ private:
         return nullptr;
     }
 
-    Finding make(std::string_view id, Severity severity, const Places& places)
+    FindingDraft draft(std::string_view id, Severity severity, const Places& places)
     {
-        Finding finding = context_.make(id, severity, segment_, segment_->log.name);
-        addEvidence(finding, CORE_TEXT("core", "Records read"), "recordsRead", arg::count(places.first.records));
-        addEvidence(finding, CORE_TEXT("core", "Records by the header"), "recordsCount",
-                    arg::number(places.header.count));
+        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
+        finding.fact("recordsRead", places.first.records)
+            .fact("recordsCount", places.header.count)
+            .fact("position", places.header.pos);
         addPlaces(finding, places.list);
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The broker hands batches on as they are and does not look inside. "
-                                                    "Its cleaner stops at the batch in a compacted topic."));
         return finding;
     }
-
-    static TextArg placeOf(const Places& places) { return arg::byte(places.header.pos.value); }
 
     void reportUndecodable()
     {
         if (undecodable_.list.empty()) {
             return;
         }
-        Finding finding = make("batch-undecodable", Severity::Wrong, undecodable_);
-        finding.sentence = sentence(
-            CORE_TEXT("core", "The records of the batch at byte %1 cannot be decoded, though its checksum is right."),
-            {placeOf(undecodable_)});
-        addEvidence(finding, CORE_TEXT("core", "Codec"), "codec",
-                    arg::name(std::string(codecName(undecodable_.header.codec()))));
+        FindingDraft finding = draft("batch-undecodable", Severity::Wrong, undecodable_);
+        finding.fact("codec", std::string(codecName(undecodable_.header.codec())));
         context_.report(std::move(finding));
     }
 
     void reportMismatched()
     {
-        if (mismatched_.list.empty()) {
-            return;
+        if (!mismatched_.list.empty()) {
+            context_.report(draft("batch-count-mismatch", Severity::Wrong, mismatched_));
         }
-        Finding finding = make("batch-count-mismatch", Severity::Wrong, mismatched_);
-        finding.sentence = sentence(
-            CORE_TEXT("core", "The batch at byte %1 does not hold the number of records that its header says: %2."),
-            {placeOf(mismatched_), arg::number(mismatched_.header.count)});
-        context_.report(std::move(finding));
     }
 
     void reportOverLimit()
@@ -293,39 +214,24 @@ private:
         if (overLimit_.list.empty()) {
             return;
         }
-        Finding finding = make("batch-over-read-limit", Severity::Info, overLimit_);
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The batch at byte %1 decompresses to more than %2; its records were not read."),
-                     {placeOf(overLimit_), arg::size(static_cast<std::int64_t>(kDefaultMaxDecompressed))});
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The broker takes batches of any decompressed size."));
+        FindingDraft finding = draft("batch-over-read-limit", Severity::Info, overLimit_);
+        finding.fact("limit", kDefaultMaxDecompressed);
         context_.report(std::move(finding));
     }
 
-    Finding findingAt(std::string_view id, Severity severity, const BatchPlaces& places)
+    FindingDraft findingAt(std::string_view id, Severity severity, const BatchPlaces& places)
     {
-        Finding finding = context_.make(id, severity, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
         addPlaces(finding, places.list);
-        addEvidence(finding, CORE_TEXT("core", "Base offset of the batch"), "baseOffset",
-                    arg::offset(places.first.baseOffset.value));
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The broker hands batches on as they are and does not look "
-                                                    "inside."));
+        finding.fact("baseOffset", places.first.baseOffset).fact("position", places.first.pos);
         return finding;
     }
 
     void reportUnordered()
     {
-        if (unordered_.empty()) {
-            return;
+        if (!unordered_.empty()) {
+            context_.report(findingAt("batch-record-deltas-bad", Severity::Wrong, unordered_));
         }
-        Finding finding = findingAt("batch-record-deltas-bad", Severity::Wrong, unordered_);
-        finding.sentence = {{CORE_TEXT_N("core", "In %n batches of segment %1 the record offsets don't rise within the "
-                                                 "batch, the first is at byte %2."),
-                             "The record offsets of the batch at byte %2 don't rise within the batch."},
-                            {arg::offset(segment_->base.value), arg::byte(unordered_.first.pos.value)},
-                            unordered_.count()};
-        context_.report(std::move(finding));
     }
 
     void reportInner()
@@ -334,17 +240,12 @@ private:
             return;
         }
         const BatchHeader& header = inner_.places.first;
-        Finding finding = findingAt("legacy-inner-offsets", Severity::Wrong, inner_.places);
-        finding.sentence = {{CORE_TEXT_N("core", "%n compressed messages of segment %1 number their inner messages "
-                                                 "wrongly, the first is at byte %2: %3 to %4 under offset %5."),
-                             "The compressed message at byte %2 numbers its inner messages wrongly: %3 to %4 under "
-                             "offset %5."},
-                            {arg::offset(segment_->base.value), arg::byte(header.pos.value),
-                             arg::offset(inner_.offsets.first), arg::offset(inner_.offsets.last),
-                             arg::offset(header.lastOffset.value)},
-                            inner_.places.count()};
-        addEvidence(finding, CORE_TEXT("core", "Magic"), "magic", arg::number(header.magic));
-        addEvidence(finding, CORE_TEXT("core", "Inner messages"), "innerMessages", arg::count(inner_.offsets.count));
+        FindingDraft finding = findingAt("legacy-inner-offsets", Severity::Wrong, inner_.places);
+        finding.fact("magic", header.magic)
+            .fact("innerMessages", inner_.offsets.count)
+            .fact("first", inner_.offsets.first)
+            .fact("last", inner_.offsets.last)
+            .fact("wrapper", header.lastOffset);
         context_.report(std::move(finding));
     }
 
@@ -354,20 +255,8 @@ private:
             return;
         }
         const BatchHeader& header = wrongLargest_.places.first;
-        Finding finding = findingAt("ts-max-mismatch", Severity::Wrong, wrongLargest_.places);
-        finding.sentence = {{CORE_TEXT_N("core", "%n batches of segment %1 have another largest timestamp than their "
-                                                 "records, the first is at byte %2: %3 in its header, %4 in its "
-                                                 "records."),
-                             "The batch at byte %2 has the largest timestamp %3 in its header, but %4 in its records."},
-                            {arg::offset(segment_->base.value), arg::byte(header.pos.value),
-                             arg::time(header.maxTimestamp.value), arg::time(wrongLargest_.records.value)},
-                            wrongLargest_.places.count()};
-        addEvidence(finding, CORE_TEXT("core", "Largest timestamp by the header"), "maxTimestamp",
-                    arg::time(header.maxTimestamp.value));
-        addEvidence(finding, CORE_TEXT("core", "Largest timestamp of the records"), "recordsMaxTimestamp",
-                    arg::time(wrongLargest_.records.value));
-        finding.broker = sentence(CORE_TEXT("core", "The broker believes the header: time retention and searches for a "
-                                                    "time go by it."));
+        FindingDraft finding = findingAt("ts-max-mismatch", Severity::Wrong, wrongLargest_.places);
+        finding.fact("maxTimestamp", header.maxTimestamp).fact("recordsMaxTimestamp", wrongLargest_.records);
         context_.report(std::move(finding));
     }
 
@@ -376,21 +265,13 @@ private:
         if (tombstones_.records == 0 || context_.compacted() != Tri::Yes) {
             return;
         }
-        Finding finding = findingAt("compacted-leftover-tombstones", Severity::Info, tombstones_.places);
+        FindingDraft finding = findingAt("compacted-leftover-tombstones", Severity::Info, tombstones_.places);
         finding.count = static_cast<std::uint64_t>(tombstones_.records);
-        finding.sentence = {{CORE_TEXT_N("core", "Normal: segment %1 holds %n tombstones, %2 of them with a delete "
-                                                 "horizon."),
-                             "Normal: segment %1 holds %n tombstone, %2 of it with a delete horizon."},
-                            {arg::offset(segment_->base.value), arg::count(tombstones_.withHorizon)},
-                            tombstones_.records};
         if (tombstones_.withHorizon > 0) {
-            addEvidence(finding, CORE_TEXT("core", "First delete horizon"), "firstDeleteHorizon",
-                        arg::time(tombstones_.firstHorizon.value));
-            addEvidence(finding, CORE_TEXT("core", "Last delete horizon"), "lastDeleteHorizon",
-                        arg::time(tombstones_.lastHorizon.value));
+            finding.fact("firstDeleteHorizon", tombstones_.firstHorizon)
+                .fact("lastDeleteHorizon", tombstones_.lastHorizon);
         }
-        markNormal(finding, sentence(CORE_TEXT("core", "Compaction removes a tombstone at its first pass after the "
-                                                       "delete horizon; without one, a pass sets it first.")));
+        finding.fact("withHorizon", tombstones_.withHorizon);
         context_.report(std::move(finding));
     }
 
@@ -409,11 +290,6 @@ private:
 };
 
 } // namespace
-
-std::span<const CheckRow> recordRows()
-{
-    return kRows;
-}
 
 std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context)
 {

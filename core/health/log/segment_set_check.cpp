@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "core/base/escape.h"
 #include "core/format/producer_snapshot.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 
 namespace core {
@@ -63,7 +61,7 @@ public:
 private:
     struct LaterEnd {
         Offset offset = {};
-        Text says;
+        const char* variant = nullptr; // none for the high watermark
     };
 
     void reportInside(const BatchHeader& header);
@@ -87,30 +85,16 @@ private:
 
 void SegmentSetCheck::reportInside(const BatchHeader& header)
 {
-    Finding finding = context_.make("log-start-inside-batch", Severity::Info, segment_, segment_->log.name);
-    finding.sentence = sentence(
-        CORE_TEXT("core", "Normal: the log starts at offset %1, inside the batch of offsets %2 "
-                          "to %3."),
-        {arg::offset(logStart_->value), arg::offset(header.baseOffset.value), arg::offset(header.lastOffset.value)});
+    FindingDraft finding = context_.draft("log-start-inside-batch", Severity::Info, segment_, segment_->log.name);
     finding.places = {{static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset}};
-    addEvidence(finding, CORE_TEXT("core", "Log start"), "logStart", arg::offset(logStart_->value));
-    markNormal(finding, sentence(CORE_TEXT("core", "The broker sends the whole batch; clients drop the records before "
-                                                   "the offset that they asked for.")));
+    finding.fact("logStart", *logStart_).fact("first", header.baseOffset).fact("last", header.lastOffset);
     context_.report(std::move(finding));
 }
 
 void SegmentSetCheck::reportBeyond()
 {
-    Finding finding = context_.make("log-start-beyond-leo", Severity::Loss, lastSegment_, lastSegment_->log.name);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "The log ends at offset %1, but log-start-offset-checkpoint says that "
-                                   "it starts at %2: the next start deletes all its segments."),
-                 {arg::offset(end_.value), arg::offset(logStart_->value)});
-    addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end_.value));
-    addEvidence(finding, CORE_TEXT("core", "Log start"), "logStart", arg::offset(logStart_->value));
-    finding.effect = BrokerEffect::MakesWorse;
-    finding.broker = sentence(CORE_TEXT("core", "The broker deletes every segment and begins with an empty one at %1."),
-                              {arg::offset(logStart_->value)});
+    FindingDraft finding = context_.draft("log-start-beyond-leo", Severity::Loss, lastSegment_, lastSegment_->log.name);
+    finding.fact("logEnd", end_).fact("logStart", *logStart_);
     context_.report(std::move(finding));
 }
 
@@ -132,22 +116,15 @@ std::optional<SegmentSetCheck::LaterEnd> SegmentSetCheck::laterEnd()
         return offset && *offset > end_ && *offset - end_ > lastBatchOffsets_;
     };
     if (far(partition.highWatermark)) {
-        return LaterEnd{*partition.highWatermark,
-                        sentence(CORE_TEXT("core", "The log ends at offset %1, but the high watermark is %2: %3 "
-                                                   "acknowledged records are missing."))};
+        return LaterEnd{*partition.highWatermark};
     }
     if (far(partition.recoveryPoint)) {
-        return LaterEnd{*partition.recoveryPoint,
-                        sentence(CORE_TEXT("core", "The log ends at offset %1, but it was flushed up to %2: %3 records "
-                                                   "are missing."))};
+        return LaterEnd{*partition.recoveryPoint, "recovery-point"};
     }
     for (auto file = partition.files.rbegin(); file != partition.files.rend(); ++file) {
         const bool snapshot = file->name.kind == FileKind::ProducerSnapshot && file->name.state == FileState::Live;
         if (snapshot && file->name.base && *file->name.base > end_ && isValidSnapshot(*file)) {
-            return LaterEnd{
-                *file->name.base,
-                sentence(CORE_TEXT("core", "The log ends at offset %1, but a producer snapshot was taken at "
-                                           "%2: %3 records are missing."))};
+            return LaterEnd{*file->name.base, "snapshot"};
         }
     }
     return std::nullopt;
@@ -159,17 +136,15 @@ void SegmentSetCheck::reportMissingEnd()
     if (!later) {
         return;
     }
-    Finding finding = context_.make("seg-active-missing", Severity::Loss, lastSegment_, lastSegment_->log.name);
-    finding.sentence = later->says;
-    finding.sentence.args = {arg::offset(end_.value), arg::offset(later->offset.value),
-                             arg::count(later->offset - end_)};
+    FindingDraft finding = context_.draft("seg-active-missing", Severity::Loss, lastSegment_, lastSegment_->log.name);
+    if (later->variant != nullptr) {
+        finding.variant(later->variant);
+    }
     finding.places = {{lastSegment_->log.size, 0, end_}};
-    addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end_.value));
-    addEvidence(finding, CORE_TEXT("core", "Records missing, at least"), "missingOffsets",
-                arg::count(later->offset - end_));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "The broker takes offset %1 for the end of the log and starts."),
-                              {arg::offset(end_.value)});
+    finding.fact("logEnd", end_)
+        .fact("missingOffsets", later->offset - end_)
+        .fact("expected", later->offset)
+        .plural(later->offset - end_);
     context_.report(std::move(finding));
 }
 

@@ -5,7 +5,6 @@
 #include <limits>
 
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/segment_age.h"
 
@@ -61,10 +60,10 @@ private:
 
     bool isFuture(const SegmentAge& age) const;
     bool isExpired(TimestampMs time) const;
-    TextArg deletableFrom(TimestampMs time) const; // the end of time where it lies behind that
-    Finding make(const char* id, Severity severity, const SegmentAge& age, std::int64_t count);
-    void addDeciding(Finding& finding, const SegmentAge& age, const DecidingRecord& deciding);
-    Text retentionText(const char* given, const char* byDefault, TextArg last) const;
+    TimestampMs deletableFrom(TimestampMs time) const; // the end of time where it lies behind that
+    FindingDraft draft(const char* id, Severity severity, const SegmentAge& age, std::int64_t count);
+    void addDeciding(FindingDraft& finding, const SegmentAge& age);
+    void markExpired(FindingDraft& finding) const;
     void reportFuture(const SegmentAge& age);
     void reportPast(const Group& group, bool seconds);
     void reportWaiting(const Group& group, const SegmentAge& blocks);
@@ -84,10 +83,10 @@ bool TimestampCheck::isFuture(const SegmentAge& age) const
     return age.largest.value - context_.now().value > kFutureSlack;
 }
 
-TextArg TimestampCheck::deletableFrom(TimestampMs time) const
+TimestampMs TimestampCheck::deletableFrom(TimestampMs time) const
 {
     const std::int64_t most = std::numeric_limits<std::int64_t>::max() - context_.settings().retentionMs;
-    return arg::time(std::min(time.value, most) + context_.settings().retentionMs);
+    return {std::min(time.value, most) + context_.settings().retentionMs};
 }
 
 bool TimestampCheck::isExpired(TimestampMs time) const
@@ -95,79 +94,56 @@ bool TimestampCheck::isExpired(TimestampMs time) const
     return context_.now().value - time.value > context_.settings().retentionMs;
 }
 
-Finding TimestampCheck::make(const char* id, Severity severity, const SegmentAge& age, std::int64_t count)
+FindingDraft TimestampCheck::draft(const char* id, Severity severity, const SegmentAge& age, std::int64_t count)
 {
-    Finding finding = context_.make(id, severity, age.segment, age.segment->log.name);
+    FindingDraft finding = context_.draft(id, severity, age.segment, age.segment->log.name);
     finding.count = static_cast<std::uint64_t>(count);
+    finding.fact("retention", context_.settings().retentionMs);
     return finding;
 }
 
-void TimestampCheck::addDeciding(Finding& finding, const SegmentAge& age, const DecidingRecord& deciding)
+void TimestampCheck::addDeciding(FindingDraft& finding, const SegmentAge& age)
 {
+    const DecidingRecord deciding = decidingRecord(context_, age);
     const BatchHeader& header = deciding.header;
     finding.places = {{static_cast<std::uint64_t>(age.pos.value), header.size, header.baseOffset}};
-    addEvidence(finding, CORE_TEXT("core", "Largest timestamp of the segment"), "maxTimestamp",
-                arg::time(age.largest.value));
-    addEvidence(finding, CORE_TEXT("core", "As a number"), "maxTimestampValue", arg::number(age.largest.value));
-    addEvidence(finding, CORE_TEXT("core", "Offset of the record that has it"), "offset",
-                arg::offset(deciding.record.value));
-    addEvidence(finding, CORE_TEXT("core", "Batch at byte"), "batchPosition", arg::byte(age.pos.value));
+    finding.fact("maxTimestamp", age.largest)
+        .fact("maxTimestampValue", age.largest)
+        .fact("offset", deciding.record)
+        .fact("batchPosition", age.pos);
     if (header.producerId >= 0) {
-        addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", arg::number(header.producerId));
+        finding.fact("producerId", header.producerId);
     }
     if (context_.settings().retentionMs >= 0) {
-        addEvidence(finding, CORE_TEXT("core", "Time retention deletes from"), "deletableFrom",
-                    deletableFrom(age.largest));
+        finding.fact("deletableFrom", deletableFrom(age.largest));
     }
-    addEvidence(finding, CORE_TEXT("core", "Ages are judged at"), "now", arg::time(context_.now().value));
+    finding.fact("now", context_.now());
 }
 
-Text TimestampCheck::retentionText(const char* given, const char* byDefault, TextArg last) const
+void TimestampCheck::markExpired(FindingDraft& finding) const
 {
-    return sentence(context_.isRetentionGiven() ? given : byDefault,
-                    {arg::duration(context_.settings().retentionMs), std::move(last)});
+    if (finding.severity == Severity::Loss) {
+        finding.variant("loss");
+    }
+    finding.variant(context_.isRetentionGiven() ? "expired" : "expired-by-default");
 }
 
 void TimestampCheck::reportFuture(const SegmentAge& age)
 {
     const bool blocks = context_.timeRetentionApplies();
-    const DecidingRecord deciding = decidingRecord(context_, age);
-    Finding finding = make("ts-far-future", blocks ? Severity::Degraded : Severity::Info, age, 1);
-    const TextArg base = arg::offset(age.segment->base.value);
-    const TextArg offset = arg::offset(deciding.record.value);
+    FindingDraft finding = draft("ts-far-future", blocks ? Severity::Degraded : Severity::Info, age, 1);
     const TimeUnit unit = likelyUnit(age.largest);
     const std::int64_t year = yearOf(age.largest);
+    addDeciding(finding, age);
+    finding.fact("year", year);
     if (unit == TimeUnit::Micros || unit == TimeUnit::Nanos) {
-        finding.sentence = sentence(
-            unit == TimeUnit::Micros
-                ? CORE_TEXT("core", "Segment %1 is dated to the year %2 by the record at offset %3: its timestamp %4 "
-                                    "looks like microseconds given as milliseconds (%5).")
-                : CORE_TEXT("core", "Segment %1 is dated to the year %2 by the record at offset %3: its timestamp %4 "
-                                    "looks like nanoseconds given as milliseconds (%5)."),
-            {base, arg::number(year), offset, arg::number(age.largest.value),
-             arg::time(inUnit(age.largest, unit).value)});
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Segment %1 is dated to the future by the record at offset %2: %3."),
-                     {base, offset, arg::time(age.largest.value)});
+        finding.variant(unit == TimeUnit::Micros ? "microseconds" : "nanoseconds")
+            .fact("intended", inUnit(age.largest, unit));
     }
-    addDeciding(finding, age, deciding);
-    finding.effect = BrokerEffect::LeavesIt;
-    if (!blocks) {
-        finding.broker = sentence(CORE_TEXT("core", "Time retention does not delete here; segments roll early."));
-    } else if (year > kLastYear) {
-        finding.broker = retentionText(
-            CORE_TEXT("core", "With retention.ms %1 the broker keeps this segment and every later one until the year "
-                              "%2."),
-            CORE_TEXT("core", "With retention.ms %1 (default) the broker keeps this segment and every later one until "
-                              "the year %2."),
-            arg::number(year));
-    } else {
-        finding.broker = retentionText(
-            CORE_TEXT("core", "With retention.ms %1 the broker keeps this segment and every later one until %2."),
-            CORE_TEXT("core", "With retention.ms %1 (default) the broker keeps this segment and every later one until "
-                              "%2."),
-            deletableFrom(age.largest));
+    if (blocks && year > kLastYear) {
+        finding.variant("blocks-for-millennia");
+    } else if (blocks) {
+        finding.variant(context_.isRetentionGiven() ? "blocks" : "blocks-by-default");
     }
     context_.report(std::move(finding));
 }
@@ -180,34 +156,12 @@ void TimestampCheck::reportPast(const Group& group, bool seconds)
     }
     const SegmentAge& age = *group.first;
     const bool loses = seconds || context_.isRetentionGiven();
-    const DecidingRecord deciding = decidingRecord(context_, age);
-    Finding finding = make("ts-far-past", loses ? Severity::Loss : Severity::Info, age, group.count);
-    const TextArg base = arg::offset(age.segment->base.value);
+    FindingDraft finding = draft("ts-far-past", loses ? Severity::Loss : Severity::Info, age, group.count);
     if (seconds) {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n segments are dated to 1970, the first is %1 by the record at offset %2: timestamp %3 "
-                         "looks like seconds given as milliseconds (%4)."),
-             "Segment %1 is dated to 1970 by the record at offset %2: timestamp %3 looks like seconds given as "
-             "milliseconds (%4)."},
-            {base, arg::offset(deciding.record.value), arg::number(age.largest.value),
-             arg::time(inUnit(age.largest, TimeUnit::Seconds).value)},
-            group.count};
-    } else {
-        finding.sentence = {{CORE_TEXT_N("core", "%n segments are older than the retention time, the first is %1: its "
-                                                 "newest record, offset %2, is of %3."),
-                             "Segment %1 is older than the retention time: its newest record, offset %2, is of %3."},
-                            {base, arg::offset(deciding.record.value), arg::time(age.largest.value)},
-                            group.count};
+        finding.variant("seconds").fact("intended", inUnit(age.largest, TimeUnit::Seconds));
     }
-    addDeciding(finding, age, deciding);
-    finding.effect = loses ? BrokerEffect::MakesWorse : BrokerEffect::LeavesIt;
-    finding.broker = retentionText(
-        CORE_TEXT("core", "With retention.ms %1 time retention deletes since %2, so this goes at its next check."),
-        CORE_TEXT("core", "With retention.ms %1 (default) time retention deletes since %2, so this goes at its next "
-                          "check."),
-        deletableFrom(age.largest));
-    finding.repair.loses = {};
+    addDeciding(finding, age);
+    markExpired(finding);
     context_.report(std::move(finding));
 }
 
@@ -217,56 +171,24 @@ void TimestampCheck::reportWaiting(const Group& group, const SegmentAge& blocks)
         return;
     }
     const SegmentAge& age = *group.first;
-    const DecidingRecord deciding = decidingRecord(context_, age);
-    Finding finding = make("ts-far-past", Severity::Info, age, group.count);
-    finding.sentence = {
-        {CORE_TEXT_N("core",
-                     "%n segments are older than the retention time and wait behind segment %2; the first is %1, "
-                     "of %3."),
-         "Segment %1, of %3, is older than the retention time and waits behind segment %2."},
-        {arg::offset(age.segment->base.value), arg::offset(blocks.segment->base.value), arg::time(age.largest.value)},
-        group.count};
-    addDeciding(finding, age, deciding);
-    const TimestampMs until = blocks.retentionTime().value_or(TimestampMs{-1});
-    addEvidence(finding, CORE_TEXT("core", "Newest time of the segment that is kept"), "blockedByTimestamp",
-                arg::time(until.value));
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker =
-        sentence(CORE_TEXT("core", "Retention deletes from the oldest segment on, and stops at segment %1, "
-                                   "whose newest record is of %2."),
-                 {arg::offset(blocks.segment->base.value), arg::time(until.value)});
-    finding.cause = sentence(CORE_TEXT("core", "Records of an earlier segment are newer than those behind it."));
-    finding.repair.how =
-        sentence(CORE_TEXT("core", "To delete the records sooner, use kafka-delete-records or retention.bytes."));
+    FindingDraft finding = draft("ts-far-past", Severity::Info, age, group.count);
+    addDeciding(finding, age);
+    finding.variant("blocked")
+        .fact("blocker", blocks.segment->base)
+        .fact("blockedByTimestamp", blocks.retentionTime().value_or(TimestampMs{-1}));
     context_.report(std::move(finding));
 }
 
 /// Records that stay beyond their time because a newer one lies in their segment.
 void TimestampCheck::reportKept(const SegmentAge& age)
 {
-    const DecidingRecord deciding = decidingRecord(context_, age);
-    Finding finding = make("ts-far-past", Severity::Info, age, 1);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "Normal: segment %1 keeps records of %2, older than the retention time, because its "
-                                   "newest record, offset %3, is of %4."),
-                 {arg::offset(age.segment->base.value), arg::time(age.oldest.value), arg::offset(deciding.record.value),
-                  arg::time(age.largest.value)});
-    addDeciding(finding, age, deciding);
-    addEvidence(finding, CORE_TEXT("core", "Oldest batch of the segment is of"), "oldestTimestamp",
-                arg::time(age.oldest.value));
-    finding.cause = {};
+    FindingDraft finding = draft("ts-far-past", Severity::Info, age, 1);
+    addDeciding(finding, age);
+    finding.variant("retained").fact("oldestTimestamp", age.oldest);
     if (age.segment->isActive()) {
-        markNormal(finding,
-                   sentence(CORE_TEXT("core", "Retention deletes whole segments. This is the active one: it holds %1, "
-                                              "and rolls at %2 (segment.bytes) or when segment.ms has passed."),
-                            {arg::size(static_cast<std::int64_t>(age.segment->log.size)),
-                             arg::size(context_.settings().segmentBytes)}));
-    } else {
-        markNormal(finding, retentionText(CORE_TEXT("core", "Retention deletes whole segments: with retention.ms %1 "
-                                                            "this one goes from %2 on."),
-                                          CORE_TEXT("core", "Retention deletes whole segments: with retention.ms %1 "
-                                                            "(default) this one goes from %2 on."),
-                                          deletableFrom(age.largest)));
+        finding.variant("active")
+            .fact("size", age.segment->log.size)
+            .fact("segmentBytes", context_.settings().segmentBytes);
     }
     context_.report(std::move(finding));
 }
@@ -278,39 +200,12 @@ void TimestampCheck::reportMissing(const Group& group, bool expired)
     }
     const SegmentAge& age = *group.first;
     const bool loses = expired && context_.isRetentionGiven();
-    Finding finding = make("ts-missing", loses ? Severity::Loss : Severity::Degraded, age, group.count);
-    const bool fileTime = age.segment->log.mtimeMs > 0;
-    const TextArg base = arg::offset(age.segment->base.value);
-    if (fileTime) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%n segments hold no timestamp, the first is %1; retention goes by the modification "
-                                 "time of the .log, %2."),
-             "Segment %1 holds no timestamp; retention goes by the modification time of its .log, %2."},
-            {base, arg::time(age.segment->log.mtimeMs)},
-            group.count};
-        addEvidence(finding, CORE_TEXT("core", "Modification time of the .log"), "logModified",
-                    arg::time(age.segment->log.mtimeMs));
-        addEvidence(finding, CORE_TEXT("core", "Time retention deletes from"), "deletableFrom",
-                    deletableFrom({age.segment->log.mtimeMs}));
-    } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%n segments hold no timestamp, the first is %1; retention goes by the "
-                                 "modification time of the .log."),
-             "Segment %1 holds no timestamp; retention goes by the modification time of its .log."},
-            {base},
-            group.count};
+    FindingDraft finding = draft("ts-missing", loses ? Severity::Loss : Severity::Degraded, age, group.count);
+    if (const std::optional<TimestampMs> modified = age.retentionTime()) {
+        finding.fact("logModified", *modified).fact("deletableFrom", deletableFrom(*modified));
     }
-    finding.effect = loses ? BrokerEffect::MakesWorse : BrokerEffect::LeavesIt;
     if (expired) {
-        finding.broker = retentionText(
-            CORE_TEXT("core",
-                      "With retention.ms %1 that is too old since %2: the broker deletes it at its next check."),
-            CORE_TEXT("core", "With retention.ms %1 (default) that is too old since %2: the broker deletes it at its "
-                              "next check."),
-            deletableFrom({age.segment->log.mtimeMs}));
-    } else {
-        finding.broker = sentence(CORE_TEXT("core", "A copy with a new modification time is kept for another %1."),
-                                  {arg::duration(context_.settings().retentionMs)});
+        markExpired(finding);
     }
     context_.report(std::move(finding));
 }

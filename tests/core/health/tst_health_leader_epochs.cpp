@@ -81,7 +81,7 @@ void TestHealthLeaderEpochs::epochsFallBack()
     QCOMPARE(finding.count, std::uint64_t{1});
     QCOMPARE(finding.segment->value, std::int64_t{20});
     QCOMPARE(text(english(finding.sentence)),
-             text("The leader epochs of segment 20 fall back at offset 20: epoch 3 follows epoch 5 of offset 15."));
+             text("The leader epoch decreases in segment 20 at offset 20: epoch 3 follows epoch 5 (offset 15)."));
     // A single odd epoch between two neighbours is a damaged header.
     Epochs flipped({2, 2, 2, 2, 2, 2});
     patch32(flipped.files.at(flipped.partition.path(0, ".log")), 12 + 0, 2);
@@ -200,10 +200,8 @@ void TestHealthLeaderEpochs::fileContradictsTheBatches()
     QCOMPARE(text(result.serious()), text("lepoch-mismatch-batches:wrong"));
     const core::Finding& finding = result.only("lepoch-mismatch-batches");
     QCOMPARE(finding.count, std::uint64_t{3});
-    QCOMPARE(
-        text(english(finding.sentence)),
-        text("3 batches have another leader epoch than leader-epoch-checkpoint says: from offset 10 epoch 1, in the "
-             "file epoch 2."));
+    QCOMPARE(text(english(finding.sentence)), text("leader-epoch-checkpoint does not match 3 batches, the first at "
+                                                   "offset 10: epoch 1 in the batch, 2 in the file."));
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{8});
     QCOMPARE(text(Epochs({1, 1, 1}).file("0\n1\n1 5\n").run().serious()), text("lepoch-mismatch-batches:wrong"));
 }

@@ -134,8 +134,8 @@ void TestHealthLog::tornTail()
     QCOMPARE(text(evidence(finding, "highWatermark")), text("80"));
     QCOMPARE(text(evidence(finding, "lostOffsets")), text("5"));
     if (kept > 17) {
-        QCOMPARE(text(english(finding.sentence)), text("The last batch is torn: " + std::to_string(kept) + " of " +
-                                                       std::to_string(last.size) + " bytes were written."));
+        QCOMPARE(text(english(finding.sentence)), text("Incomplete last batch in segment 40: " + std::to_string(kept) +
+                                                       " of " + std::to_string(last.size) + " bytes were written."));
     }
 }
 
@@ -200,8 +200,8 @@ void TestHealthLog::zeroHole()
     const std::size_t bytes = places[3].end() - places[2].pos;
     QCOMPARE(finding.places.at(0), placeAt(places[2].pos, bytes, 10));
     QCOMPARE(text(english(finding.sentence)),
-             text(std::to_string(bytes) + " bytes of zeros inside segment 0, from byte " +
-                  std::to_string(places[2].pos) + ": 10 records are lost."));
+             text("Segment 0 has " + std::to_string(bytes) + " bytes of zeros at position " +
+                  std::to_string(places[2].pos) + ". 10 records are lost."));
     QCOMPARE(text(evidence(finding, "nextGoodPosition")), text(std::to_string(places[4].pos)));
     QCOMPARE(text(evidence(finding, "nextGoodOffset")), text("20"));
     QCOMPARE(text(evidence(finding, "expectedOffset")), text("10"));
@@ -213,8 +213,8 @@ void TestHealthLog::zeroHoleOfACompactedTopic()
     zeroRange(logs.oldLog(), logs.places[0][2].pos, logs.places[0][2].size);
     const Checked result = run(logs, optionsWith({{"cleanup.policy", "compact"}}));
     QCOMPARE(text(english(result.only("log-zero-hole").sentence)),
-             text(std::to_string(logs.places[0][2].size) + " bytes of zeros inside segment 0, from byte " +
-                  std::to_string(logs.places[0][2].pos) + ": the records there are lost."));
+             text("Segment 0 has " + std::to_string(logs.places[0][2].size) + " bytes of zeros at position " +
+                  std::to_string(logs.places[0][2].pos) + ". The records there are lost."));
 }
 
 void TestHealthLog::badChecksum()
@@ -230,7 +230,7 @@ void TestHealthLog::badChecksum()
     QCOMPARE(finding.places.at(0), placeAt(hit.pos, hit.size, 15));
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     QCOMPARE(text(english(finding.sentence)),
-             text("The batch at byte " + std::to_string(hit.pos) + " fails its checksum: stored " +
+             text("CRC mismatch in the batch at position " + std::to_string(hit.pos) + " of segment 0: stored " +
                   english(core::arg::hex32(stored)) + ", computed " + english(core::arg::hex32(computed)) + "."));
     QCOMPARE(text(evidence(finding, "flippedByte")), text(std::to_string(hit.pos + 100)));
     QCOMPARE(text(evidence(finding, "flippedBit")), text("5"));
@@ -257,7 +257,7 @@ void TestHealthLog::severalBadChecksums()
     QCOMPARE(result.findings[0].count, std::uint64_t{3});
     QCOMPARE(result.findings[0].places.size(), std::size_t{3});
     QCOMPARE(result.findings[0].places[2].filePos, static_cast<std::uint64_t>(logs.places[0][7].pos));
-    QVERIFY(english(result.findings[0].sentence).starts_with("3 batches of segment 0 fail their checksums"));
+    QVERIFY(english(result.findings[0].sentence).starts_with("CRC mismatch in 3 batches of segment 0"));
 }
 
 void TestHealthLog::flippedBitIsFound()

@@ -130,8 +130,8 @@ void TestHealthOffsets::offsetsFallBack()
     QCOMPARE(text(evidence(finding, "offsetBefore")), text("19"));
     QCOMPARE(text(evidence(finding, "leaderEpochBefore")), text("1"));
     QCOMPARE(text(evidence(finding, "leaderEpoch")), text("3"));
-    QVERIFY(english(finding.sentence).starts_with("The offsets of segment 0 fall back at byte "));
-    QVERIFY(english(finding.sentence).ends_with("base offset 10 follows offset 19."));
+    QVERIFY(english(finding.sentence).starts_with("Out-of-order offsets in the batch at position "));
+    QVERIFY(english(finding.sentence).ends_with(" of segment 0: base offset 10 follows offset 19."));
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     core::CheckOptions unclean;
     unclean.cleanStart = false;
@@ -212,7 +212,7 @@ void TestHealthOffsets::overlapWithTheNextSegment()
     QCOMPARE(finding.segment->value, std::int64_t{0});
     QCOMPARE(finding.places.at(0).filePos, static_cast<std::uint64_t>(logs.places[0][3].end()));
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 0 goes on to offset 24, but the next one begins at 20: both hold offsets from 20 on."));
+             text("Overlapping segments: segment 0 ends at offset 24, but the next segment starts at 20."));
 }
 
 void TestHealthOffsets::gapInsideASegment()
@@ -226,7 +226,8 @@ void TestHealthOffsets::gapInsideASegment()
     const Checked never = run(logs, policy("delete"));
     QCOMPARE(text(never.serious()), text("batch-offset-gap:loss"));
     const core::Finding& finding = never.only("batch-offset-gap");
-    QCOMPARE(text(english(finding.sentence)), text("Segment 20 has a gap: offsets 25 to 29 (5) are lost."));
+    QCOMPARE(text(english(finding.sentence)), text("Lost records: segment 20 has an offset gap from 25 to 29."));
+    QCOMPARE(text(evidence(finding, "missingInAll")), text("5"));
     QCOMPARE(finding.places.at(0).filePos, static_cast<std::uint64_t>(cut.pos));
     QVERIFY(run(logs, policy("compact,delete")).only("batch-offset-gap").harmless);
 }
@@ -269,8 +270,8 @@ void TestHealthOffsets::segmentIsMissing()
     const core::Finding& finding = result.only("seg-missing");
     QCOMPARE(finding.segment->value, std::int64_t{20});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
-    QCOMPARE(text(english(finding.sentence)), text("Segment 20 is missing: 00000000000000000020.index is here and its "
-                                                   ".log is not, and offsets 20 to 39 are gone."));
+    QCOMPARE(text(english(finding.sentence)), text("Segment 20 is missing, which leaves an offset gap from 20 to 39. "
+                                                   "00000000000000000020.index has no .log file."));
 }
 
 void TestHealthOffsets::gapBetweenSegments()
@@ -281,7 +282,7 @@ void TestHealthOffsets::gapBetweenSegments()
     const Checked result = run(logs, policy("delete"));
     QCOMPARE(text(result.serious()), text("seg-gap:loss"));
     QCOMPARE(text(english(result.findings[0].sentence)),
-             text("Offsets 20 to 39 are lost: they are missing between segments 0 and 40."));
+             text("Lost records: offset gap from 20 to 39 between segments 0 and 40."));
     QCOMPARE(result.findings[0].segment->value, std::int64_t{40});
     QCOMPARE(run(logs, policy("compact")).findings.size(), std::size_t{0});
     // The first batch of a segment alone.
@@ -322,8 +323,7 @@ void TestHealthOffsets::tieredStorageStartsLater()
     logs.files.at("log-start-offset-checkpoint") = ofText("0\n1\norders 0 0\n");
     const Checked result = run(logs);
     QCOMPARE(text(result.ids()), text(""));
-    QVERIFY(
-        english(result.only("seg-first-missing").sentence).ends_with("the partition begins at 0, in tiered storage."));
+    QVERIFY(english(result.only("seg-first-missing").sentence).ends_with("from offset 0, are in tiered storage."));
 }
 
 void TestHealthOffsets::lastSegmentIsMissing()
@@ -333,7 +333,7 @@ void TestHealthOffsets::lastSegmentIsMissing()
     const Checked result = run(logs);
     QCOMPARE(text(result.serious()), text("seg-active-missing:loss"));
     QCOMPARE(text(english(result.only("seg-active-missing").sentence)),
-             text("The log ends at offset 40, but the high watermark is 60: 20 acknowledged records are missing."));
+             text("20 acknowledged records are missing: the log end offset is 40, but the high watermark is 60."));
     Logs empty;
     empty.log(40).clear();
     empty.files.at(empty.partition.path(40, ".timeindex")).clear();
@@ -431,7 +431,8 @@ void TestHealthOffsets::badNames()
     for (const core::Finding& finding : result.findings) {
         if (finding.file == "20.log") {
             QCOMPARE(text(english(finding.sentence)),
-                     text("The data in 20.log is not read: the broker looks for 00000000000000000020.log."));
+                     text("20.log is not a valid segment file name (expected 00000000000000000020.log). The broker "
+                          "does not read its data."));
             QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
         } else if (finding.severity == core::Severity::Fatal) {
             QCOMPARE(finding.effect, BrokerEffect::WillNotStart);

@@ -104,15 +104,15 @@ void TestHealthTimestamps::oneFutureRecordHoldsAllLaterSegments()
     QCOMPARE(finding.segment->value, std::int64_t{5});
     QCOMPARE(finding.places.at(0).offset->value, std::int64_t{10});
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 5 is dated to the future by the record at offset 11: 2024-12-18 22:13:20.000 UTC."));
+             text("Future timestamp in segment 5 at offset 11: 2024-12-18 22:13:20.000 UTC."));
     QCOMPARE(text(evidence(finding, "producerId")), text("4000"));
     QCOMPARE(text(evidence(finding, "deletableFrom")), text("2024-12-25 22:13:20.000 UTC"));
-    QCOMPARE(text(english(finding.broker)),
-             text("With retention.ms 7 d (default) the broker keeps this segment and every later one until 2024-12-25 "
-                  "22:13:20.000 UTC."));
+    QCOMPARE(text(english(finding.broker)), text("With the default retention.ms (7 d), this segment and all later ones "
+                                                 "are not deleted by age until 2024-12-25 "
+                                                 "22:13:20.000 UTC."));
     const core::CheckOptions given = at(kStart + kDay, {{"retention.ms", "86400000"}});
     QCOMPARE(text(english(checked(partition.files(), kDir, given).only("ts-far-future").broker)),
-             text("With retention.ms 1 d the broker keeps this segment and every later one until 2024-12-19 "
+             text("With retention.ms = 1 d, this segment and all later ones are not deleted by age until 2024-12-19 "
                   "22:13:20.000 UTC."));
 }
 
@@ -120,13 +120,12 @@ void TestHealthTimestamps::microsAndNanos()
 {
     const Checked micros = checked(segmentsOf({kStart * 1000}), kDir, at(kStart));
     QCOMPARE(text(micros.serious()), text("ts-far-future:degraded"));
-    QCOMPARE(
-        text(english(micros.findings[0].sentence)),
-        text("Segment 0 is dated to the year 55840 by the record at offset 4: its timestamp 1700000000000000 looks "
-             "like microseconds given as milliseconds (2023-11-14 22:13:20.000 UTC)."));
+    QCOMPARE(text(english(micros.findings[0].sentence)),
+             text("Future timestamp (year 55840) in segment 0 at offset 4: 1700000000000000 looks "
+                  "like microseconds instead of milliseconds (2023-11-14 22:13:20.000 UTC)."));
     QVERIFY(english(micros.findings[0].broker).ends_with("until the year 55840."));
     const Checked nanos = checked(segmentsOf({kStart * 1'000'000}), kDir, at(kStart));
-    QVERIFY(english(nanos.findings[0].sentence).find("looks like nanoseconds given as milliseconds") !=
+    QVERIFY(english(nanos.findings[0].sentence).find("looks like nanoseconds instead of milliseconds") !=
             std::string::npos);
     // Nothing tells the time: no modification times in memory, and no timestamp that a clock could show.
     QCOMPARE(text(checked(segmentsOf({kStart * 1000}), kDir).serious()), text("ts-far-future:degraded"));
@@ -140,11 +139,10 @@ void TestHealthTimestamps::secondsAreDeletedAtOnce()
     QCOMPARE(finding.count, std::uint64_t{2});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
     QCOMPARE(text(english(finding.sentence)),
-             text("2 segments are dated to 1970, the first is 0 by the record at offset 4: timestamp 1700000000 looks "
-                  "like seconds given as milliseconds (2023-11-14 22:13:20.000 UTC)."));
-    QCOMPARE(text(english(finding.broker)),
-             text("With retention.ms 7 d (default) time retention deletes since 1970-01-27 16:13:20.000 UTC, so this "
-                  "goes at its next check."));
+             text("Timestamps from 1970 in 2 segments, starting with segment 0: 1700000000 at offset 4 looks "
+                  "like seconds instead of milliseconds (2023-11-14 22:13:20.000 UTC)."));
+    QCOMPARE(text(english(finding.broker)), text("With the default retention.ms (7 d), segment 0 expired at 1970-01-27 "
+                                                 "16:13:20.000 UTC. The next retention check deletes it."));
 }
 
 void TestHealthTimestamps::olderThanRetention()
@@ -170,11 +168,10 @@ void TestHealthTimestamps::onlyTheOldestGo()
     const core::Finding& waits = result.findings[1];
     QCOMPARE(waits.severity, core::Severity::Info);
     QCOMPARE(waits.count, std::uint64_t{2});
-    QCOMPARE(text(english(waits.sentence)),
-             text("2 segments are older than the retention time and wait behind segment 5; the first is 10, of "
-                  "2023-11-15 22:13:20.000 UTC."));
-    QCOMPARE(text(english(waits.broker)), text("Retention deletes from the oldest segment on, and stops at segment 5, "
-                                               "whose newest record is of 2023-12-04 22:13:20.000 UTC."));
+    QCOMPARE(text(english(waits.sentence)), text("Segment 5 blocks the deletion of 2 expired segments, starting with "
+                                                 "segment 10 (largest timestamp 2023-11-15 22:13:20.000 UTC)."));
+    QCOMPARE(text(english(waits.broker)), text("Retention deletes segments in offset order and stops at segment 5, "
+                                               "which is dated 2023-12-04 22:13:20.000 UTC."));
 }
 
 void TestHealthTimestamps::compactedTopicsKeepThem()

@@ -33,7 +33,7 @@ UserCase secondsAsMilliseconds()
             at(kStart),
             "ts-far-past",
             "loss",
-            "looks like seconds given as milliseconds (2023-11-14 22:13:29.000 UTC)",
+            "looks like seconds instead of milliseconds (2023-11-14 22:13:29.000 UTC)",
             log(0)};
 }
 
@@ -46,7 +46,7 @@ UserCase microsAsMilliseconds()
             at(kStart),
             "ts-far-future",
             "degraded",
-            "by the record at offset 9: its timestamp 1700000000009000 looks like microseconds",
+            "at offset 9: 1700000000009000 looks like microseconds",
             log(0)};
 }
 
@@ -66,7 +66,7 @@ UserCase oneFutureRecord()
             at(kStart + 30 * kDay),
             "ts-far-future",
             "degraded",
-            "Segment 10 is dated to the future by the record at offset 20: 2033-11-11",
+            "Future timestamp in segment 10 at offset 20: 2033-11-11",
             log(10)};
 }
 
@@ -79,7 +79,7 @@ UserCase expiredOnArrival()
             at(kStart, {{"retention.ms", "604800000"}}),
             "ts-far-past",
             "loss",
-            "Segment 0 is older than the retention time: its newest record, offset 9, is of 2023-08-16",
+            "Segment 0 is past the retention time. Its newest record (offset 9) has timestamp 2023-08-16",
             log(0)};
 }
 
@@ -93,7 +93,7 @@ UserCase keptBehindAYoungerSegment()
             at(kStart + kDay, {{"retention.ms", "604800000"}}),
             "ts-far-past",
             "info",
-            "is older than the retention time and waits behind segment 0",
+            "Segment 0 blocks the deletion of expired segment",
             log(10)};
 }
 
@@ -124,7 +124,7 @@ UserCase offsetOverflow()
             at(kStart, {{"cleanup.policy", "compact"}}),
             "batch-offset-overflow",
             "degraded",
-            "it must be split before that batch",
+            "The segment must be split before that batch",
             log(0)};
 }
 
@@ -135,8 +135,13 @@ UserCase flippedByte()
     segment.timestamps(kStart, 1).records(5).records(5).records(5);
     FileMap files = partition.files();
     flipBit(files.at(partition.path(0, ".log")), segment.batches()[1].end() - 3);
-    return {"a flipped bit in a batch",    files, at(kStart), "batch-crc-mismatch", "wrong",
-            "fails its checksum: stored ", log(0)};
+    return {"a flipped bit in a batch",
+            files,
+            at(kStart),
+            "batch-crc-mismatch",
+            "wrong",
+            "CRC mismatch in the batch at position ",
+            log(0)};
 }
 
 UserCase garbageEpochFile()
@@ -150,7 +155,7 @@ UserCase garbageEpochFile()
             at(kStart),
             "lepoch-malformed",
             "offline",
-            "Line 1 of leader-epoch-checkpoint cannot be read",
+            "Malformed line 1 in leader-epoch-checkpoint",
             "leader-epoch-checkpoint"};
 }
 
@@ -181,7 +186,7 @@ UserCase manyEmptySegments()
             at(kStart, {{"cleanup.policy", "compact"}}),
             "seg-empty-middle",
             "info",
-            "Normal: 40 segments that are not the last one are empty",
+            "Normal: 40 inactive segments are empty",
             log(2'147'483'648)};
 }
 
@@ -216,7 +221,7 @@ UserCase tombstonesStay()
             at(kStart, {{"cleanup.policy", "compact"}}),
             "compacted-leftover-tombstones",
             "info",
-            "Normal: segment 0 holds 2 tombstones, 2 of them with a delete",
+            "Normal: segment 0 contains 2 tombstones (2 with a delete horizon)",
             log(0)};
 }
 
@@ -229,7 +234,7 @@ UserCase emptyBatches()
             at(kStart, {{"cleanup.policy", "compact"}}),
             "batch-empty",
             "info",
-            "Normal: 2 batches of segment 0 hold no records",
+            "Normal: log compaction left 2 empty batches in segment 0",
             log(0)};
 }
 

@@ -1,0 +1,22 @@
+#pragma once
+// Facts and texts that the rows about segments and batches share.
+
+#include "core/health/catalogue/check_row.h"
+
+namespace core {
+
+inline constexpr FactSpec kLogPosition{"position", FactKind::Byte};
+inline constexpr FactSpec kLogBatchPosition{"batchPosition", FactKind::Byte,
+                                            CORE_TEXT("core", "Position of the batch")};
+inline constexpr FactSpec kLogBaseOffset{"baseOffset", FactKind::LogOffset,
+                                         CORE_TEXT("core", "Base offset of the batch")};
+inline constexpr FactSpec kLogLastOffset{"lastOffset", FactKind::LogOffset,
+                                         CORE_TEXT("core", "Last offset of the batch")};
+inline constexpr FactSpec kLogEpoch{"leaderEpoch", FactKind::Number, CORE_TEXT("core", "Leader epoch of the batch")};
+inline constexpr FactSpec kLogEpochBefore{"leaderEpochBefore", FactKind::Number,
+                                          CORE_TEXT("core", "Previous leader epoch")};
+inline constexpr FactSpec kLogEndOffset{"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")};
+inline constexpr FixSpec kLogNoFix{.how = CORE_TEXT("core", "Nothing to do.")};
+inline constexpr FindingText kLogStopsStartup{.variant = "stops-startup", .effect = BrokerEffect::WillNotStart};
+
+} // namespace core
