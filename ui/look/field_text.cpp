@@ -53,7 +53,7 @@ bool isQuantity(const core::FieldSpec& spec)
 
 bool isDelta(const core::FieldSpec& spec)
 {
-    return spec.unit == core::unit::kTimeDelta;
+    return std::string_view(spec.unit) == core::unit::kTimeDelta;
 }
 
 /// "09:00:00.000" of "2025-11-28 09:00:00.000".
@@ -82,15 +82,16 @@ QString numberText(const core::Field& field, std::int64_t value)
         }
         return localized(field.note);
     case core::FieldKind::MagicAttributes:
-        if (!field.note.empty() && spec.unit == core::unit::kBits) {
+        if (!field.note.empty() && std::string_view(spec.unit) == core::unit::kBits) {
             return localized(field.note);
         }
         break;
     default:
         break;
     }
-    const QString number =
-        isQuantity(spec) && spec.unit != core::unit::kBits ? formatCount(value) : QString::number(value);
+    const QString number = isQuantity(spec) && std::string_view(spec.unit) != core::unit::kBits
+                               ? formatCount(value)
+                               : QString::number(value);
     if (!field.note.empty() && (field.damaged || value < 0)) {
         return Words::both(number, localized(field.note));
     }
