@@ -182,8 +182,9 @@ void TestRepairHistory::aRunningChangeIsNotInterrupted()
         const auto outlook = core::outlookOf(changes.front().journal, {});
         QVERIFY(outlook);
         QVERIFY(outlook.value().running && outlook.value().undo && outlook.value().resume);
+        hold.release(); // it must outlive the worker that calls it
+        QTRY_VERIFY(broken.isIn(State::Done));
     }
-    QTRY_VERIFY(broken.isIn(State::Done));
 }
 
 void TestRepairHistory::bannerEndsIt_data()

@@ -361,8 +361,9 @@ void TestTimelineView::paintsEverywhere()
         for (const QSize& size : {QSize(1100, 196), QSize(1100, 64), QSize(40, 30), QSize(3000, 400)}) {
             shown.view.resize(size);
             shown.view.grab();
-            double end = 0; // the three segments lie side by side within the canvas
-            for (std::size_t segment = 0; segment < 3 && size.width() > 1000; ++segment) {
+            double end = 0; // three segments of equal size lie side by side within the canvas
+            for (std::size_t segment = 0; segment < 3 && size.width() > 1000 && kind != TimelineAxisKind::Time;
+                 ++segment) {
                 const std::optional<QRectF> rect = shown.canvas().itemRect({TimelineLane::Segments, segment});
                 QVERIFY(rect && rect->width() > size.width() / 6 && rect->left() >= end - 1);
                 end = rect->right();

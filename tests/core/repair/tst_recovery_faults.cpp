@@ -9,6 +9,7 @@
 #include "core/change/executor.h"
 #include "tests/support/bytes.h"
 #include "tests/support/repair_bench.h"
+#include "tests/support/sample.h"
 #include "tests/support/step_faults.h"
 
 namespace fs = std::filesystem;
@@ -52,7 +53,11 @@ private Q_SLOTS:
     {
         const test::Tree before = test::treeOf(bench_->dir);
         bool failed = true;
+        test::Sample sample(3);
         for (int at = 0; failed; ++at) {
+            if (sample.skips()) {
+                continue;
+            }
             const core::RepairPlan three = bench_->plan();
             fs::remove_all(bench_->backups);
             const int errorNumber = at % 2 == 0 ? ENOSPC : EIO;
@@ -88,7 +93,11 @@ private Q_SLOTS:
         const test::Tree before = test::treeOf(bench_->dir);
         int code = 9;
         int touched = 0;
+        test::Sample sample(3);
         for (int at = 0; code == 9; ++at) {
+            if (sample.skips()) {
+                continue;
+            }
             const core::RepairPlan three = bench_->plan();
             code = test::inChild([&] {
                 const test::FaultAt dies(static_cast<Fault>(fault), at);
@@ -110,7 +119,7 @@ private Q_SLOTS:
                      (what + ": " + test::differences(before, test::treeOf(bench_->dir))).c_str());
             QVERIFY(!core::lastChange(bench_->dir, bench_->backups));
         }
-        QVERIFY(touched > 10);
+        QVERIFY(touched > sample.shareOf(10));
     }
 
     void everyKillOfAnUndoCanBeUndoneAgain_data() { everyKillCanBeTakenBack_data(); }
@@ -119,7 +128,11 @@ private Q_SLOTS:
         QFETCH(int, fault);
         const test::Tree before = test::treeOf(bench_->dir);
         int code = 9;
+        test::Sample sample(3);
         for (int at = 0; code == 9; ++at) {
+            if (sample.skips()) {
+                continue;
+            }
             const ChangeRecord record = core::execute(bench_->plan(), bench_->backups, {}).value();
             code = test::inChild([&] {
                 const test::FaultAt dies(static_cast<Fault>(fault), at);

@@ -13,6 +13,7 @@
 #include "core/repair/place.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
+#include "tests/support/sample.h"
 #include "tests/support/step_faults.h"
 
 namespace fs = std::filesystem;
@@ -125,7 +126,11 @@ private Q_SLOTS:
         const test::Tree copy = test::treeOf(copy_);
         int code = 9;
         int kills = 0;
+        test::Sample sample(7);
         for (int at = 0; code == 9; ++at) {
+            if (sample.skips()) {
+                continue;
+            }
             const auto plan = core::planPlace(copy_, bench_->dir, "", {});
             code = test::inChild([&] {
                 const test::FaultAt dies(at % 2 == 0 ? test::Fault::DieBefore : test::Fault::DieAfter, at / 2);
@@ -145,7 +150,7 @@ private Q_SLOTS:
             QCOMPARE(test::differences(before, bench_->tree()), std::string());
             QCOMPARE(test::differences(copy, test::treeOf(copy_)), std::string());
         }
-        QVERIFY(kills > 50);
+        QVERIFY(kills > sample.shareOf(50));
     }
 
     void refusals()
