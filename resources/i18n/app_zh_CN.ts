@@ -782,32 +782,8 @@
         <translation>broker 正常停止时其注册的纪元。重要的是标记存在；内容可以是任何东西。</translation>
     </message>
     <message>
-        <source>Releases up to 2.2 look at this when they start, and rebuild the indexes of the segment.</source>
-        <translation>2.2 及以前的版本启动时会检查这一点，并重建该段的索引。</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment and rebuilds its indexes.</source>
-        <translation>下次启动会恢复该段并重建其索引。</translation>
-    </message>
-    <message>
-        <source>The next start does not look at it; reads use the index as it is.</source>
-        <translation>下次启动不检查它；读取按现有索引进行。</translation>
-    </message>
-    <message>
-        <source>A clean start does not look at it. An unclean start rebuilds the indexes of the segments from the recovery point on.</source>
-        <translation>干净启动不检查它。不干净启动会重建恢复点之后各段的索引。</translation>
-    </message>
-    <message>
         <source>Nothing to do.</source>
         <translation>无需处理。</translation>
-    </message>
-    <message>
-        <source>The broker deletes the directory, and never closes its log before.</source>
-        <translation>broker 会删除该目录，之前从不关闭其日志。</translation>
-    </message>
-    <message>
-        <source>The active segment&apos;s indexes are pre-allocated; a crash leaves them so, and an unclean start rebuilds them.</source>
-        <translation>活动段的索引是预分配的；崩溃后保持原样，不干净启动会重建它们。</translation>
     </message>
     <message>
         <source>High watermark</source>
@@ -866,598 +842,60 @@
         <translation>有 broker 正在使用此目录。</translation>
     </message>
     <message>
-        <source>The offset index of segment %1 has %2 bytes, which is %3 more than whole entries of 8 bytes take.</source>
-        <translation>段 %1 的位移索引有 %2 字节，比整数个 8 字节条目多 %3 字节。</translation>
-    </message>
-    <message>
         <source>File size</source>
         <translation>文件大小</translation>
-    </message>
-    <message>
-        <source>Surplus bytes</source>
-        <translation>多余的字节数</translation>
-    </message>
-    <message>
-        <source>The broker counts whole entries, resizes the file at a clean start and keeps the surplus bytes in its first free entry.</source>
-        <translation>broker 只计完整条目，在干净启动时调整文件大小，多余的字节留在第一个空闲条目中。</translation>
-    </message>
-    <message>
-        <source>Index size</source>
-        <translation>索引大小</translation>
-    </message>
-    <message>
-        <source>The index of the empty active segment %1 has no room for an entry: this release tries to roll at every append, and fails.</source>
-        <translation>空的活动段 %1 的索引没有容纳条目的空间：此版本每次追加都尝试滚动，并且失败。</translation>
-    </message>
-    <message>
-        <source>The partition takes no new records until the file is gone.</source>
-        <translation>在该文件被移除之前，分区无法接收新记录。</translation>
-    </message>
-    <message>
-        <source>Delete the index files of the empty segment and let the next start be an unclean one.</source>
-        <translation>删除空段的索引文件，并让下次启动为不干净启动。</translation>
-    </message>
-    <message>
-        <source>Normal: the index of the empty active segment %1 has 0 bytes after an orderly stop.</source>
-        <translation>正常：有序停止后，空的活动段 %1 的索引为 0 字节。</translation>
-    </message>
-    <message>
-        <source>The broker gives it its full size when it loads the segment.</source>
-        <translation>broker 加载该段时会恢复其完整大小。</translation>
-    </message>
-    <message>
-        <source>The last entry of the offset index names offset %1, below the base offset %2 of its segment.</source>
-        <translation>位移索引的最后一个条目指向位移 %1，低于其段的起始位移 %2。</translation>
-    </message>
-    <message>
-        <source>The last entry of the offset index names the base offset %1 at byte %2: the data before that byte cannot be reached through it.</source>
-        <translation>位移索引的最后一个条目指向起始位移 %1，位于第 %2 字节：该字节之前的数据无法通过索引到达。</translation>
-    </message>
-    <message>
-        <source>Entry</source>
-        <translation>条目</translation>
-    </message>
-    <message>
-        <source>Offset of the entry</source>
-        <translation>条目的位移</translation>
-    </message>
-    <message>
-        <source>Byte of the entry</source>
-        <translation>条目的字节</translation>
     </message>
     <message>
         <source>Base offset</source>
         <translation>起始位移</translation>
     </message>
     <message>
-        <source>First such entry</source>
-        <translation>第一个这样的条目</translation>
-    </message>
-    <message>
-        <source>Offset before</source>
-        <translation>之前的位移</translation>
-    </message>
-    <message>
-        <source>Offset after</source>
-        <translation>之后的位移</translation>
-    </message>
-    <message>
-        <source>Byte before</source>
-        <translation>之前的字节</translation>
-    </message>
-    <message>
-        <source>Byte after</source>
-        <translation>之后的字节</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index are out of order, the first is entry %1: offset %3 follows offset %2.</source>
-        <translation>
-            <numerusform>位移索引有 %n 个条目顺序错误，第一个是条目 %1：位移 %2 之后是位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index name bytes that are out of order, the first is entry %1: byte %3 follows byte %2.</source>
-        <translation>
-            <numerusform>位移索引有 %n 个条目的字节顺序错误，第一个是条目 %1：第 %2 字节之后是第 %3 字节。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 holds entries of %2, more than segment.index.bytes %3 allows: a clean start cannot resize it.</source>
-        <translation>%1 含有 %2 的条目，超过 segment.index.bytes %3 的限制：干净启动无法调整其大小。</translation>
-    </message>
-    <message>
-        <source>%1 holds entries of %2, more than segment.index.bytes %3 (default) allows: a clean start cannot resize it.</source>
-        <translation>%1 含有 %2 的条目，超过 segment.index.bytes %3（默认）的限制：干净启动无法调整其大小。</translation>
-    </message>
-    <message>
         <source>segment.index.bytes</source>
         <translation>segment.index.bytes</translation>
-    </message>
-    <message>
-        <source>The broker cuts the file and refuses to start. The start after that is unclean and rebuilds the index.</source>
-        <translation>broker 会截断该文件并拒绝启动。再次启动是不干净的，会重建索引。</translation>
-    </message>
-    <message>
-        <source>%1 has no .log: segment %2 is not there.</source>
-        <translation>%1 没有对应的 .log：段 %2 不存在。</translation>
-    </message>
-    <message>
-        <source>The broker deletes the file at its next start.</source>
-        <translation>broker 会在下次启动时删除该文件。</translation>
-    </message>
-    <message>
-        <source>Normal: the empty active segment %1 has no .index.</source>
-        <translation>正常：空的活动段 %1 没有 .index。</translation>
-    </message>
-    <message>
-        <source>The broker creates it.</source>
-        <translation>broker 会创建它。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .index. The broker makes one that holds only zeros, and reads scan the segment (%2) from its first byte.</source>
-        <translation>段 %1 缺少 .index。broker 会创建一个全为零的索引，读取需从第一个字节扫描该段（%2）。</translation>
-    </message>
-    <message>
-        <source>Releases 1.1 to 2.2 create the file pre-allocated and say nothing.</source>
-        <translation>1.1 至 2.2 的版本会预分配地创建该文件，且不作提示。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .index. The broker will check the whole segment (%2) at the next start.</source>
-        <translation>段 %1 缺少 .index。下次启动时 broker 会检查整段（%2）。</translation>
-    </message>
-    <message>
-        <source>The broker recovers the segment also after a clean stop: it cuts the log at the first damage and goes on with the later segments, so that offsets are missing in between.</source>
-        <translation>即使正常停止，broker 也会恢复该段：在第一处损坏截断日志，并继续使用后面的段，中间因此缺少位移。</translation>
-    </message>
-    <message>
-        <source>Treat the damage of the log first.</source>
-        <translation>先处理日志的损坏。</translation>
-    </message>
-    <message>
-        <source>The broker recovers the segment, also after a clean stop, writes its indexes anew and deletes the producer snapshots above its base.</source>
-        <translation>即使正常停止，broker 也会恢复该段，重写其索引，并删除起始位移之上的生产者快照。</translation>
     </message>
     <message>
         <source>Entries</source>
         <translation>条目</translation>
     </message>
     <message>
-        <source>Zero entries at the end</source>
-        <translation>末尾的零条目</translation>
-    </message>
-    <message>
-        <source>The offset index of segment %1 holds %2 entries of zeros and no other, beside a log of %3.</source>
-        <translation>段 %1 的位移索引只有 %2 个零条目，而日志有 %3。</translation>
-    </message>
-    <message>
-        <source>The offset index of segment %1 ends in zeros: %2 of its %3 entries.</source>
-        <translation>段 %1 的位移索引以零结尾：%3 个条目中有 %2 个为零。</translation>
-    </message>
-    <message>
-        <source>Normal: the index of the last segment is %1 with a zero tail, as in every directory that waits for its deletion.</source>
-        <translation>正常：最后一段的索引为 %1，尾部为零，等待删除的目录都是如此。</translation>
-    </message>
-    <message>
-        <source>Normal: the index of the active segment is %1 with a zero tail. The broker rebuilds it at an unclean start.</source>
-        <translation>正常：活动段的索引为 %1，尾部为零；不干净启动时 broker 会重建。</translation>
-    </message>
-    <message>
-        <source>The index of the active segment %1 ends in zeros (%2 of %3 entries), though the clean-shutdown marker says that it was closed.</source>
-        <translation>活动段 %1 的索引以零结尾（%3 个条目中的 %2 个），而正常关闭标记表示它已关闭。</translation>
-    </message>
-    <message>
-        <source>The broker takes the index for full and rolls a new segment at once; the zeros stay, and reads scan this segment from its first byte.</source>
-        <translation>broker 认为索引已满，立即滚动到新段；零会保留，读取需从第一个字节扫描该段。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index of segment %1 point past the last whole batch of its log, which has %2 bytes.</source>
-        <translation>
-            <numerusform>段 %1 的位移索引有 %n 个条目指向其日志最后一个完整批次之后，日志有 %2 字节。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker takes base offset %1 for the log end and gives the offsets of this segment to new records.</source>
-        <translation>broker 把起始位移 %1 当作日志末端，并把该段的位移分配给新记录。</translation>
-    </message>
-    <message>
-        <source>Reads that land there go on with the next segment; the records in between stay invisible.</source>
-        <translation>落在那里的读取会转到下一段；中间的记录不可见。</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log, as the broker&apos;s recovery does.</source>
-        <translation>像 broker 的恢复那样，从日志重建索引。</translation>
-    </message>
-    <message>
-        <source>Settle what the log lost first, then rebuild the index and let the next start be an unclean one.</source>
-        <translation>先处理日志的丢失，再重建索引，并让下次启动为不干净启动。</translation>
-    </message>
-    <message>
         <source>Missing offset index</source>
         <translation>缺少位移索引</translation>
     </message>
     <message>
-        <source>Without an .index the broker reads and verifies the whole segment at its next start, which can take hours for many segments. If the log has damage, that pass cuts it there and goes on.</source>
-        <translation>没有 .index 时，broker 会在下次启动时读取并校验整段，段多时可能需要数小时。若日志有损坏，会在那里截断并继续。</translation>
-    </message>
-    <message>
-        <source>Index files were deleted by hand, the segment was copied without them, or the disk was full.</source>
-        <translation>索引文件被人工删除、复制段时未带上，或磁盘已满。</translation>
-    </message>
-    <message>
-        <source>Index without a log</source>
-        <translation>索引没有对应的日志</translation>
-    </message>
-    <message>
-        <source>An index belongs to the .log of the same number. The broker deletes one that has no log, so it is the last trace of a segment that is gone.</source>
-        <translation>索引属于同编号的 .log。broker 会删除没有日志的索引，因此它是已消失的段的最后痕迹。</translation>
-    </message>
-    <message>
-        <source>An interrupted deletion, a .log removed by hand, or a directory entry lost in a power failure.</source>
-        <translation>删除被中断、.log 被人工移除，或断电时丢失了目录项。</translation>
-    </message>
-    <message>
-        <source>Find out first where the .log went; then the index can be deleted.</source>
-        <translation>先弄清 .log 的去向；然后可以删除索引。</translation>
-    </message>
-    <message>
-        <source>The last trace of the segment&apos;s name.</source>
-        <translation>该段名称的最后痕迹。</translation>
-    </message>
-    <message>
-        <source>Offset index of an odd size</source>
-        <translation>位移索引大小异常</translation>
-    </message>
-    <message>
-        <source>An offset index consists of entries of 8 bytes. Surplus bytes mean that a write was cut off, so the last entries may be missing or wrong too.</source>
-        <translation>位移索引由 8 字节的条目组成。多余的字节说明写入被中断，因此最后的条目也可能缺失或错误。</translation>
-    </message>
-    <message>
-        <source>A short write on a full disk, a copy that was cut off, or a file system repair.</source>
-        <translation>磁盘已满时写入不全、复制被中断，或文件系统修复。</translation>
-    </message>
-    <message>
-        <source>Last index entry below the base offset</source>
-        <translation>索引最后条目低于起始位移</translation>
-    </message>
-    <message>
-        <source>No record of a segment has an offset below the segment&apos;s base offset. With such a last entry the broker&apos;s search goes astray, and consumers miss records.</source>
-        <translation>段中没有记录的位移低于其起始位移。有这样的最后条目时，broker 的查找会出错，消费者会漏掉记录。</translation>
-    </message>
-    <message>
-        <source>Blocks of another file in the index, or an index that belongs to another segment.</source>
-        <translation>索引中混入其他文件的块，或索引属于另一段。</translation>
-    </message>
-    <message>
-        <source>Last index entry equals the base offset</source>
-        <translation>索引最后条目等于起始位移</translation>
-    </message>
-    <message>
-        <source>Only the first batch can hold the base offset, and the first batch is never indexed. Everything before the byte that this entry names cannot be reached through the index.</source>
-        <translation>只有第一个批次可能含有起始位移，而第一个批次从不进索引。该条目所指字节之前的内容无法通过索引到达。</translation>
-    </message>
-    <message>
-        <source>A damaged entry. The old log line of this wording mostly means a zero tail left by a kill.</source>
-        <translation>条目损坏。旧日志中的这类提示多半是强制终止留下的尾部零。</translation>
-    </message>
-    <message>
-        <source>Pre-allocated index of the active segment</source>
-        <translation>活动段的预分配索引</translation>
-    </message>
-    <message>
-        <source>While a segment is active its index is pre-allocated and filled with zeros. After a crash that is normal; with the clean-shutdown marker the broker takes the zeros for entries and the index for full.</source>
-        <translation>段处于活动状态时，其索引预分配并填充零。崩溃后这是正常的；有正常关闭标记时，broker 把零当作条目，认为索引已满。</translation>
-    </message>
-    <message>
-        <source>The broker was killed, or is running. With the marker: the marker was made by hand.</source>
-        <translation>broker 被强制终止，或正在运行。若有标记：标记是人工创建的。</translation>
-    </message>
-    <message>
         <source>Offset index ends in zeros</source>
-        <translation>位移索引以零结尾</translation>
-    </message>
-    <message>
-        <source>The broker trims an index when its segment is rolled. Zeros at the end count as entries, so searches land among them and every read of this segment scans from its first byte.</source>
-        <translation>段滚动时 broker 会截短索引。末尾的零算作条目，查找会落在其中，每次读取该段都从第一个字节扫描。</translation>
-    </message>
-    <message>
-        <source>An interrupted swap without an index, a marker made by hand, or a copy of a live partition.</source>
-        <translation>交换被中断且没有索引、标记是人工创建的，或复制了运行中的分区。</translation>
-    </message>
-    <message>
-        <source>Offset index holds only zeros</source>
-        <translation>位移索引全为零</translation>
-    </message>
-    <message>
-        <source>The log is long enough to need index entries, and the index has room but no entry. Every read scans the segment from its first byte.</source>
-        <translation>日志足够长，应有索引条目；索引有空间却没有条目。每次读取都从第一个字节扫描该段。</translation>
+        <translation>偏移量索引以零结尾</translation>
     </message>
     <message>
         <source>The file system zeroed the file, or a sparse file was copied without its content.</source>
-        <translation>文件系统把文件清零，或复制稀疏文件时丢失了内容。</translation>
-    </message>
-    <message>
-        <source>Index offsets do not rise</source>
-        <translation>索引的位移不递增</translation>
-    </message>
-    <message>
-        <source>The broker searches the index by halving, which works only on rising offsets. It may start too late in the log, and then records appear to be missing.</source>
-        <translation>broker 用二分法查找索引，只在位移递增时有效。它可能从日志中过晚的位置开始，看上去像缺少记录。</translation>
-    </message>
-    <message>
-        <source>Duplicate offsets written by an old broker, a mixture of two replicas, or damaged bytes.</source>
-        <translation>旧版 broker 写下了重复的位移、混合了两个副本，或字节损坏。</translation>
-    </message>
-    <message>
-        <source>Index positions do not rise</source>
-        <translation>索引的字节不递增</translation>
-    </message>
-    <message>
-        <source>Later offsets stand later in the log, so the bytes that the entries name must rise too. Where they don&apos;t, reads start at the wrong place.</source>
-        <translation>位移越大在日志中越靠后，因此条目所指的字节也必须递增。否则读取会从错误的位置开始。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes, or two index files joined into one.</source>
-        <translation>字节损坏，或两个索引文件被合并成一个。</translation>
-    </message>
-    <message>
-        <source>Index points past the end of the log</source>
-        <translation>索引指向日志末尾之后</translation>
-    </message>
-    <message>
-        <source>The index knows more than the log holds. After a clean start of the active segment the broker then takes the base offset for the log end: it forgets the whole segment and gives its offsets to new records. In an older segment, reads skip to the next one.</source>
-        <translation>索引所知多于日志所有。活动段干净启动后，broker 会把起始位移当作日志末端：它忘掉整段，并把其位移分配给新记录。在较旧的段中，读取会跳到下一段。</translation>
-    </message>
-    <message>
-        <source>The log was shortened by hand or by the file system, or the index is another replica&apos;s.</source>
-        <translation>日志被人工或文件系统截短，或索引来自另一副本。</translation>
-    </message>
-    <message>
-        <source>Index points into the middle of a batch</source>
-        <translation>索引指向批次中间</translation>
-    </message>
-    <message>
-        <source>A read that starts there sends bytes that are no batch. Consumers then report checksum or size errors though the log itself is sound.</source>
-        <translation>从那里开始的读取会发送不是批次的字节。消费者会报告校验和或大小错误，尽管日志本身完好。</translation>
-    </message>
-    <message>
-        <source>An index left over from another version of the log, or damaged bytes.</source>
-        <translation>索引是另一版日志遗留的，或字节损坏。</translation>
-    </message>
-    <message>
-        <source>Index entry skips data</source>
-        <translation>索引条目跳过数据</translation>
-    </message>
-    <message>
-        <source>A read of an offset at or above the entry&apos;s starts at the byte it names. Batches before that byte that hold such offsets cannot be reached.</source>
-        <translation>读取不低于条目位移的位移时，从条目所指的字节开始。该字节之前含有这些位移的批次无法到达。</translation>
-    </message>
-    <message>
-        <source>A mixture of two generations of the segment, or a fault of an old release.</source>
-        <translation>混合了该段的两代文件，或旧版本的缺陷。</translation>
-    </message>
-    <message>
-        <source>Index entries that stand for several batches</source>
-        <translation>索引条目代表多个批次</translation>
-    </message>
-    <message>
-        <source>Releases 2.0 to 3.9.0 and 4.0.0 write one entry an append, with the last offset of the whole append; up to 1.1 it is the first offset. Searches find the same records; only the official dump tool calls them mismatches.</source>
-        <translation>2.0 至 3.9.0 和 4.0.0 每次追加写一个条目，记整次追加的末位移；1.1 及以前记第一个位移。查找结果相同；只有官方 dump 工具称之为不匹配。</translation>
-    </message>
-    <message>
-        <source>A follower&apos;s fetch or the cleaner appended several batches at once, or an old release wrote it.</source>
-        <translation>跟随者的拉取或整理器一次追加了多个批次，或由旧版本写入。</translation>
-    </message>
-    <message>
-        <source>Index entry beyond the segment&apos;s last offset</source>
-        <translation>索引条目超出段的末位移</translation>
-    </message>
-    <message>
-        <source>The broker finds the log end by looking for the offset of the last index entry. When no batch reaches it, it takes the base offset for the log end after a clean start.</source>
-        <translation>broker 通过查找最后一个索引条目的位移来确定日志末端。没有批次达到它时，干净启动后会把起始位移当作日志末端。</translation>
-    </message>
-    <message>
-        <source>The index was kept while the log was truncated.</source>
-        <translation>日志被截断而索引保留。</translation>
-    </message>
-    <message>
-        <source>Long stretch without an index entry</source>
-        <translation>长段没有索引条目</translation>
-    </message>
-    <message>
-        <source>A read inside the stretch scans the log from its beginning. It is legal, since old releases write one entry an append, but slow.</source>
-        <translation>在该范围内的读取要从其开头扫描日志。旧版本每次追加只写一个条目，所以合法，但很慢。</translation>
-    </message>
-    <message>
-        <source>Large fetches of a follower before 3.9.1 or 4.0.1; a restart also starts the count anew.</source>
-        <translation>3.9.1 或 4.0.1 之前跟随者的大批量拉取；重启也会重新计数。</translation>
-    </message>
-    <message>
-        <source>Index entries closer than the interval</source>
-        <translation>索引条目比间隔更密</translation>
-    </message>
-    <message>
-        <source>The broker writes an entry after more than index.interval.bytes. Closer entries mean that the setting was smaller once; they cost room in the index and nothing else, unless it is full.</source>
-        <translation>broker 在超过 index.interval.bytes 之后写一个条目。更密说明以前的设置更小；除非索引已满，只是多占空间。</translation>
+        <translation>文件系统将文件清零，或复制稀疏文件时丢失了内容。</translation>
     </message>
     <message>
         <source>index.interval.bytes was smaller when the segment was written.</source>
-        <translation>写入该段时 index.interval.bytes 更小。</translation>
-    </message>
-    <message>
-        <source>Empty index beside a large log</source>
-        <translation>大日志旁的空索引</translation>
-    </message>
-    <message>
-        <source>The log is long enough to need index entries and the index has none. Reads scan the segment from its first byte.</source>
-        <translation>日志足够长，应有索引条目，而索引为空。读取从第一个字节扫描该段。</translation>
-    </message>
-    <message>
-        <source>A missing index was created again as an empty file, or the index was truncated.</source>
-        <translation>缺失的索引被重新创建为空文件，或索引被截断。</translation>
-    </message>
-    <message>
-        <source>Log needs more index entries than fit</source>
-        <translation>日志需要的索引条目超出容量</translation>
-    </message>
-    <message>
-        <source>Recovery writes an entry every index.interval.bytes. When they don&apos;t fit into segment.index.bytes, recovery of the segment fails and the broker does not start.</source>
-        <translation>恢复时每隔 index.interval.bytes 写一个条目。若 segment.index.bytes 容纳不下，该段恢复失败，broker 无法启动。</translation>
+        <translation>写入该日志段时 index.interval.bytes 更小。</translation>
     </message>
     <message>
         <source>segment.index.bytes or index.interval.bytes was lowered after the data was written.</source>
-        <translation>写入数据之后调低了 segment.index.bytes 或 index.interval.bytes。</translation>
-    </message>
-    <message>
-        <source>Raise segment.index.bytes, or split the segment.</source>
-        <translation>调高 segment.index.bytes，或拆分该段。</translation>
-    </message>
-    <message>
-        <source>Active index larger than its limit</source>
-        <translation>活动索引超过上限</translation>
-    </message>
-    <message>
-        <source>At a clean start the broker resizes the active segment&apos;s indexes to segment.index.bytes. It refuses when there are more entries than that, and does not start.</source>
-        <translation>干净启动时 broker 把活动段的索引调整为 segment.index.bytes。条目超出时会拒绝，无法启动。</translation>
-    </message>
-    <message>
-        <source>segment.index.bytes was lowered, or a marker stands beside indexes that were never trimmed.</source>
-        <translation>调低了 segment.index.bytes，或标记旁边的索引从未截短。</translation>
-    </message>
-    <message>
-        <source>Raise segment.index.bytes, or remove the clean-shutdown marker: recovery resets the indexes.</source>
-        <translation>调高 segment.index.bytes，或移除正常关闭标记：恢复会重置索引。</translation>
+        <translation>数据写入后调低了 segment.index.bytes 或 index.interval.bytes。</translation>
     </message>
     <message>
         <source>Empty index of an empty active segment</source>
-        <translation>空活动段的空索引</translation>
-    </message>
-    <message>
-        <source>An orderly stop of 3.2 and newer leaves the indexes of an empty active segment at 0 bytes. Releases before 2.2 take such an index for full and try to roll for ever.</source>
-        <translation>3.2 及更新版本有序停止后，空活动段的索引为 0 字节。2.2 之前的版本认为这样的索引已满，会不停尝试滚动。</translation>
-    </message>
-    <message>
-        <source>An orderly stop just after a roll; before 2.2 a crash between creating and resizing the file.</source>
-        <translation>刚滚动后有序停止；2.2 之前则是在创建文件与调整大小之间崩溃。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index point to bytes of segment %3 where no batch starts, the first is entry %1 with byte %2.</source>
-        <translation>
-            <numerusform>位移索引有 %n 个条目指向段 %3 中没有批次开始的字节，第一个是条目 %1，第 %2 字节。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The batch there starts at byte</source>
-        <translation>该处批次的起始字节</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index skip data: entry %1 lets reads of offset %2 start at byte %3, and the batch before that byte reaches offset %4.</source>
-        <translation>
-            <numerusform>位移索引有 %n 个条目跳过数据：条目 %1 使位移 %2 的读取从第 %3 字节开始，而该字节之前的批次到达位移 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Last offset before that byte</source>
-        <translation>该字节之前的末位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n entries of the offset index of segment %1 hold another offset than the last one of their batch; searches find the same records.</source>
-        <translation>
-            <numerusform>正常：段 %1 的位移索引有 %n 个条目记的不是其批次的末位移；查找结果相同。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker&apos;s search works with both forms.</source>
-        <translation>broker 的查找对两种形式都有效。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index name offsets beyond the last one of segment %1, which is %2; the first is offset %3.</source>
-        <translation>
-            <numerusform>位移索引有 %n 个条目的位移超出段 %1 的末位移 %2；第一个是位移 %3。</numerusform>
-        </translation>
+        <translation>空活跃段的空索引</translation>
     </message>
     <message>
         <source>Last offset of the segment</source>
-        <translation>段的末位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n stretches of segment %1 have no index entry for more than 64 times index.interval.bytes %2; the first one has %3.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 处超过 index.interval.bytes %2 的 64 倍没有索引条目；第一处为 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n stretches of segment %1 have no index entry for more than 64 times index.interval.bytes %2 (default); the first one has %3.</source>
-        <translation>
-            <numerusform>段 %1 有 %n 处超过 index.interval.bytes %2（默认）的 64 倍没有索引条目；第一处为 %3。</numerusform>
-        </translation>
+        <translation>日志段的最后偏移量</translation>
     </message>
     <message>
         <source>Bytes without an entry</source>
         <translation>没有条目的字节数</translation>
     </message>
     <message>
-        <source>Reads inside the stretch scan it; the answers are right.</source>
-        <translation>在该范围内的读取要扫描它；结果正确。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index of segment %1 stand closer than index.interval.bytes %2; that is normal.</source>
-        <translation>
-            <numerusform>段 %1 的位移索引有 %n 个条目比 index.interval.bytes %2 更密；这是正常的。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the offset index of segment %1 stand closer than index.interval.bytes %2 (default); that is normal.</source>
-        <translation>
-            <numerusform>段 %1 的位移索引有 %n 个条目比 index.interval.bytes %2（默认）更密；这是正常的。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Distance of the first one</source>
-        <translation>第一处的间距</translation>
-    </message>
-    <message>
         <source>The index is full, so the broker rolls the segment early.</source>
-        <translation>索引已满，因此 broker 会提前滚动该段。</translation>
-    </message>
-    <message>
-        <source>The broker does not care how close entries stand.</source>
-        <translation>broker 不关心条目的疏密。</translation>
-    </message>
-    <message>
-        <source>The offset index of segment %1 is empty beside a log of %2.</source>
-        <translation>段 %1 的位移索引为空，而日志有 %2。</translation>
-    </message>
-    <message>
-        <source>Entries that recovery would write</source>
-        <translation>恢复会写入的条目数</translation>
-    </message>
-    <message>
-        <source>Reads scan the segment from its first byte; the answers are right.</source>
-        <translation>读取从第一个字节扫描该段；结果正确。</translation>
-    </message>
-    <message>
-        <source>Recovery of segment %1 needs %2 index entries, and segment.index.bytes %4 has room for %3.</source>
-        <translation>恢复段 %1 需要 %2 个索引条目，而 segment.index.bytes %4 只容纳 %3 个。</translation>
-    </message>
-    <message>
-        <source>Recovery of segment %1 needs %2 index entries, and segment.index.bytes %4 (default) has room for %3.</source>
-        <translation>恢复段 %1 需要 %2 个索引条目，而 segment.index.bytes %4（默认）只容纳 %3 个。</translation>
+        <translation>索引已满，Broker 会提前滚动日志段。</translation>
     </message>
     <message>
         <source>Entries needed</source>
         <translation>需要的条目数</translation>
-    </message>
-    <message>
-        <source>Room for entries</source>
-        <translation>可容纳的条目数</translation>
-    </message>
-    <message>
-        <source>The next start recovers this segment and fails on the full index.</source>
-        <translation>下次启动恢复该段时会因索引已满而失败。</translation>
-    </message>
-    <message>
-        <source>A start that recovers this segment fails on the full index.</source>
-        <translation>恢复该段的启动会因索引已满而失败。</translation>
     </message>
     <message>
         <source>Bytes read</source>
@@ -1465,289 +903,19 @@
     </message>
     <message>
         <source>Largest timestamp of the segment</source>
-        <translation>段的最大时间戳</translation>
-    </message>
-    <message>
-        <source>Modification time of the .log</source>
-        <translation>.log 的修改时间</translation>
-    </message>
-    <message>
-        <source>The .log was modified at %1: with retention.ms %2 the broker deletes the segment at its next check, though its newest record is of %3.</source>
-        <translation>.log 的修改时间是 %1：按 retention.ms %2，broker 会在下次检查时删除该段，尽管其最新记录的时间是 %3。</translation>
-    </message>
-    <message>
-        <source>The .log was modified at %1: with retention.ms %2 (default) the broker deletes the segment at its next check, though its newest record is of %3.</source>
-        <translation>.log 的修改时间是 %1：按 retention.ms %2（默认），broker 会在下次检查时删除该段，尽管其最新记录的时间是 %3。</translation>
-    </message>
-    <message>
-        <source>The broker leaves the time index empty, takes the modification time of the .log for the age of the segment, and scans it for times.</source>
-        <translation>broker 保留空的时间索引，以 .log 的修改时间作为段的时间，并为查找时间而扫描它。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 has %2 bytes, which is %3 more than whole entries of 12 bytes take.</source>
-        <translation>段 %1 的时间索引有 %2 字节，比整数个 12 字节条目多 %3 字节。</translation>
-    </message>
-    <message>
-        <source>Normal: the empty active segment %1 has no .timeindex.</source>
-        <translation>正常：空的活动段 %1 没有 .timeindex。</translation>
-    </message>
-    <message>
-        <source>Normal: segment %1 has no .timeindex, and its records have no timestamps.</source>
-        <translation>正常：段 %1 没有 .timeindex，其记录也没有时间戳。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .timeindex, though its records have timestamps up to %2.</source>
-        <translation>段 %1 缺少 .timeindex，而其记录的时间戳最大到 %2。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 is empty, though its records have timestamps up to %2.</source>
-        <translation>段 %1 的时间索引为空，而其记录的时间戳最大到 %2。</translation>
-    </message>
-    <message>
-        <source>Normal: the time index of the last segment is %1 with a zero tail, as in every directory that waits for its deletion.</source>
-        <translation>正常：最后一段的时间索引为 %1，尾部为零，等待删除的目录都是如此。</translation>
-    </message>
-    <message>
-        <source>Normal: the time index of the active segment is %1 with a zero tail. The broker rebuilds it at an unclean start.</source>
-        <translation>正常：活动段的时间索引为 %1，尾部为零；不干净启动时 broker 会重建。</translation>
-    </message>
-    <message>
-        <source>The time index of the active segment %1 ends in zeros, though the clean-shutdown marker is there; the broker reads that as 1970 and deletes the segment at its next retention check.</source>
-        <translation>活动段 %1 的时间索引以零结尾，而正常关闭标记存在；broker 会当作 1970 年，并在下次保留检查时删除该段。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends in zeros; the broker reads that as 1970 and deletes the segment at its next retention check.</source>
-        <translation>段 %1 的时间索引以零结尾；broker 会当作 1970 年，并在下次保留检查时删除该段。</translation>
-    </message>
-    <message>
-        <source>The time index of the active segment %1 ends in zeros, though the clean-shutdown marker is there; the broker reads that as 1970 and misses the segment in searches for a time.</source>
-        <translation>活动段 %1 的时间索引以零结尾，而正常关闭标记存在；broker 会当作 1970 年，按时间查找时会漏掉该段。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends in zeros; the broker reads that as 1970 and misses the segment in searches for a time.</source>
-        <translation>段 %1 的时间索引以零结尾；broker 会当作 1970 年，按时间查找时会漏掉该段。</translation>
+        <translation>日志段的最大时间戳</translation>
     </message>
     <message>
         <source>Rebuild the index from the log before the broker starts.</source>
-        <translation>在 broker 启动之前从日志重建索引。</translation>
+        <translation>在 Broker 启动前根据日志重建索引。</translation>
     </message>
     <message>
         <source>Missing time index</source>
         <translation>缺少时间索引</translation>
     </message>
     <message>
-        <source>The broker creates a missing .timeindex as an empty file and does not rebuild it. Retention then goes by the modification time of the .log, which a copy changes, and looking up a time scans the segment.</source>
-        <translation>broker 会把缺失的 .timeindex 创建为空文件，不会重建。于是保留按 .log 的修改时间进行，而复制会改变它；按时间查找要扫描整段。</translation>
-    </message>
-    <message>
-        <source>A partial copy, or index files deleted by hand.</source>
-        <translation>复制不完整，或索引文件被人工删除。</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log, and keep the modification time of the .log.</source>
-        <translation>从日志重建索引，并保持 .log 的修改时间。</translation>
-    </message>
-    <message>
-        <source>Empty time index though records have times</source>
-        <translation>记录有时间而时间索引为空</translation>
-    </message>
-    <message>
-        <source>A rolled segment&apos;s time index ends with the largest timestamp of its records. Without it, retention goes by the modification time of the .log, and looking up a time scans the segment.</source>
-        <translation>已滚动段的时间索引以其记录的最大时间戳结尾。没有它时，保留按 .log 的修改时间进行，按时间查找要扫描整段。</translation>
-    </message>
-    <message>
-        <source>The .timeindex was missing once, and the broker made an empty one.</source>
-        <translation>.timeindex 曾经缺失，broker 创建了一个空的。</translation>
-    </message>
-    <message>
-        <source>Time index of an odd size</source>
-        <translation>时间索引大小异常</translation>
-    </message>
-    <message>
-        <source>A time index consists of entries of 12 bytes. Surplus bytes mean that a write was cut off, so the last entry, by which retention goes, may be missing.</source>
-        <translation>时间索引由 12 字节的条目组成。多余的字节说明写入被中断，因此保留所依据的最后一个条目可能缺失。</translation>
-    </message>
-    <message>
-        <source>A short write on a full disk, or a copy that was cut off.</source>
-        <translation>磁盘已满时写入不全，或复制被中断。</translation>
-    </message>
-    <message>
-        <source>Pre-allocated time index of the active segment</source>
-        <translation>活动段的预分配时间索引</translation>
-    </message>
-    <message>
-        <source>While a segment is active its time index is pre-allocated and filled with zeros. After a crash that is normal; with the clean-shutdown marker the broker reads the zeros as entries of 1970, and time retention deletes the segment.</source>
-        <translation>段处于活动状态时，其时间索引预分配并填充零。崩溃后这是正常的；有正常关闭标记时，broker 把零当作 1970 年的条目，按时间保留会删除该段。</translation>
-    </message>
-    <message>
-        <source>Rebuild the index and let the next start be an unclean one.</source>
-        <translation>重建索引，并让下次启动为不干净启动。</translation>
-    </message>
-    <message>
         <source>Time index ends in zeros</source>
         <translation>时间索引以零结尾</translation>
-    </message>
-    <message>
-        <source>The broker believes the last entry of a time index, whatever it is. Zeros mean 1970, so time retention deletes the segment at its next check, however new its records are.</source>
-        <translation>broker 相信时间索引的最后一个条目，无论它是什么。零表示 1970 年，因此无论记录多新，按时间保留都会在下次检查时删除该段。</translation>
-    </message>
-    <message>
-        <source>A marker made by hand, a swap without its index, or a crash when the recovery point had already passed the segment.</source>
-        <translation>标记是人工创建的、交换时没有索引，或崩溃时恢复点已越过该段。</translation>
-    </message>
-    <message>
-        <source>Last time entry below the first</source>
-        <translation>最后的时间条目低于第一个</translation>
-    </message>
-    <message>
-        <source>Timestamps in a time index only rise. Retention and searches believe the last entry, which is lower than the first one here.</source>
-        <translation>时间索引中的时间戳只会递增。保留和查找相信最后一个条目，而这里它低于第一个。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes in the index.</source>
-        <translation>索引中有损坏的字节。</translation>
-    </message>
-    <message>
-        <source>Timestamps of the index do not rise</source>
-        <translation>索引的时间戳不递增</translation>
-    </message>
-    <message>
-        <source>The broker searches the time index by halving, which works only on rising timestamps. Looking up a time may give a wrong offset.</source>
-        <translation>broker 用二分法查找时间索引，只在时间戳递增时有效。按时间查找可能得到错误的位移。</translation>
-    </message>
-    <message>
-        <source>A race that 4.0.1 and 4.1.0 fixed, or a mixture of two copies.</source>
-        <translation>4.0.1 和 4.1.0 修复的竞争问题，或混合了两份副本。</translation>
-    </message>
-    <message>
-        <source>Offsets of the time index fall</source>
-        <translation>时间索引的位移下降</translation>
-    </message>
-    <message>
-        <source>A later timestamp is reached at a later offset, so the offsets of a time index never fall. An active segment whose last entry is too high stops taking records.</source>
-        <translation>更晚的时间戳在更大的位移处达到，因此时间索引的位移不会下降。最后条目过高的活动段会停止接收记录。</translation>
-    </message>
-    <message>
-        <source>Time entry below the base offset</source>
-        <translation>时间条目低于起始位移</translation>
-    </message>
-    <message>
-        <source>No record of a segment has an offset below the segment&apos;s base offset. Looking up a time may give a wrong offset.</source>
-        <translation>段中没有记录的位移低于其起始位移。按时间查找可能得到错误的位移。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes, or an index that belongs to another segment.</source>
-        <translation>字节损坏，或索引属于另一段。</translation>
-    </message>
-    <message>
-        <source>Time entry for an offset that no batch holds</source>
-        <translation>时间条目的位移不在任何批次中</translation>
-    </message>
-    <message>
-        <source>An entry says at which offset a timestamp was first reached. No batch of the segment holds this offset, so the index belongs to another state of the log.</source>
-        <translation>条目说明时间戳首次在哪个位移达到。段中没有批次含有该位移，因此索引属于日志的另一状态。</translation>
-    </message>
-    <message>
-        <source>An index left over from before a truncation or a compaction.</source>
-        <translation>截断或整理之前遗留的索引。</translation>
-    </message>
-    <message>
-        <source>Time entry disagrees with its batch</source>
-        <translation>时间条目与其批次不一致</translation>
-    </message>
-    <message>
-        <source>An entry holds the largest timestamp so far and the batch that first reached it. Where log and index disagree, looking up a time gives a wrong offset.</source>
-        <translation>条目记录至此最大的时间戳和首次达到它的批次。日志与索引不一致时，按时间查找会得到错误的位移。</translation>
-    </message>
-    <message>
-        <source>An index left over from another state of the log, or a log that was patched.</source>
-        <translation>索引是日志另一状态遗留的，或日志被修补过。</translation>
-    </message>
-    <message>
-        <source>Last time entry too low</source>
-        <translation>最后的时间条目过低</translation>
-    </message>
-    <message>
-        <source>Time retention goes by the last entry of a rolled segment. It is lower than the largest timestamp of the records, so the segment is deleted too early.</source>
-        <translation>按时间保留依据已滚动段的最后一个条目。它低于记录的最大时间戳，因此该段会被过早删除。</translation>
-    </message>
-    <message>
-        <source>The final entry was lost in a crash, or the index belongs to an older state of the log.</source>
-        <translation>最后的条目在崩溃中丢失，或索引属于日志的旧状态。</translation>
-    </message>
-    <message>
-        <source>Last time entry too high</source>
-        <translation>最后的时间条目过高</translation>
-    </message>
-    <message>
-        <source>Time retention goes by the last entry of a segment. It is higher than the largest timestamp of the records, so the segment is kept too long, and every later one with it.</source>
-        <translation>按时间保留依据段的最后一个条目。它高于记录的最大时间戳，因此该段及其后的每一段都会保留过久。</translation>
-    </message>
-    <message>
-        <source>The log was truncated and the index kept, or damaged bytes.</source>
-        <translation>日志被截断而索引保留，或字节损坏。</translation>
-    </message>
-    <message>
-        <source>The last entry of the time index of segment %1 is of %2, before its first entry of %3.</source>
-        <translation>段 %1 时间索引的最后条目是 %2，早于第一个条目 %3。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends with %2, though its records have no timestamps.</source>
-        <translation>段 %1 的时间索引以 %2 结尾，而其记录没有时间戳。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends with %2, before the largest timestamp of its records, %3.</source>
-        <translation>段 %1 的时间索引以 %2 结尾，早于其记录的最大时间戳 %3。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends with %2, after the largest timestamp of its records, %3.</source>
-        <translation>段 %1 的时间索引以 %2 结尾，晚于其记录的最大时间戳 %3。</translation>
-    </message>
-    <message>
-        <source>Last entry</source>
-        <translation>最后条目</translation>
-    </message>
-    <message>
-        <source>Timestamp of the entry</source>
-        <translation>条目的时间戳</translation>
-    </message>
-    <message>
-        <source>Time retention takes %1 for the age of the segment and deletes it too early.</source>
-        <translation>按时间保留以 %1 作为段的时间，会过早删除它。</translation>
-    </message>
-    <message>
-        <source>Time retention keeps the segment until %1 is old enough, and every later segment with it.</source>
-        <translation>按时间保留会把该段留到 %1 足够旧为止，其后的每一段也一样。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the time index name offsets below the base offset %1 of their segment, the first is entry %2 with offset %3.</source>
-        <translation>
-            <numerusform>时间索引有 %n 个条目的位移低于其段的起始位移 %1，第一个是条目 %2，位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the time index are out of order, the first is entry %1 with offset %2; the entry before has %3.</source>
-        <translation>
-            <numerusform>时间索引有 %n 个条目顺序错误，第一个是条目 %1，位移 %2；前一个条目是 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the time index are out of order, the first is entry %1 with timestamp %2.</source>
-        <translation>
-            <numerusform>时间索引有 %n 个条目顺序错误，第一个是条目 %1，时间戳 %2。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the time index name offsets that no batch of segment %1 holds, the first is entry %2 with offset %3.</source>
-        <translation>
-            <numerusform>时间索引有 %n 个条目的位移不在段 %1 的任何批次中，第一个是条目 %2，位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the time index disagree with their batches: entry %1 says %2 for offset %3, the log reached %4 there.</source>
-        <translation>
-            <numerusform>时间索引有 %n 个条目与其批次不一致：条目 %1 对位移 %3 记为 %2，而日志在那里达到 %4。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n findings keep the broker from starting.</source>
@@ -2232,14 +1400,6 @@
         <translation>读到的记录</translation>
     </message>
     <message>
-        <source>Records by the header</source>
-        <translation>头部的记录数</translation>
-    </message>
-    <message>
-        <source>A start that does not recover the segment believes the zeros: time retention deletes it at its next check.</source>
-        <translation>不恢复该段的启动会相信这些零：按时间的保留会在下次检查时删除该段。</translation>
-    </message>
-    <message>
         <source>The control record at offset %1 stands for an end marker, but has type %2.</source>
         <translation>位移 %1 处的控制记录处在结束标记的位置，但类型为 %2。</translation>
     </message>
@@ -2666,172 +1826,24 @@
         <translation>批次的位移</translation>
     </message>
     <message>
-        <source>Producer id</source>
-        <translation>生产者 id</translation>
-    </message>
-    <message>
         <source>Producer epoch</source>
         <translation>生产者纪元</translation>
     </message>
     <message>
-        <source>The broker hands the batches on as they are.</source>
-        <translation>broker 原样转交批次。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Batches are missing before %n batches: at offset %2 the sequence numbers of producer %1 go from %3 to %4, and offsets are missing in between.</source>
-        <translation>
-            <numerusform>%n 个批次之前缺少批次：在位移 %2 处，生产者 %1 的序号从 %3 变为 %4，中间也缺少位移。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>At %n batches the sequence numbers of a producer jump, though no offset is missing: at offset %2 those of producer %1 go from %3 to %4.</source>
-        <translation>
-            <numerusform>%n 个批次处生产者的序号跳变，但没有缺少位移：在位移 %2 处，生产者 %1 的序号从 %3 变为 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Last sequence number before</source>
-        <translation>之前的末序号</translation>
-    </message>
-    <message>
         <source>First sequence number</source>
         <translation>起始序号</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches were written a second time: at offset %2 stand the records %3 to %4 of producer %1 again.</source>
-        <translation>
-            <numerusform>%n 个批次被写入了第二次：在位移 %2 处，生产者 %1 的记录 %3 至 %4 再次出现。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Last sequence number</source>
         <translation>末序号</translation>
     </message>
     <message>
-        <source>The broker does not compare batches that it has taken.</source>
-        <translation>broker 不比较已接受的批次。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The producer epoch goes back at %n batches: at offset %2 that of producer %1 goes from %3 to %4.</source>
-        <translation>
-            <numerusform>%n 个批次处生产者纪元倒退：在位移 %2 处，生产者 %1 的纪元从 %3 变为 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Producer epoch before</source>
-        <translation>之前的生产者纪元</translation>
-    </message>
-    <message>
-        <source>Releases up to 2.4 may refuse the batch when the next start recovers this segment, and abort.</source>
-        <translation>下次启动恢复该段时，2.4 及以前的版本可能拒绝该批次并中止。</translation>
-    </message>
-    <message>
-        <source>Releases up to 2.4 may refuse the batch when they recover this segment, and abort the start.</source>
-        <translation>2.4 及以前的版本恢复该段时可能拒绝该批次，并中止启动。</translation>
-    </message>
-    <message>
-        <source>A recovery logs a warning and goes on.</source>
-        <translation>恢复会记录一条警告并继续。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches have a producer but no sequence number, the first at offset %2, of producer %1.</source>
-        <translation>
-            <numerusform>%n 个批次有生产者但没有序号，第一个在位移 %2，生产者为 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches are marked as transactional, but have no producer id, the first at offset %1.</source>
-        <translation>
-            <numerusform>%n 个批次标为事务批次，但没有生产者 id，第一个在位移 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches are not transactional though their producer has an open transaction: the one at offset %2 of producer %1, whose transaction began at offset %3.</source>
-        <translation>
-            <numerusform>%n 个批次不是事务批次，但其生产者有未结束的事务：位移 %2 处的批次属于生产者 %1，其事务从位移 %3 开始。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>First offset of the transaction</source>
-        <translation>事务的起始位移</translation>
-    </message>
-    <message>
-        <source>The next start reads this segment for its producers, meets the batch and aborts.</source>
-        <translation>下次启动会为获取生产者信息读取该段，遇到该批次后中止。</translation>
-    </message>
-    <message>
-        <source>A start that reads this segment for its producers aborts; one that finds a producer snapshot behind it does not notice.</source>
-        <translation>若启动时为获取生产者信息读取该段，则会中止；若在其后找到生产者快照，则不会发现。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n control batches say neither commit nor abort, the first at offset %2, of producer %1.</source>
-        <translation>
-            <numerusform>%n 个控制批次既不是提交也不是中止，第一个在位移 %2，生产者为 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The next start reads the batch and aborts.</source>
-        <translation>下次启动读取该批次后会中止。</translation>
-    </message>
-    <message>
-        <source>The next start cuts off everything behind the batch, meets it again and aborts; every further start aborts too.</source>
-        <translation>下次启动会截掉该批次之后的全部内容，再次遇到它并中止；以后每次启动也都会中止。</translation>
-    </message>
-    <message>
-        <source>A start that does not recover this segment does not notice. One that does aborts.</source>
-        <translation>不恢复该段的启动不会发现。恢复该段的启动会中止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n end markers belong to no open transaction, the first at offset %2, of producer %1.</source>
-        <translation>
-            <numerusform>正常：%n 个结束标记不属于任何未结束的事务，第一个在位移 %2，生产者为 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker goes on; the marker has no effect.</source>
-        <translation>broker 会继续；该标记不起作用。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n control batches have several records, the first %2 at offset %1.</source>
-        <translation>
-            <numerusform>%n 个控制批次含有多条记录，第一个在位移 %1，有 %2 条。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n control batches have no record, the first at offset %1; compaction removed their end markers.</source>
-        <translation>
-            <numerusform>正常：%n 个控制批次没有记录，第一个在位移 %1；整理移除了其中的结束标记。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker takes the first record for the end marker.</source>
-        <translation>broker 把第一条记录当作结束标记。</translation>
-    </message>
-    <message>
-        <source>The broker passes over it.</source>
-        <translation>broker 会跳过它。</translation>
-    </message>
-    <message>
-        <source>More than %1 producers have written up to offset %2; nothing is said about transactions and snapshots from there on.</source>
-        <translation>到位移 %2 为止写入的生产者超过 %1 个；从此处起不再给出事务和快照的结论。</translation>
-    </message>
-    <message>
-        <source>The broker keeps all of them in memory.</source>
-        <translation>broker 把它们全部保存在内存中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n producers left transactions open, the first is producer %1 (epoch %2), for %3; read_committed consumers stop at offset %4.</source>
-        <translation>
-            <numerusform>%n 个生产者留下未结束的事务，第一个是生产者 %1（纪元 %2），已持续 %3；read_committed 消费者停在位移 %4。</numerusform>
-        </translation>
+        <translation>事务的第一个偏移量</translation>
     </message>
     <message>
         <source>Last offset of the transaction</source>
-        <translation>事务的末位移</translation>
-    </message>
-    <message>
-        <source>Begun at</source>
-        <translation>开始时间</translation>
+        <translation>事务的最后偏移量</translation>
     </message>
     <message>
         <source>Last batch at</source>
@@ -2846,96 +1858,8 @@
         <translation>最后稳定位移</translation>
     </message>
     <message>
-        <source>Offsets that wait behind it</source>
-        <translation>在其后等待的位移数</translation>
-    </message>
-    <message>
         <source>Command</source>
         <translation>命令</translation>
-    </message>
-    <message>
-        <source>Sequence numbers of a producer don&apos;t go on</source>
-        <translation>生产者的序号不连续</translation>
-    </message>
-    <message>
-        <source>A producer numbers its records, and a leader refuses a batch that does not go on from the one before. Where one was taken all the same, the leader did not know the producer any more, or a batch in between is gone.</source>
-        <translation>生产者为记录编号，leader 会拒绝与前一批次不衔接的批次。若仍被接受，则是 leader 已不认识该生产者，或中间的批次已丢失。</translation>
-    </message>
-    <message>
-        <source>The leader had lost or dropped what it knew of the producer. With missing offsets in between: a lost batch.</source>
-        <translation>leader 丢失或丢弃了该生产者的信息。若中间缺少位移：有批次丢失。</translation>
-    </message>
-    <message>
-        <source>Nothing to do here; compare with another replica.</source>
-        <translation>此处无需处理；与另一副本比较。</translation>
-    </message>
-    <message>
-        <source>Batch written twice by its producer</source>
-        <translation>批次被生产者写入两次</translation>
-    </message>
-    <message>
-        <source>Two batches of one producer have the same sequence numbers: the same records, sent again after a lost answer and taken twice. Consumers read them twice.</source>
-        <translation>同一生产者的两个批次序号相同：同样的记录因应答丢失而重发，并被接受两次。消费者会读到两次。</translation>
-    </message>
-    <message>
-        <source>The leader had lost its producer snapshots when the producer tried again.</source>
-        <translation>生产者重试时，leader 已丢失其生产者快照。</translation>
-    </message>
-    <message>
-        <source>Let the consumers drop the second copy.</source>
-        <translation>让消费者丢弃第二份。</translation>
-    </message>
-    <message>
-        <source>Producer epoch goes back</source>
-        <translation>生产者纪元倒退</translation>
-    </message>
-    <message>
-        <source>The epoch of a producer id only rises: a lower one belongs to an instance that was shut out. Brokers up to 2.4 may refuse to start over it.</source>
-        <translation>生产者 id 的纪元只会上升：更低的纪元属于已被隔离的实例。2.4 及以前的 broker 可能因此拒绝启动。</translation>
-    </message>
-    <message>
-        <source>A fault of the transaction coordinator, or files of two replicas mixed up.</source>
-        <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Nothing to do from 2.5 on; start an older broker only after an upgrade.</source>
-        <translation>自 2.5 起无需处理；更旧的 broker 要先升级再启动。</translation>
-    </message>
-    <message>
-        <source>Batch of a producer without sequence number</source>
-        <translation>生产者的批次没有序号</translation>
-    </message>
-    <message>
-        <source>Batches with a producer id carry a sequence number, but for end markers and for the offsets that a coordinator commits. Without one, retries cannot be told from new records.</source>
-        <translation>有生产者 id 的批次都带序号，结束标记和协调器提交的位移除外。没有序号就无法区分重试与新记录。</translation>
-    </message>
-    <message>
-        <source>A client or tool other than Kafka&apos;s own.</source>
-        <translation>使用了 Kafka 自带以外的客户端或工具。</translation>
-    </message>
-    <message>
-        <source>Transactional batch without producer</source>
-        <translation>事务批次没有生产者</translation>
-    </message>
-    <message>
-        <source>A batch is marked as part of a transaction, but names no producer. No end marker can ever belong to it, and a broker would not have taken it from a client.</source>
-        <translation>批次标为事务的一部分，但没有指明生产者。不会有结束标记属于它，broker 也不会从客户端接受这样的批次。</translation>
-    </message>
-    <message>
-        <source>Plain batch inside a transaction</source>
-        <translation>事务中的普通批次</translation>
-    </message>
-    <message>
-        <source>A producer with an open transaction wrote a batch outside of it. A broker that reads the log again to learn about its producers stops there and does not start.</source>
-        <translation>有未结束事务的生产者在事务之外写入了批次。broker 为获取生产者信息重新读取日志时会停在此处，无法启动。</translation>
-    </message>
-    <message>
-        <source>Two writers with one producer id, or files of two replicas mixed up.</source>
-        <translation>两个写入者使用同一生产者 id，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Fetch the partition again from a healthy replica; without one, cut out the batch.</source>
-        <translation>从完好的副本重新拉取该分区；没有副本时，切除该批次。</translation>
     </message>
     <message>
         <source>The transaction is Ongoing in __transaction_state. A running coordinator aborts it by itself once it has timed out, also after a restart.</source>
@@ -2974,10 +1898,6 @@
         <translation>暂勿中止：没有迹象表明 broker 在其超时后仍在运行。请在集群运行时再次检查。</translation>
     </message>
     <message>
-        <source>Producer %1 (epoch %2) has an open transaction from offset %3; read_committed consumers wait until it ends.</source>
-        <translation>生产者 %1（epoch %2）有一个从偏移量 %3 开始的未结束事务；read_committed 消费者会等待其结束。</translation>
-    </message>
-    <message>
         <source>Abort it only if kafka-transactions.sh find-hanging lists it on the running cluster. Aborting discards its records, even if the producer committed them.</source>
         <translation>仅当 kafka-transactions.sh find-hanging 在运行中的集群上列出它时才中止。中止会丢弃其记录，即使生产者已提交。</translation>
     </message>
@@ -3010,60 +1930,8 @@
         <translation>如有其他副本，请先从副本拉取：此处已确认的记录缺失或损坏。在此之前不要让此副本成为 leader。</translation>
     </message>
     <message>
-        <source>A lost end marker, or a batch that arrived after its transaction had ended.</source>
-        <translation>结束标记丢失，或批次在事务结束之后才到达。</translation>
-    </message>
-    <message>
-        <source>End marker without a transaction</source>
-        <translation>没有事务的结束标记</translation>
-    </message>
-    <message>
-        <source>An end marker was written though its producer has no open transaction here. It has no effect: coordinators send markers again, and transactions may write nothing to a partition.</source>
-        <translation>写入了结束标记，但其生产者在此处没有未结束的事务。它不起作用：协调器会重发标记，事务也可能没有向某个分区写入任何内容。</translation>
-    </message>
-    <message>
-        <source>A retry, compaction, or a log start that moved past the transaction.</source>
-        <translation>重试、整理，或日志起点已越过该事务。</translation>
-    </message>
-    <message>
-        <source>End marker that cannot be read</source>
-        <translation>结束标记无法读取</translation>
-    </message>
-    <message>
-        <source>A control batch says neither commit nor abort, though its checksum is right. A recovery keeps this batch, cuts off everything behind it, and then the start fails at the same batch, every time.</source>
-        <translation>控制批次既不是提交也不是中止，但校验和正确。恢复会保留该批次，截掉其后的全部内容，随后启动会在同一批次失败，每次如此。</translation>
-    </message>
-    <message>
-        <source>A program other than a broker wrote it.</source>
-        <translation>由 broker 以外的程序写入。</translation>
-    </message>
-    <message>
-        <source>Cut out the batch before the broker starts.</source>
-        <translation>在 broker 启动之前切除该批次。</translation>
-    </message>
-    <message>
-        <source>The end of the transaction, which stays open then.</source>
-        <translation>事务的结尾；事务会因此一直未结束。</translation>
-    </message>
-    <message>
         <source>Control batch without exactly one record</source>
-        <translation>控制批次的记录不是恰好一条</translation>
-    </message>
-    <message>
-        <source>An end marker is a batch of one record. Compaction leaves some without any, which is normal; of several records only the first one counts.</source>
-        <translation>结束标记是只有一条记录的批次。整理会使一些批次没有记录，这是正常的；有多条记录时只有第一条有效。</translation>
-    </message>
-    <message>
-        <source>Compaction; for several records, a program other than a broker.</source>
-        <translation>整理；若有多条记录，则由 broker 以外的程序写入。</translation>
-    </message>
-    <message>
-        <source>More producers than are followed</source>
-        <translation>生产者数超过跟踪上限</translation>
-    </message>
-    <message>
-        <source>Each producer that is followed takes memory, so there is a limit. Beyond it nothing is said about open transactions, transaction indexes and snapshots up to the next snapshot.</source>
-        <translation>跟踪每个生产者都占用内存，因此有上限。超出后，直到下一个快照为止，不再给出未结束的事务、事务索引和快照的结论。</translation>
+        <translation>控制批次的记录数不为一</translation>
     </message>
     <message>
         <source>Tombstones</source>
@@ -3162,290 +2030,28 @@
         <translation>空分区</translation>
     </message>
     <message>
-        <source>The producer snapshot %1 has %2 bytes; the smallest has %3.</source>
-        <translation>生产者快照 %1 有 %2 字节；最小的为 %3。</translation>
-    </message>
-    <message>
-        <source>The producer snapshot %1 has version %2 instead of 1.</source>
-        <translation>生产者快照 %1 的版本是 %2，而不是 1。</translation>
-    </message>
-    <message>
-        <source>The producer snapshot %1 fails its checksum: stored %2, computed %3.</source>
-        <translation>生产者快照 %1 的校验和不符：存储的是 %2，计算得 %3。</translation>
-    </message>
-    <message>
-        <source>The producer snapshot %1 says that it has %2 entries, but has room for %3.</source>
-        <translation>生产者快照 %1 称有 %2 个条目，但只容纳 %3 个。</translation>
-    </message>
-    <message>
-        <source>A start that would use it deletes it, and reads the log from an older snapshot or from its beginning on.</source>
-        <translation>要使用它的启动会删除它，并从较旧的快照或日志开头起读取日志。</translation>
-    </message>
-    <message>
-        <source>The next start deletes it.</source>
-        <translation>下次启动会删除它。</translation>
-    </message>
-    <message>
-        <source>Normal: the producer snapshot %1 is not above the log start %2, and of no use any more.</source>
-        <translation>正常：生产者快照 %1 不高于日志起点 %2，已无用处。</translation>
-    </message>
-    <message>
-        <source>Normal: the producer snapshot %1 is that of an earlier stop, and belongs to no segment.</source>
-        <translation>正常：生产者快照 %1 来自更早的一次停止，不属于任何段。</translation>
-    </message>
-    <message>
-        <source>An unclean start reads the log from the snapshot before on.</source>
-        <translation>不干净启动会从前一个快照起读取日志。</translation>
-    </message>
-    <message>
-        <source>An unclean start reads more of the log.</source>
-        <translation>不干净启动会读取更多日志。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments have no producer snapshot, the first is segment %1, though a segment before has one.</source>
-        <translation>
-            <numerusform>%n 个段没有生产者快照，第一个是段 %1，而之前有段有快照。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n segments from segment %1 on have no producer snapshot; releases before 2.8 kept only the newest.</source>
-        <translation>
-            <numerusform>正常：从段 %1 起的 %n 个段没有生产者快照；2.8 之前的版本只保留最新的。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The name of the producer snapshot %1 does not begin with an offset.</source>
-        <translation>生产者快照 %1 的名称不以位移开头。</translation>
-    </message>
-    <message>
-        <source>The broker takes the name for a number, and aborts.</source>
-        <translation>broker 把该名称当作数字，并中止。</translation>
-    </message>
-    <message>
-        <source>Write the snapshot anew by replaying the log.</source>
-        <translation>通过重放日志重写快照。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot that cannot be read</source>
-        <translation>无法读取的生产者快照</translation>
-    </message>
-    <message>
-        <source>A producer snapshot is one checksummed block. A start that comes upon a damaged one deletes it and goes on from an older one, so that it has to read more of the log.</source>
-        <translation>生产者快照是一个带校验和的数据块。启动时遇到损坏的快照会删除它，改用较旧的，因此需要读取更多日志。</translation>
-    </message>
-    <message>
-        <source>A power failure: releases before 2.8 did not sync the file to the disk.</source>
-        <translation>断电：2.8 之前的版本不把该文件同步到磁盘。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot beyond the log end</source>
-        <translation>生产者快照超出日志末端</translation>
-    </message>
-    <message>
-        <source>A snapshot names an offset that the log does not reach. The next start deletes it; but it tells that the log was longer once.</source>
-        <translation>快照的位移超出日志。下次启动会删除它；但它说明日志曾经更长。</translation>
-    </message>
-    <message>
-        <source>A truncation, or a lost last segment.</source>
-        <translation>截断，或丢失了最后一段。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot at or below the log start</source>
-        <translation>生产者快照位于日志起点或之下</translation>
-    </message>
-    <message>
-        <source>Snapshots at or below the log start are of no use any more. The next start deletes them.</source>
-        <translation>位于日志起点或之下的快照已无用处。下次启动会删除它们。</translation>
-    </message>
-    <message>
-        <source>Retention, or deleted records.</source>
-        <translation>保留，或删除了记录。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot that belongs to no segment</source>
-        <translation>不属于任何段的生产者快照</translation>
-    </message>
-    <message>
-        <source>An orderly stop writes a snapshot at the log end, and the log grows past it afterwards. From 2.8 on the next start deletes such a snapshot.</source>
-        <translation>有序停止会在日志末端写快照，之后日志继续增长。自 2.8 起，下次启动会删除这样的快照。</translation>
-    </message>
-    <message>
-        <source>An orderly stop before the last one.</source>
-        <translation>最后一次之前的某次有序停止。</translation>
-    </message>
-    <message>
-        <source>Segment without producer snapshot</source>
-        <translation>没有生产者快照的段</translation>
-    </message>
-    <message>
-        <source>From 2.8 on a broker keeps a producer snapshot for the start of each segment. Without one an unclean start has to read more of the log, and tiered storage may fail to upload the segment.</source>
-        <translation>自 2.8 起，broker 为每个段的起点保留一个生产者快照。没有它时，不干净启动需要读取更多日志，分层存储可能无法上传该段。</translation>
-    </message>
-    <message>
-        <source>An upgrade from before 2.8, or a file that was deleted.</source>
-        <translation>从 2.8 之前的版本升级，或文件被删除。</translation>
-    </message>
-    <message>
-        <source>Write the snapshots by replaying the log; that can be left out.</source>
-        <translation>通过重放日志写出快照；也可以不写。</translation>
-    </message>
-    <message>
-        <source>No producer snapshot though the stop was orderly</source>
-        <translation>有序停止却没有生产者快照</translation>
-    </message>
-    <message>
-        <source>After an orderly stop the broker believes the snapshots and does not read the log. Without any it forgets all producers: duplicates are taken, open transactions are forgotten.</source>
-        <translation>有序停止之后，broker 相信快照而不读取日志。没有任何快照时，它会忘记所有生产者：重复数据会被接受，未结束的事务会被遗忘。</translation>
-    </message>
-    <message>
-        <source>The snapshots were deleted by hand, or not copied.</source>
-        <translation>快照被人工删除，或没有复制。</translation>
-    </message>
-    <message>
-        <source>Write a snapshot at the log end by replaying the log, or let the next start be an unclean one.</source>
-        <translation>通过重放日志在日志末端写一个快照，或让下次启动为不干净启动。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot disagrees with the log</source>
-        <translation>生产者快照与日志不一致</translation>
-    </message>
-    <message>
-        <source>A start believes a snapshot as it is. Where it says of a producer what the log does not, the broker refuses good batches or takes duplicates.</source>
-        <translation>启动时按快照原样采信。若快照对某个生产者的描述与日志不符，broker 会拒绝正常的批次，或接受重复数据。</translation>
-    </message>
-    <message>
-        <source>Files of two replicas mixed up, or a fault of the broker.</source>
-        <translation>混用了两个副本的文件，或 broker 的缺陷。</translation>
-    </message>
-    <message>
-        <source>Open transaction that only a snapshot knows</source>
-        <translation>只有快照记载的未结束事务</translation>
-    </message>
-    <message>
-        <source>A snapshot says that a transaction is open, but its records are gone or its end marker is in the log. The broker believes the snapshot: consumers that read only committed records wait for good.</source>
-        <translation>快照称有事务未结束，但其记录已不存在，或其结束标记已在日志中。broker 相信快照：只读取已提交记录的消费者会永远等待。</translation>
-    </message>
-    <message>
-        <source>A fault of older releases, or retention that overtook a hanging transaction.</source>
-        <translation>旧版本的缺陷，或保留越过了挂起的事务。</translation>
-    </message>
-    <message>
-        <source>Producer snapshot whose name is no number</source>
-        <translation>名称不是数字的生产者快照</translation>
-    </message>
-    <message>
-        <source>The name of a producer snapshot is an offset. A broker that meets one whose name does not begin with a number does not start.</source>
-        <translation>生产者快照的名称是位移。broker 遇到名称不以数字开头的快照时无法启动。</translation>
-    </message>
-    <message>
-        <source>A copy that was made inside of the partition directory.</source>
-        <translation>在分区目录内制作的副本文件。</translation>
-    </message>
-    <message>
-        <source>Move the file out of the directory.</source>
-        <translation>把该文件移出目录。</translation>
-    </message>
-    <message>
         <source>Producer epoch in the snapshot</source>
-        <translation>快照中的生产者纪元</translation>
-    </message>
-    <message>
-        <source>Producer epoch by the log</source>
-        <translation>日志中的生产者纪元</translation>
+        <translation>快照中的生产者 Epoch</translation>
     </message>
     <message>
         <source>Last sequence number in the snapshot</source>
-        <translation>快照中的末序列号</translation>
-    </message>
-    <message>
-        <source>Last sequence number by the log</source>
-        <translation>日志中的末序列号</translation>
+        <translation>快照中的最后序列号</translation>
     </message>
     <message>
         <source>Last offset in the snapshot</source>
-        <translation>快照中的末位移</translation>
-    </message>
-    <message>
-        <source>Last offset by the log</source>
-        <translation>日志中的末位移</translation>
+        <translation>快照中的最后偏移量</translation>
     </message>
     <message>
         <source>Open transaction in the snapshot</source>
-        <translation>快照中的未结束事务</translation>
-    </message>
-    <message>
-        <source>Open transaction by the log</source>
-        <translation>日志中的未结束事务</translation>
+        <translation>快照中未结束的事务</translation>
     </message>
     <message>
         <source>Coordinator epoch in the snapshot</source>
-        <translation>快照中的协调器纪元</translation>
-    </message>
-    <message>
-        <source>Coordinator epoch by the log</source>
-        <translation>日志中的协调器纪元</translation>
+        <translation>快照中的协调器 Epoch</translation>
     </message>
     <message>
         <source>Timestamp in the snapshot</source>
         <translation>快照中的时间戳</translation>
-    </message>
-    <message>
-        <source>Timestamp by the log</source>
-        <translation>日志中的时间戳</translation>
-    </message>
-    <message numerus="yes">
-        <source>The producer snapshot %1 disagrees with the log on %n producers: it does not know producer %2, which wrote up to offset %3.</source>
-        <translation>
-            <numerusform>生产者快照 %1 在 %n 个生产者上与日志不一致：它没有生产者 %2，而该生产者写到了位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The producer snapshot %1 disagrees with the log on %n producers: of producer %2 the log has nothing.</source>
-        <translation>
-            <numerusform>生产者快照 %1 在 %n 个生产者上与日志不一致：日志中没有生产者 %2 的任何内容。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The producer snapshot %1 disagrees with the log on %n producers, the first is producer %2.</source>
-        <translation>
-            <numerusform>生产者快照 %1 在 %n 个生产者上与日志不一致，第一个是生产者 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A start that uses the snapshot believes it.</source>
-        <translation>使用该快照的启动会采信它。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The producer snapshot %1 says that %n transactions are open which the log ends: that of producer %2 from offset %3 has its end marker at offset %4.</source>
-        <translation>
-            <numerusform>生产者快照 %1 称 %n 个事务未结束，而日志中已结束：生产者 %2 从位移 %3 开始的事务，其结束标记在位移 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offset of the end marker</source>
-        <translation>结束标记的位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n transactions are open in the producer snapshot %1 alone: that of producer %2 (epoch %5) began at offset %3, below the log start %4, so its records are gone.</source>
-        <translation>
-            <numerusform>%n 个事务只在生产者快照 %1 中未结束：生产者 %2（纪元 %5）的事务始于位移 %3，低于日志起点 %4，因此其记录已不存在。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker takes the transaction over from the snapshot: read_committed consumers stop at the log start, and compaction with them.</source>
-        <translation>broker 从快照接管该事务：read_committed 消费者停在日志起点，整理也停在那里。</translation>
-    </message>
-    <message>
-        <source>A start that uses the snapshot believes it: read_committed consumers stop at the transaction.</source>
-        <translation>使用该快照的启动会采信它：read_committed 消费者停在该事务处。</translation>
-    </message>
-    <message>
-        <source>The producer snapshot %1 is beyond the log end %2: the log was longer once.</source>
-        <translation>生产者快照 %1 超出日志末端 %2：日志曾经更长。</translation>
-    </message>
-    <message>
-        <source>No producer snapshot is left, though the clean-shutdown marker is there and the log has producers.</source>
-        <translation>没有留下任何生产者快照，而正常关闭标记存在，且日志中有生产者。</translation>
     </message>
     <message>
         <source>Producers</source>
@@ -3456,10 +2062,6 @@
         <translation>未结束事务</translation>
     </message>
     <message>
-        <source>A clean start does not read the log for them: it forgets %1 producers and %2 open transactions.</source>
-        <translation>干净启动不会为此读取日志：它会忘记 %1 个生产者和 %2 个未结束事务。</translation>
-    </message>
-    <message>
         <source>Timestamp in the future</source>
         <translation>未来的时间戳</translation>
     </message>
@@ -3468,238 +2070,12 @@
         <translation>没有时间戳的记录</translation>
     </message>
     <message>
-        <source>The transaction index of segment %1 has %2 bytes, which is %3 more than whole entries of 34 bytes take.</source>
-        <translation>段 %1 的事务索引有 %2 字节，比完整的 34 字节条目所占多 %3。</translation>
-    </message>
-    <message>
-        <source>The broker passes over the surplus bytes and writes the next abort behind them, so that it is misread.</source>
-        <translation>broker 会略过多余的字节，并把下一个中止写在其后，使其被误读。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 have another version than 0: entry %2 says %3.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目的版本不是 0：条目 %2 为 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker reads every entry when it starts, and aborts at this one.</source>
-        <translation>broker 启动时读取每个条目，遇到此条目会中止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 end before they begin: entry %2 goes from offset %3 to %4.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目的结束早于开始：条目 %2 从位移 %3 到 %4。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 are out of order, the first is entry %2: an end at offset %4 follows one at offset %3.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目顺序错误，第一个是条目 %2：位移 %4 处的结束排在位移 %3 处的结束之后。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>First offset</source>
-        <translation>首位移</translation>
-    </message>
-    <message>
-        <source>Last offset</source>
-        <translation>末位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 end below its base offset: entry %2 at offset %3.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目的结束低于该段的起始位移：条目 %2 位于位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The next start recovers the segment over it and cuts its log at the damage; later segments stay, behind an offset gap.</source>
-        <translation>下次启动会因此恢复该段，并在损坏处截断其日志；后面的段保留，中间出现位移缺口。</translation>
-    </message>
-    <message>
-        <source>The next start recovers the segment over it and rebuilds its indexes; all later producer snapshots go.</source>
-        <translation>下次启动会因此恢复该段并重建其索引；之后的生产者快照全部丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 lie behind its last offset %4: entry %2 ends at offset %3.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目在该段的末位移 %4 之后：条目 %2 结束于位移 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Normal: the transaction index of segment %1 is empty; the segment has no aborted transaction.</source>
-        <translation>正常：段 %1 的事务索引为空；该段没有已中止的事务。</translation>
-    </message>
-    <message>
-        <source>The broker takes it as it is.</source>
-        <translation>broker 按原样采用它。</translation>
-    </message>
-    <message>
-        <source>Rebuild the transaction index from the log, as the broker&apos;s recovery does.</source>
-        <translation>像 broker 的恢复那样，从日志重建事务索引。</translation>
-    </message>
-    <message>
-        <source>Transaction index of an odd size</source>
-        <translation>大小异常的事务索引</translation>
-    </message>
-    <message>
-        <source>A transaction index consists of entries of 34 bytes. Surplus bytes mean that a write was cut off: the aborted transaction that it stood for is not known to readers, and the next entry is written behind it, where it is misread.</source>
-        <translation>事务索引由 34 字节的条目组成。多余的字节说明写入被中断：读取者不知道它所代表的已中止事务，下一个条目写在其后，会被误读。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry of an unknown version</source>
-        <translation>版本未知的事务索引条目</translation>
-    </message>
-    <message>
-        <source>Every entry begins with the version 0. A broker reads all of them when it starts, and does not start over another version.</source>
-        <translation>每个条目以版本 0 开头。broker 启动时读取所有条目，遇到其他版本便无法启动。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes, or entries written behind surplus bytes.</source>
-        <translation>字节损坏，或条目写在多余的字节之后。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry below its segment</source>
-        <translation>低于其段的事务索引条目</translation>
-    </message>
-    <message>
-        <source>An entry stands for an abort marker of its segment, so its last offset is not below the base offset. The broker recovers the whole segment over it, and drops all later producer snapshots.</source>
-        <translation>每个条目代表其段的一个中止标记，因此其末位移不会低于起始位移。broker 会因此恢复整段，并丢弃之后的所有生产者快照。</translation>
-    </message>
-    <message>
-        <source>Zeros in the file, or an index that belongs to another segment.</source>
-        <translation>文件中的零，或索引属于另一段。</translation>
-    </message>
-    <message>
         <source>Transaction index out of order</source>
-        <translation>顺序错误的事务索引</translation>
-    </message>
-    <message>
-        <source>Entries follow each other by the offset of their abort marker. Where they don&apos;t, an entry is wrong or stands there twice.</source>
-        <translation>条目按其中止标记的位移排列。若非如此，则有条目错误或出现了两次。</translation>
-    </message>
-    <message>
-        <source>A recovery that was interrupted, or damaged bytes.</source>
-        <translation>恢复被中断，或字节损坏。</translation>
-    </message>
-    <message>
-        <source>Transaction that ends before it begins</source>
-        <translation>结束早于开始的事务</translation>
-    </message>
-    <message>
-        <source>The first offset of an aborted transaction is not above that of its marker. Readers find nothing to leave out by such an entry.</source>
-        <translation>已中止事务的首位移不会高于其标记的位移。读取者凭这样的条目找不到要略去的内容。</translation>
-    </message>
-    <message>
-        <source>Damaged bytes.</source>
-        <translation>字节损坏。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry without abort marker</source>
-        <translation>没有中止标记的事务索引条目</translation>
-    </message>
-    <message>
-        <source>Consumers that read only committed records leave out what a transaction index calls aborted. Here the log says otherwise, so committed records are left out.</source>
-        <translation>只读取已提交记录的消费者会略去事务索引标为已中止的内容。这里日志的记载不同，因此已提交的记录被略去。</translation>
-    </message>
-    <message>
-        <source>An index left over from before a truncation, or that belongs to another log.</source>
-        <translation>索引是截断之前遗留的，或属于另一个日志。</translation>
-    </message>
-    <message>
-        <source>Aborted transaction missing in the index</source>
-        <translation>索引中缺少已中止的事务</translation>
-    </message>
-    <message>
-        <source>Consumers know of aborted transactions by the transaction index alone. One that is missing there is read as if it had been committed, and nobody notices.</source>
-        <translation>消费者只凭事务索引得知已中止的事务。索引中缺少的事务会被当作已提交来读取，且无人察觉。</translation>
-    </message>
-    <message>
-        <source>A .txnindex that was deleted or not copied, or one that compaction rewrote wrongly.</source>
-        <translation>.txnindex 被删除或没有复制，或被整理错误地重写。</translation>
-    </message>
-    <message>
-        <source>Last stable offset of an entry is wrong</source>
-        <translation>条目的最后稳定位移错误</translation>
-    </message>
-    <message>
-        <source>The last stable offset of an entry tells readers how far they have to look for aborted transactions. Too high a one makes them miss some; too low a one costs only time.</source>
-        <translation>条目的最后稳定位移告诉读取者应在多远的范围内查找已中止的事务。过高会漏掉一些；过低只耗费时间。</translation>
-    </message>
-    <message>
-        <source>A fault of older releases, or damaged bytes.</source>
-        <translation>旧版本的缺陷，或字节损坏。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry beyond its segment</source>
-        <translation>超出其段的事务索引条目</translation>
-    </message>
-    <message>
-        <source>An entry stands for an abort marker of its segment, but this one lies behind its last record. The index belongs to another state of the log.</source>
-        <translation>每个条目代表其段的一个中止标记，但此条目在最后一条记录之后。该索引属于日志的另一状态。</translation>
-    </message>
-    <message>
-        <source>An index left over from before a truncation.</source>
-        <translation>索引是截断之前遗留的。</translation>
+        <translation>事务索引乱序</translation>
     </message>
     <message>
         <source>Empty transaction index</source>
-        <translation>空的事务索引</translation>
-    </message>
-    <message>
-        <source>A segment without aborted transactions needs no transaction index. An empty one does no harm.</source>
-        <translation>没有已中止事务的段不需要事务索引。空索引无害。</translation>
-    </message>
-    <message>
-        <source>A recovery that found no aborted transaction.</source>
-        <translation>恢复时没有发现已中止的事务。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 have no abort marker in the log: entry %2 says that producer %3 aborted at offset %4.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目在日志中没有中止标记：条目 %2 称生产者 %3 在位移 %4 中止。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 begin too early: entry %2 begins at offset %3, the aborted transaction at offset %4.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目开始过早：条目 %2 始于位移 %3，而已中止的事务始于位移 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>First offset by the log</source>
-        <translation>日志中的首位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 has no .txnindex, but %n aborted transactions end in it, the first, of producer %2, from offset %3 to %4: read_committed consumers see their records.</source>
-        <translation>
-            <numerusform>段 %1 没有 .txnindex，但有 %n 个已中止的事务在其中结束，第一个属于生产者 %2，从位移 %3 到 %4：read_committed 消费者会看到其记录。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n aborted transactions are missing in the transaction index of segment %1, the first, of producer %2, from offset %3 to %4: read_committed consumers see their records.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中缺少 %n 个已中止的事务，第一个属于生产者 %2，从位移 %3 到 %4：read_committed 消费者会看到其记录。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 begin too late: entry %2 begins at offset %4, the aborted transaction at offset %3; read_committed consumers see the records between.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目开始过晚：条目 %2 始于位移 %4，而已中止的事务始于位移 %3；read_committed 消费者会看到其间的记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offset of the abort marker</source>
-        <translation>中止标记的位移</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of the transaction index of segment %1 have a wrong last stable offset: entry %2 says %3, by the log it was %4.</source>
-        <translation>
-            <numerusform>段 %1 的事务索引中有 %n 个条目的最后稳定位移错误：条目 %2 为 %3，按日志应为 %4。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Last stable offset by the log</source>
-        <translation>日志中的最后稳定位移</translation>
+        <translation>事务索引为空</translation>
     </message>
     <message>
         <source>The transaction holds more than %1.</source>
@@ -7898,6 +6274,1450 @@
     <message>
         <source>Preserve the modification time when you copy the file.</source>
         <translation>复制文件时请保留其修改时间。</translation>
+    </message>
+    <message>
+        <source>Index entry</source>
+        <translation>索引项</translation>
+    </message>
+    <message>
+        <source>Offset in the entry</source>
+        <translation>索引项中的偏移量</translation>
+    </message>
+    <message>
+        <source>Position in the entry</source>
+        <translation>索引项中的物理位置</translation>
+    </message>
+    <message>
+        <source>Trailing zero entries</source>
+        <translation>末尾全零索引项数</translation>
+    </message>
+    <message>
+        <source>Following offset</source>
+        <translation>后一个偏移量</translation>
+    </message>
+    <message>
+        <source>Previous position</source>
+        <translation>前一个物理位置</translation>
+    </message>
+    <message>
+        <source>Following position</source>
+        <translation>后一个物理位置</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log.</source>
+        <translation>根据日志重建索引。</translation>
+    </message>
+    <message>
+        <source>Check whether the log has lost records. Then rebuild the index and force log recovery at the next startup.</source>
+        <translation>先确认日志是否丢失了记录，再重建索引，并在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Fetches scan the segment from the beginning. They are slower but correct.</source>
+        <translation>拉取请求会从头扫描该日志段，速度较慢，但结果正确。</translation>
+    </message>
+    <message>
+        <source>Fetches use the index without validating it.</source>
+        <translation>拉取请求直接使用该索引，不做校验。</translation>
+    </message>
+    <message>
+        <source>The log end offset falls back to {segment}, so the broker reuses this segment&apos;s offsets for new records.</source>
+        <translation>日志末端偏移量回退到 {segment}，Broker 会把该日志段的偏移量重复分配给新记录。</translation>
+    </message>
+    <message>
+        <source>Except in Kafka 1.1 to 2.2, a missing .index file triggers log recovery of its segment, even after a clean shutdown. That slows startup and truncates the segment at its first corrupt batch, if any.</source>
+        <translation>除 Kafka 1.1 至 2.2 外，缺少 .index 文件会触发该日志段的日志恢复，正常关闭后也是如此。这会拖慢启动；若有损坏的批次，日志段会在第一个损坏处被截断。</translation>
+    </message>
+    <message>
+        <source>Missing offset index: segment {segment} ({logSize}) has no .index file.</source>
+        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件。</translation>
+    </message>
+    <message>
+        <source>Index files were deleted or not copied, or the disk was full.</source>
+        <translation>索引文件被删除或未被复制，或磁盘已满。</translation>
+    </message>
+    <message>
+        <source>Normal: the empty active segment {segment} has no .index file.</source>
+        <translation>正常：空的活跃段 {segment} 没有 .index 文件。</translation>
+    </message>
+    <message>
+        <source>The broker has not created the file yet.</source>
+        <translation>Broker 尚未创建该文件。</translation>
+    </message>
+    <message>
+        <source>Missing offset index: segment {segment} ({logSize}) has no .index file, and its log is corrupt. Log recovery truncates a segment at its first corrupt batch.</source>
+        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件，且日志已损坏。日志恢复会在第一个损坏的批次处截断日志段。</translation>
+    </message>
+    <message>
+        <source>Repair the corrupt log first.</source>
+        <translation>先修复损坏的日志。</translation>
+    </message>
+    <message>
+        <source>Orphaned index file</source>
+        <translation>孤立的索引文件</translation>
+    </message>
+    <message>
+        <source>Each index belongs to the .log file with the same base offset. An orphaned index may be the only evidence of a lost segment.</source>
+        <translation>每个索引都属于起始偏移量相同的 .log 文件。孤立的索引可能是日志段丢失的唯一证据。</translation>
+    </message>
+    <message>
+        <source>Orphaned index file: {file} has no matching .log file.</source>
+        <translation>孤立的索引文件：{file} 没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>An interrupted deletion, a manually removed .log file, or a power failure.</source>
+        <translation>删除过程被中断、.log 文件被手动删除，或发生断电。</translation>
+    </message>
+    <message>
+        <source>Find out why the .log file is missing, then delete the index.</source>
+        <translation>先查明 .log 文件缺失的原因，再删除该索引。</translation>
+    </message>
+    <message>
+        <source>Evidence that the segment existed.</source>
+        <translation>该日志段曾经存在的证据。</translation>
+    </message>
+    <message>
+        <source>Incomplete offset index</source>
+        <translation>偏移量索引不完整</translation>
+    </message>
+    <message>
+        <source>Offset index entries are 8 bytes long. Trailing bytes indicate an interrupted write, so the last entries may be missing or wrong.</source>
+        <translation>偏移量索引的每项为 8 字节。末尾有多余字节说明写入被中断，最后几项可能缺失或有误。</translation>
+    </message>
+    <message>
+        <source>Trailing bytes</source>
+        <translation>末尾多余字节数</translation>
+    </message>
+    <message>
+        <source>Incomplete offset index in segment {segment}: its size, {fileSize}, is not a multiple of 8.</source>
+        <translation>日志段 {segment} 的偏移量索引不完整：大小为 {fileSize}，不是 8 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>A full disk, an interrupted copy, or a file system repair.</source>
+        <translation>磁盘已满、复制被中断，或文件系统经过修复。</translation>
+    </message>
+    <message>
+        <source>The broker uses the complete entries and ignores the trailing bytes.</source>
+        <translation>Broker 使用完整的索引项，忽略末尾多余的字节。</translation>
+    </message>
+    <message>
+        <source>Offset index ends below the base offset</source>
+        <translation>偏移量索引末项小于起始偏移量</translation>
+    </message>
+    <message>
+        <source>A segment has no offsets below its base offset. Such an entry misleads offset lookups, so consumers can skip records.</source>
+        <translation>日志段中不存在小于起始偏移量的偏移量。这样的索引项会误导偏移量查找，消费者可能跳过记录。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last offset, {entryOffset}, is below base offset {baseOffset}. Consumers can skip records.</source>
+        <translation>偏移量索引损坏：最后一项的偏移量 {entryOffset} 小于起始偏移量 {baseOffset}。消费者可能跳过记录。</translation>
+    </message>
+    <message>
+        <source>Disk corruption, or an index from another segment.</source>
+        <translation>磁盘数据损坏，或索引来自其他日志段。</translation>
+    </message>
+    <message>
+        <source>Offset index ends at the base offset</source>
+        <translation>偏移量索引末项等于起始偏移量</translation>
+    </message>
+    <message>
+        <source>The base offset can only be in the first batch, at position 0. A fetch that uses this entry skips everything before the entry&apos;s position.</source>
+        <translation>起始偏移量只可能位于物理位置 0 的第一个批次中。使用该索引项的拉取请求会跳过其物理位置之前的全部数据。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last entry maps base offset {baseOffset} to position {entryPosition}. Consumers can skip the records before that position.</source>
+        <translation>偏移量索引损坏：最后一项把起始偏移量 {baseOffset} 映射到物理位置 {entryPosition}。消费者可能跳过该位置之前的记录。</translation>
+    </message>
+    <message>
+        <source>Disk corruption.</source>
+        <translation>磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Preallocated offset index of the active segment</source>
+        <translation>活跃段的预分配偏移量索引</translation>
+    </message>
+    <message>
+        <source>The active segment&apos;s index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker counts them as entries.</source>
+        <translation>活跃段的索引以零预分配，并在正常关闭时裁剪。若存在正常关闭文件而这些零仍在，Broker 会把它们当作索引项。</translation>
+    </message>
+    <message>
+        <source>Untrimmed offset index: the index of active segment {segment} ({indexSize}) ends in zeros despite a clean shutdown.</source>
+        <translation>偏移量索引未裁剪：虽为正常关闭，活跃段 {segment} 的索引（{indexSize}）仍以零结尾。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file was created manually, or the index was copied from a running broker.</source>
+        <translation>正常关闭文件是手动创建的，或索引复制自运行中的 Broker。</translation>
+    </message>
+    <message>
+        <source>The broker counts the zeros as entries and rolls the segment if they fill the index. Fetches scan this segment from the beginning.</source>
+        <translation>Broker 把这些零当作索引项，若索引因此已满则滚动日志段。拉取请求会从头扫描该日志段。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
+        <translation>正常：活跃段的偏移量索引是预分配的（{indexSize}），以零结尾。</translation>
+    </message>
+    <message>
+        <source>The broker is running, or it did not shut down cleanly.</source>
+        <translation>Broker 正在运行，或未正常关闭。</translation>
+    </message>
+    <message>
+        <source>The broker does not trim indexes in a directory that is marked for deletion.</source>
+        <translation>Broker 不会裁剪已标记为删除的目录中的索引。</translation>
+    </message>
+    <message>
+        <source>The broker trims an index when it rolls the segment. Remaining zeros count as entries and make fetches scan the segment from the beginning.</source>
+        <translation>Broker 在滚动日志段时裁剪索引。残留的零会被当作索引项，使拉取请求从头扫描日志段。</translation>
+    </message>
+    <message>
+        <source>Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) ends in zeros, which slows fetches.</source>
+        <translation>偏移量索引未裁剪：已滚动的日志段 {segment} 的索引（{indexSize}）以零结尾，会拖慢拉取。</translation>
+    </message>
+    <message>
+        <source>An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker.</source>
+        <translation>日志段替换被中断、手动创建了正常关闭文件，或复制自运行中的 Broker。</translation>
+    </message>
+    <message>
+        <source>Offset index contains only zeros</source>
+        <translation>偏移量索引全为零</translation>
+    </message>
+    <message>
+        <source>The log is large enough to need index entries, but the index has none. Fetches scan the segment from the beginning.</source>
+        <translation>日志已大到需要索引项，但索引中一项也没有。拉取请求会从头扫描日志段。</translation>
+    </message>
+    <message>
+        <source>The offset index of segment {segment} ({indexSize}) contains only zeros, which slows fetches.</source>
+        <translation>日志段 {segment} 的偏移量索引（{indexSize}）全为零，会拖慢拉取。</translation>
+    </message>
+    <message>
+        <source>Offsets out of order in the offset index</source>
+        <translation>偏移量索引中的偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offset lookups use binary search, which needs increasing offsets. Otherwise a fetch can start too late in the log and skip records.</source>
+        <translation>偏移量查找使用二分查找，要求偏移量递增；否则拉取的起点可能过于靠后，从而跳过记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption.</source>
+        <translation>旧版 Broker 写入了重复的偏移量、混用了两个副本的文件，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Positions out of order in the offset index</source>
+        <translation>偏移量索引中的物理位置乱序</translation>
+    </message>
+    <message>
+        <source>Positions must increase with offsets. Otherwise fetches start at the wrong place in the log.</source>
+        <translation>物理位置必须随偏移量递增，否则拉取会从日志中错误的位置开始。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: position {positionAfter} follows position {positionBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：物理位置 {positionAfter} 出现在物理位置 {positionBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk corruption, or two concatenated index files.</source>
+        <translation>磁盘数据损坏，或两个索引文件被拼接在一起。</translation>
+    </message>
+    <message>
+        <source>Offset index points past the end of the log</source>
+        <translation>偏移量索引指向日志末尾之外</translation>
+    </message>
+    <message>
+        <source>The index refers to data that is not in the log. In the active segment this can reset the log end offset to the base offset, so offsets are reused. In a rolled segment, fetches skip to the next segment.</source>
+        <translation>索引指向了日志中不存在的数据。在活跃段中，这可能使日志末端偏移量回退到起始偏移量，导致偏移量被重复使用；在已滚动的日志段中，拉取会跳到下一个日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: %n entries point outside the complete batches of segment {segment} ({logSize}).</source>
+        <translation>
+            <numerusform>偏移量索引损坏：有 %n 个索引项指向日志段 {segment}（{logSize}）的完整批次之外。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log was truncated manually or by the file system, or the index is from another replica.</source>
+        <translation>日志被手动截断或被文件系统截断，或索引来自其他副本。</translation>
+    </message>
+    <message>
+        <source>A fetch that uses such an entry continues in the next segment, so consumers skip the records in between.</source>
+        <translation>用到这类索引项的拉取请求会从下一个日志段继续，消费者因此跳过其间的记录。</translation>
+    </message>
+    <message>
+        <source>Offset index points inside a batch</source>
+        <translation>偏移量索引指向批次内部</translation>
+    </message>
+    <message>
+        <source>A fetch that starts inside a batch reads invalid data. It fails with CRC or record size errors even if the log is intact.</source>
+        <translation>从批次内部开始的拉取会读到无效数据，即使日志完好，也会报 CRC 或记录大小错误。</translation>
+    </message>
+    <message>
+        <source>Position of the enclosing batch</source>
+        <translation>所在批次的物理位置</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: no batch starts at position {entryPosition} of segment {segment} (entry {entry}; %n entries affected). Fetches can fail.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：日志段 {segment} 的物理位置 {entryPosition} 不是批次的起点（索引项 {entry}，共 %n 项异常）。拉取可能失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or disk corruption.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Offset index entry skips records</source>
+        <translation>偏移量索引项跳过了记录</translation>
+    </message>
+    <message>
+        <source>A fetch starts at the position given by the index. It misses requested records that are stored before that position.</source>
+        <translation>拉取从索引给出的物理位置开始，会漏掉存放在该位置之前的所需记录。</translation>
+    </message>
+    <message>
+        <source>Last offset before that position</source>
+        <translation>该物理位置之前的最后偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after offset {lastOffsetBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {entryOffset} 被映射到物理位置 {entryPosition}，而该位置在偏移量 {lastOffsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or a bug in an old Kafka version.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或旧版 Kafka 的缺陷。</translation>
+    </message>
+    <message>
+        <source>Harmless offset index mismatch</source>
+        <translation>无害的偏移量索引不匹配</translation>
+    </message>
+    <message>
+        <source>Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports such entries as mismatches, but lookups are correct.</source>
+        <translation>Kafka 2.0 至 3.9.0 及 4.0.0 为一次追加（可含多个批次）的最后偏移量建索引，1.1 及更早版本则使用第一个偏移量。kafka-dump-log.sh 会将这类索引项报告为不匹配，但查找结果正确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: %n offset index entries of segment {segment} do not hold the last offset of their batch. Lookups are still correct.</source>
+        <translation>
+            <numerusform>正常：日志段 {segment} 有 %n 个偏移量索引项记录的不是所指批次的最后偏移量。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A follower or the log cleaner appended several batches at once, or an old Kafka version wrote the index.</source>
+        <translation>Follower 或日志清理器一次追加了多个批次，或索引由旧版 Kafka 写入。</translation>
+    </message>
+    <message>
+        <source>Offset index entry beyond the last offset</source>
+        <translation>偏移量索引项超出最后偏移量</translation>
+    </message>
+    <message>
+        <source>After a clean shutdown the broker finds the log end offset from the active segment&apos;s last index entry. If no batch reaches that entry&apos;s offset, the log end offset falls back to the base offset.</source>
+        <translation>正常关闭后，Broker 根据活跃段的最后一个索引项确定日志末端偏移量。若没有批次达到该项的偏移量，日志末端偏移量会回退到起始偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale offset index: it refers to offset {entryOffset}, but segment {segment} ends at offset {lastOffset} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>偏移量索引已过时：它指向偏移量 {entryOffset}，但日志段 {segment} 止于偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log was truncated, but the index was not.</source>
+        <translation>日志被截断，而索引没有。</translation>
+    </message>
+    <message>
+        <source>Large gap in the offset index</source>
+        <translation>偏移量索引间隔过大</translation>
+    </message>
+    <message>
+        <source>A fetch scans the log from the preceding index entry. A gap of more than 64 times index.interval.bytes is valid but slows fetches.</source>
+        <translation>拉取从前一个索引项开始扫描日志。超过 index.interval.bytes 64 倍的间隔是合法的，但会拖慢拉取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval}.</source>
+        <translation>
+            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger index.interval.bytes when the segment was written.</source>
+        <translation>Kafka 3.9.1 或 4.0.1 之前的 Follower 单次拉取量很大，或写入该日志段时 index.interval.bytes 更大。</translation>
+    </message>
+    <message>
+        <source>Fetches inside a gap are slower but correct.</source>
+        <translation>落在间隔内的拉取速度较慢，但结果正确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval} (default).</source>
+        <translation>
+            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}（默认值）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Dense offset index</source>
+        <translation>偏移量索引过密</translation>
+    </message>
+    <message>
+        <source>The broker adds an entry after more than index.interval.bytes of data. Closer entries only use more index space.</source>
+        <translation>Broker 每写入超过 index.interval.bytes 的数据才添加一个索引项。更密的索引项只会多占用索引空间。</translation>
+    </message>
+    <message>
+        <source>Distance from the previous entry</source>
+        <translation>与前一索引项的距离</translation>
+    </message>
+    <message numerus="yes">
+        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval}. Lookups are still correct.</source>
+        <translation>
+            <numerusform>偏移量索引过密：按 index.interval.bytes={interval} 计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval} (default). Lookups are still correct.</source>
+        <translation>
+            <numerusform>偏移量索引过密：按 index.interval.bytes={interval}（默认值）计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Empty offset index</source>
+        <translation>偏移量索引为空</translation>
+    </message>
+    <message>
+        <source>Empty offset index: segment {segment} holds {logSize} but has no index entries.</source>
+        <translation>偏移量索引为空：日志段 {segment} 有 {logSize} 数据，却没有索引项。</translation>
+    </message>
+    <message>
+        <source>A missing index was recreated as an empty file, or the index was truncated.</source>
+        <translation>缺失的索引被重新创建为空文件，或索引被截断。</translation>
+    </message>
+    <message>
+        <source>segment.index.bytes too small for log recovery</source>
+        <translation>segment.index.bytes 过小，无法完成日志恢复</translation>
+    </message>
+    <message>
+        <source>Log recovery adds an index entry every index.interval.bytes. If the entries exceed segment.index.bytes, recovery fails and the broker does not start.</source>
+        <translation>日志恢复每隔 index.interval.bytes 添加一个索引项。若索引项超出 segment.index.bytes，恢复失败，Broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Index capacity in entries</source>
+        <translation>索引可容纳的项数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} allows {usable}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit} 只允许 {usable} 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Increase segment.index.bytes, or split the segment.</source>
+        <translation>调大 segment.index.bytes，或拆分该日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} (default) allows {usable}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit}（默认值）只允许 {usable} 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Active index exceeds segment.index.bytes</source>
+        <translation>活跃段的索引超过 segment.index.bytes</translation>
+    </message>
+    <message>
+        <source>After a clean shutdown the broker resizes the active segment&apos;s indexes to segment.index.bytes. Startup fails if the existing entries do not fit.</source>
+        <translation>正常关闭后，Broker 会把活跃段的索引调整为 segment.index.bytes。若容纳不下现有索引项，启动失败。</translation>
+    </message>
+    <message>
+        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes}. The broker cannot resize it.</source>
+        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}。Broker 无法调整其大小。</translation>
+    </message>
+    <message>
+        <source>segment.index.bytes was lowered, or the clean shutdown file exists although the indexes were never trimmed.</source>
+        <translation>segment.index.bytes 被调低，或索引从未裁剪却存在正常关闭文件。</translation>
+    </message>
+    <message>
+        <source>Increase segment.index.bytes, or remove the clean shutdown file so that log recovery rebuilds the indexes.</source>
+        <translation>调大 segment.index.bytes，或删除正常关闭文件，让日志恢复重建索引。</translation>
+    </message>
+    <message>
+        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes} (default). The broker cannot resize it.</source>
+        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（默认值）。Broker 无法调整其大小。</translation>
+    </message>
+    <message>
+        <source>A clean shutdown trims the indexes of an empty active segment to 0 bytes. Some old Kafka versions treat such an index as full and then fail to roll the segment (KAFKA-6388).</source>
+        <translation>正常关闭会把空活跃段的索引裁剪为 0 字节。某些旧版 Kafka 会把这样的索引视为已满，随后滚动日志段失败（KAFKA-6388）。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.</source>
+        <translation>正常：正常关闭后，空的活跃段 {segment} 的偏移量索引为空。</translation>
+    </message>
+    <message>
+        <source>The broker stopped before any record was written to the segment.</source>
+        <translation>Broker 停止时，该日志段尚未写入任何记录。</translation>
+    </message>
+    <message>
+        <source>The offset index of the empty active segment {segment} has no room for an entry. This Kafka version can treat it as full and fail to roll the segment.</source>
+        <translation>空的活跃段 {segment} 的偏移量索引容纳不下任何索引项。此 Kafka 版本可能将其视为已满，并在滚动日志段时失败。</translation>
+    </message>
+    <message>
+        <source>The partition accepts no new records while the roll fails.</source>
+        <translation>滚动失败期间，该分区无法写入新记录。</translation>
+    </message>
+    <message>
+        <source>Delete the empty segment&apos;s index files and force log recovery at the next startup.</source>
+        <translation>删除该空日志段的索引文件，并在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>The broker serves stored batches to consumers unchanged.</source>
+        <translation>Broker 会把已存储的批次原样提供给消费者。</translation>
+    </message>
+    <message>
+        <source>A third-party client or tool wrote the batch.</source>
+        <translation>该批次由第三方客户端或工具写入。</translation>
+    </message>
+    <message>
+        <source>Producer sequence gap</source>
+        <translation>生产者序列号不连续</translation>
+    </message>
+    <message>
+        <source>A leader rejects batches with out-of-order sequence numbers. A gap in the log means that the leader had lost the producer&apos;s state, or that a batch is missing.</source>
+        <translation>Leader 会拒绝序列号乱序的批次。日志中序列号不连续，说明 Leader 曾丢失该生产者的状态，或有批次缺失。</translation>
+    </message>
+    <message>
+        <source>Previous sequence number</source>
+        <translation>前一个序列号</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sequence gap at offset {offset}: producer {producerId} jumps from {sequenceBefore} to {baseSequence} (%n batches affected). No offsets are missing.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处序列号不连续：生产者 {producerId} 从 {sequenceBefore} 跳到 {baseSequence}（共涉及 %n 个批次）。没有偏移量缺失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The leader had lost or expired the producer&apos;s state.</source>
+        <translation>Leader 上该生产者的状态已丢失或过期。</translation>
+    </message>
+    <message>
+        <source>Compare the partition with another replica.</source>
+        <translation>将该分区与其他副本比较。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing records before offset {offset}: producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across an offset gap (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 之前有记录缺失：生产者 {producerId} 的序列号从 {sequenceBefore} 跳到 {baseSequence}，其间的偏移量也不连续（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A batch or segment was lost.</source>
+        <translation>有批次或日志段丢失。</translation>
+    </message>
+    <message>
+        <source>Duplicate batch</source>
+        <translation>重复的批次</translation>
+    </message>
+    <message>
+        <source>Two batches of one producer have the same sequence numbers, so a retry was not deduplicated. Consumers read the records twice.</source>
+        <translation>同一生产者的两个批次序列号相同，说明重试未被去重。消费者会读到这些记录两次。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Duplicate batch at offset {offset}: producer {producerId} already wrote sequences {baseSequence} to {lastSequence} (%n batches affected). Consumers read these records twice.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次重复：生产者 {producerId} 已写入过序列号 {baseSequence} 至 {lastSequence}（共涉及 %n 个批次）。消费者会读到这些记录两次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The producer retried after the leader had lost its producer state.</source>
+        <translation>Leader 丢失生产者状态后，生产者进行了重试。</translation>
+    </message>
+    <message>
+        <source>Deduplicate the records in the consuming application.</source>
+        <translation>在消费端应用中对记录去重。</translation>
+    </message>
+    <message>
+        <source>Producer epoch decreases</source>
+        <translation>生产者 Epoch 回退</translation>
+    </message>
+    <message>
+        <source>A lower epoch belongs to a fenced producer instance. Log recovery can fail on it up to Kafka 2.4; later versions log a warning.</source>
+        <translation>较小的 Epoch 属于已被隔离的生产者实例。Kafka 2.4 及更早版本的日志恢复可能因此失败，之后的版本只记录警告。</translation>
+    </message>
+    <message>
+        <source>Previous producer epoch</source>
+        <translation>之前的生产者 Epoch</translation>
+    </message>
+    <message numerus="yes">
+        <source>The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} at offset {offset} (%n batches affected).</source>
+        <translation>
+            <numerusform>生产者 {producerId} 的 Epoch 在偏移量 {offset} 处从 {producerEpochBefore} 回退到 {producerEpoch}（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction coordinator bug, or mixed files from two replicas.</source>
+        <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting it, because its log recovery can fail here.</source>
+        <translation>Kafka 2.5 及以上版本无需处理。更早版本的日志恢复可能在此失败，请先升级再启动。</translation>
+    </message>
+    <message>
+        <source>Missing sequence number</source>
+        <translation>缺少序列号</translation>
+    </message>
+    <message>
+        <source>A batch with a producer ID has a sequence number, except for transaction markers and offset commits. Without one the broker cannot deduplicate retries.</source>
+        <translation>除事务标记和偏移量提交外，带生产者 ID 的批次都有序列号。没有序列号，Broker 就无法对重试去重。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} has producer ID {producerId} but no sequence number (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次有生产者 ID {producerId}，但没有序列号（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Transactional batch without a producer ID</source>
+        <translation>事务批次缺少生产者 ID</translation>
+    </message>
+    <message>
+        <source>No transaction marker can commit or abort a batch that has no producer ID. A broker rejects such a batch from a client.</source>
+        <translation>没有生产者 ID 的批次无法由任何事务标记提交或中止。Broker 会拒绝客户端发来的此类批次。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} is transactional but has no producer ID (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次是事务批次，但没有生产者 ID（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Non-transactional batch inside a transaction</source>
+        <translation>事务中出现非事务批次</translation>
+    </message>
+    <message>
+        <source>A producer with an open transaction may only write transactional batches. Startup fails if the broker replays this batch to rebuild producer state.</source>
+        <translation>有未结束事务的生产者只能写入事务批次。若 Broker 为重建生产者状态而重放该批次，启动会失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from offset {firstOffset} (%n batches affected). Log recovery of this segment would fail.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处是非事务批次：生产者 {producerId} 有始于偏移量 {firstOffset} 的未结束事务（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Two producers with the same ID, or mixed files from two replicas.</source>
+        <translation>两个生产者使用了同一 ID，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Replicate the partition again from a healthy replica. If there is none, remove the batch.</source>
+        <translation>从健康的副本重新复制该分区；若没有健康副本，则移除该批次。</translation>
+    </message>
+    <message>
+        <source>Started at</source>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>Blocked offsets</source>
+        <translation>被阻塞的偏移量数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n producers affected); read_committed consumers stop at offset {lastStableOffset}.</source>
+        <translation>
+            <numerusform>生产者 {producerId}（Epoch {producerEpoch}）的事务已持续 {age} 未结束（共涉及 %n 个生产者）；read_committed 消费者会停在偏移量 {lastStableOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A lost transaction marker, or a batch that arrived after its transaction had ended.</source>
+        <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
+    </message>
+    <message>
+        <source>Producer {producerId} (epoch {producerEpoch}) has an open transaction from offset {firstOffset}; read_committed consumers wait until it ends.</source>
+        <translation>生产者 {producerId}（Epoch {producerEpoch}）有始于偏移量 {firstOffset} 的未结束事务；read_committed 消费者会等待其结束。</translation>
+    </message>
+    <message>
+        <source>Transaction marker without records</source>
+        <translation>没有对应记录的事务标记</translation>
+    </message>
+    <message>
+        <source>A marker has no effect if its producer has no open transaction in the partition. Coordinators resend markers, and a transaction need not write to every partition that it added.</source>
+        <translation>若生产者在该分区没有未结束的事务，事务标记不起作用。协调器会重发标记，事务也不一定向加入的每个分区写入数据。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: the transaction marker of producer {producerId} at offset {offset} ends no open transaction (first of %n such markers).</source>
+        <translation>
+            <numerusform>正常：生产者 {producerId} 在偏移量 {offset} 处的事务标记没有对应的未结束事务（共 %n 个此类标记）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A retry, an empty transaction, or records removed by log compaction or retention.</source>
+        <translation>重试、空事务，或记录已被日志压实或保留策略删除。</translation>
+    </message>
+    <message>
+        <source>Invalid transaction marker</source>
+        <translation>无效的事务标记</translation>
+    </message>
+    <message>
+        <source>A control batch has a valid CRC but is neither COMMIT nor ABORT. Log recovery can truncate everything after it, and startup fails whenever the batch is replayed.</source>
+        <translation>控制批次的 CRC 正确，但既不是 COMMIT 也不是 ABORT。日志恢复可能截断其后的全部数据，且每次重放该批次都会导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid transaction marker at offset {offset}: the control batch of producer {producerId} is neither COMMIT nor ABORT (%n batches affected). Log recovery of this segment would fail.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的事务标记无效：生产者 {producerId} 的控制批次既不是 COMMIT 也不是 ABORT（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove the batch before the broker starts.</source>
+        <translation>在 Broker 启动前移除该批次。</translation>
+    </message>
+    <message>
+        <source>The transaction marker, so the transaction stays open.</source>
+        <translation>该事务标记；事务将因此保持未结束状态。</translation>
+    </message>
+    <message>
+        <source>A control batch holds one transaction marker. Log compaction can leave it empty, which is normal. If it has several records, only the first counts.</source>
+        <translation>控制批次包含一个事务标记。日志压实可能使其变空，这是正常的；若有多条记录，只有第一条有效。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The control batch at offset {offset} has {recordsCount} records instead of 1 (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的控制批次有 {recordsCount} 条记录，应为 1 条（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker uses the first record as the transaction marker.</source>
+        <translation>Broker 把第一条记录用作事务标记。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: the control batch at offset {offset} is empty (first of %n such batches). Log compaction removed its transaction marker.</source>
+        <translation>
+            <numerusform>正常：偏移量 {offset} 处的控制批次为空（共 %n 个此类批次）。日志压实已移除其事务标记。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction keeps the batch header to preserve the producer&apos;s epoch.</source>
+        <translation>日志压实保留批次头，以保存生产者的 Epoch。</translation>
+    </message>
+    <message>
+        <source>Too many producers to check</source>
+        <translation>生产者过多，无法检查</translation>
+    </message>
+    <message>
+        <source>Seglens tracks a limited number of producers to bound its memory use. Beyond that limit, transactions and producer snapshots are not fully checked.</source>
+        <translation>为限制内存占用，Seglens 只跟踪有限数量的生产者。超出上限后，事务和生产者快照不会得到完整检查。</translation>
+    </message>
+    <message>
+        <source>The log has more than {limit} producers. Transactions and producer snapshots were not fully checked from offset {from}.</source>
+        <translation>日志中的生产者超过 {limit} 个。自偏移量 {from} 起，事务和生产者快照未得到完整检查。</translation>
+    </message>
+    <message>
+        <source>Applications create many short-lived producers.</source>
+        <translation>应用创建了大量短生命周期的生产者。</translation>
+    </message>
+    <message>
+        <source>The broker keeps each producer&apos;s state in memory until it expires.</source>
+        <translation>Broker 会把每个生产者的状态保存在内存中，直到其过期。</translation>
+    </message>
+    <message>
+        <source>Rebuild the producer snapshot from the log.</source>
+        <translation>根据日志重建生产者快照。</translation>
+    </message>
+    <message>
+        <source>Corrupt producer snapshot</source>
+        <translation>生产者快照损坏</translation>
+    </message>
+    <message>
+        <source>The broker cannot load producer state from a corrupt snapshot. It falls back to an older one and has to replay more of the log.</source>
+        <translation>Broker 无法从损坏的快照加载生产者状态，只能改用更早的快照并重放更多日志。</translation>
+    </message>
+    <message>
+        <source>Corrupt producer snapshot: {file} fails its CRC check (stored {storedCrc}, computed {computedCrc}).</source>
+        <translation>生产者快照损坏：{file} 未通过 CRC 校验（存储值 {storedCrc}，计算值 {computedCrc}）。</translation>
+    </message>
+    <message>
+        <source>Disk corruption or a power failure. Before Kafka 2.8, snapshots were not flushed to disk.</source>
+        <translation>磁盘数据损坏或断电。Kafka 2.8 之前的版本不会将快照刷盘。</translation>
+    </message>
+    <message>
+        <source>The broker deletes a corrupt snapshot when it tries to load it.</source>
+        <translation>Broker 在尝试加载损坏的快照时会将其删除。</translation>
+    </message>
+    <message>
+        <source>Incomplete producer snapshot: {file} has {fileSize}; the minimum is {minimum}.</source>
+        <translation>生产者快照不完整：{file} 只有 {fileSize}，至少应有 {minimum}。</translation>
+    </message>
+    <message>
+        <source>Corrupt producer snapshot: {file} has version {version} instead of 1.</source>
+        <translation>生产者快照损坏：{file} 的版本为 {version}，应为 1。</translation>
+    </message>
+    <message>
+        <source>Corrupt producer snapshot: {file} has an entry count of {declared}, which does not match its size of {fileSize}.</source>
+        <translation>生产者快照损坏：{file} 的条目数为 {declared}，与其大小 {fileSize} 不符。</translation>
+    </message>
+    <message>
+        <source>Producer snapshot beyond the log end offset</source>
+        <translation>生产者快照超出日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>The broker discards snapshots beyond the log end offset. Such a snapshot shows that the log used to be longer.</source>
+        <translation>Broker 会丢弃超出日志末端偏移量的快照。这样的快照说明日志曾经更长。</translation>
+    </message>
+    <message>
+        <source>Producer snapshot {file} is beyond log end offset {logEnd}, so the log used to be longer.</source>
+        <translation>生产者快照 {file} 超出日志末端偏移量 {logEnd}，说明日志曾经更长。</translation>
+    </message>
+    <message>
+        <source>The log was truncated, or its last segment was lost.</source>
+        <translation>日志被截断，或最后一个日志段丢失。</translation>
+    </message>
+    <message>
+        <source>Obsolete producer snapshot</source>
+        <translation>已过时的生产者快照</translation>
+    </message>
+    <message>
+        <source>Normal: producer snapshot {file} is at or below log start offset {startOffset} and is no longer needed.</source>
+        <translation>正常：生产者快照 {file} 不大于日志起始偏移量 {startOffset}，已不再需要。</translation>
+    </message>
+    <message>
+        <source>Retention or a DeleteRecords request advanced the log start offset.</source>
+        <translation>保留策略或 DeleteRecords 请求推进了日志起始偏移量。</translation>
+    </message>
+    <message>
+        <source>Producer snapshot without a segment</source>
+        <translation>没有对应日志段的生产者快照</translation>
+    </message>
+    <message>
+        <source>A clean shutdown writes a snapshot at the log end offset, and the log later grows past it. Kafka 2.8 and later delete such snapshots at startup.</source>
+        <translation>正常关闭会在日志末端偏移量处写入快照，之后日志继续增长。Kafka 2.8 及以上版本会在启动时删除这类快照。</translation>
+    </message>
+    <message>
+        <source>Normal: producer snapshot {file} matches no segment and is no longer needed.</source>
+        <translation>正常：生产者快照 {file} 没有对应的日志段，已不再需要。</translation>
+    </message>
+    <message>
+        <source>An earlier clean shutdown.</source>
+        <translation>之前的一次正常关闭。</translation>
+    </message>
+    <message>
+        <source>Missing producer snapshot</source>
+        <translation>缺少生产者快照</translation>
+    </message>
+    <message>
+        <source>Kafka 2.8 and later keep a producer snapshot at each segment&apos;s base offset. Without it log recovery replays more of the log, and tiered storage uploads can fail.</source>
+        <translation>Kafka 2.8 及以上版本在每个日志段的起始偏移量处保留一个生产者快照。缺少快照时，日志恢复需重放更多日志，分层存储上传也可能失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing producer snapshot: segment {segment} has none, although an earlier segment does (%n segments affected).</source>
+        <translation>
+            <numerusform>缺少生产者快照：日志段 {segment} 没有快照，而更早的日志段有（共涉及 %n 个日志段）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An upgrade from a Kafka version before 2.8, or a deleted file.</source>
+        <translation>从 Kafka 2.8 之前的版本升级，或文件被删除。</translation>
+    </message>
+    <message>
+        <source>Rebuilding producer state can take longer, and tiered storage uploads can fail.</source>
+        <translation>重建生产者状态可能更慢，分层存储上传可能失败。</translation>
+    </message>
+    <message>
+        <source>Optionally, rebuild the producer snapshots from the log.</source>
+        <translation>可根据日志重建生产者快照（非必需）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: %n segments, starting with segment {segment}, have no producer snapshot. Kafka versions before 2.8 kept only the newest snapshots.</source>
+        <translation>
+            <numerusform>正常：自日志段 {segment} 起有 %n 个日志段没有生产者快照。Kafka 2.8 之前的版本只保留最新的几个快照。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No producer snapshot after a clean shutdown</source>
+        <translation>正常关闭后没有生产者快照</translation>
+    </message>
+    <message>
+        <source>After a clean shutdown the broker restores producer state from snapshots. If there are none, it assumes that the log has no producers.</source>
+        <translation>正常关闭后，Broker 从快照恢复生产者状态。若没有任何快照，它会认为日志中没有生产者。</translation>
+    </message>
+    <message>
+        <source>No usable producer snapshot after a clean shutdown. Producer state would be lost (producers: {producers}, open transactions: {openTransactions}).</source>
+        <translation>正常关闭后没有可用的生产者快照，生产者状态将会丢失（生产者：{producers}，未结束的事务：{openTransactions}）。</translation>
+    </message>
+    <message>
+        <source>The snapshots were deleted or not copied.</source>
+        <translation>快照被删除或未被复制。</translation>
+    </message>
+    <message>
+        <source>Without producer state the broker can accept duplicates and no longer tracks open transactions.</source>
+        <translation>没有生产者状态，Broker 可能接受重复数据，也不再跟踪未结束的事务。</translation>
+    </message>
+    <message>
+        <source>Rebuild the snapshot at the log end offset, or force log recovery at the next startup.</source>
+        <translation>重建日志末端偏移量处的快照，或在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Producer snapshot does not match the log</source>
+        <translation>生产者快照与日志不一致</translation>
+    </message>
+    <message>
+        <source>The broker loads a snapshot without comparing it with the log. Wrong producer state breaks the checks of sequence numbers and epochs.</source>
+        <translation>Broker 加载快照时不会与日志核对。错误的生产者状态会使序列号和 Epoch 校验失效。</translation>
+    </message>
+    <message>
+        <source>Producer epoch in the log</source>
+        <translation>日志中的生产者 Epoch</translation>
+    </message>
+    <message>
+        <source>Last sequence number in the log</source>
+        <translation>日志中的最后序列号</translation>
+    </message>
+    <message>
+        <source>Last offset in the log</source>
+        <translation>日志中的最后偏移量</translation>
+    </message>
+    <message>
+        <source>Open transaction in the log</source>
+        <translation>日志中未结束的事务</translation>
+    </message>
+    <message>
+        <source>Coordinator epoch in the log</source>
+        <translation>日志中的协调器 Epoch</translation>
+    </message>
+    <message>
+        <source>Timestamp in the log</source>
+        <translation>日志中的时间戳</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer snapshot {file} does not match the log for producer {producerId} (%n producers affected).</source>
+        <translation>
+            <numerusform>生产者快照 {file} 中生产者 {producerId} 的状态与日志不一致（共涉及 %n 个生产者）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mixed files from two replicas, or a broker bug.</source>
+        <translation>混用了两个副本的文件，或 Broker 的缺陷。</translation>
+    </message>
+    <message>
+        <source>If the broker loads this snapshot, it can reject valid batches or accept duplicates.</source>
+        <translation>若 Broker 加载此快照，可能拒绝有效批次或接受重复数据。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer snapshot {file} lacks producer {producerId}, which wrote up to offset {lastOffset} (%n producers affected).</source>
+        <translation>
+            <numerusform>生产者快照 {file} 缺少生产者 {producerId}，该生产者已写入到偏移量 {lastOffset}（共涉及 %n 个生产者）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer snapshot {file} lists producer {producerId}, which is not in the log up to that offset (%n producers affected).</source>
+        <translation>
+            <numerusform>生产者快照 {file} 列有生产者 {producerId}，但该偏移量之前的日志中没有此生产者（共涉及 %n 个生产者）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stale open transaction in a producer snapshot</source>
+        <translation>生产者快照中残留未结束的事务</translation>
+    </message>
+    <message>
+        <source>A snapshot lists a transaction as open, but it has ended or started below the log start offset. The broker trusts the snapshot, so the last stable offset does not advance.</source>
+        <translation>快照将某事务列为未结束，但它已经结束，或始于日志起始偏移量之前。Broker 信任快照，因此最后稳定偏移量不再推进。</translation>
+    </message>
+    <message>
+        <source>Offset of the transaction marker</source>
+        <translation>事务标记的偏移量</translation>
+    </message>
+    <message>
+        <source>Snapshot entry</source>
+        <translation>快照条目</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale open transaction in {file}: producer {producerId} (epoch {producerEpoch}) started it at offset {firstOffset}, below log start offset {logStart} (%n producers affected).</source>
+        <translation>
+            <numerusform>{file} 中残留未结束的事务：生产者 {producerId}（Epoch {producerEpoch}）的事务始于偏移量 {firstOffset}，小于日志起始偏移量 {logStart}（共涉及 %n 个生产者）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bug in an old Kafka version, or retention deleted the records of a hanging transaction.</source>
+        <translation>旧版 Kafka 的缺陷，或保留策略删除了悬挂事务的记录。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers and log compaction stop at the log start offset.</source>
+        <translation>read_committed 消费者和日志压实会停在日志起始偏移量处。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale open transaction in {file}: producer {producerId} started it at offset {firstOffset}, but has a transaction marker at offset {markerOffset} (%n producers affected).</source>
+        <translation>
+            <numerusform>{file} 中残留未结束的事务：生产者 {producerId} 的事务始于偏移量 {firstOffset}，但偏移量 {markerOffset} 处已有其事务标记（共涉及 %n 个生产者）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the broker loads this snapshot, read_committed consumers can stop at offset {firstOffset}.</source>
+        <translation>若 Broker 加载此快照，read_committed 消费者可能停在偏移量 {firstOffset}。</translation>
+    </message>
+    <message>
+        <source>Invalid producer snapshot name</source>
+        <translation>生产者快照的文件名无效</translation>
+    </message>
+    <message>
+        <source>The broker parses the name of every .snapshot file as an offset. Startup fails if it is not a number.</source>
+        <translation>Broker 会把每个 .snapshot 文件的名称解析为偏移量。若不是数字，启动失败。</translation>
+    </message>
+    <message>
+        <source>{file} is not a valid producer snapshot name (expected OFFSET.snapshot).</source>
+        <translation>{file} 不是有效的生产者快照文件名（应为 OFFSET.snapshot）。</translation>
+    </message>
+    <message>
+        <source>A file was copied or renamed inside the partition directory.</source>
+        <translation>在分区目录内复制或重命名了文件。</translation>
+    </message>
+    <message>
+        <source>Move the file out of the partition directory.</source>
+        <translation>将该文件移出分区目录。</translation>
+    </message>
+    <message>
+        <source>Timestamp in the entry</source>
+        <translation>索引项中的时间戳</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use the index without validating it and can return wrong offsets.</source>
+        <translation>按时间戳查找时直接使用该索引，不做校验，可能返回错误的偏移量。</translation>
+    </message>
+    <message>
+        <source>Retention and timestamp lookups use the modification time of the .log file as the segment&apos;s largest timestamp.</source>
+        <translation>保留策略和按时间戳查找会把 .log 文件的修改时间当作该日志段的最大时间戳。</translation>
+    </message>
+    <message>
+        <source>A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or mixed files from two replicas.</source>
+        <translation>Kafka 4.0.1 和 4.1.0 已修复的竞态条件（KAFKA-19407），或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Timestamp lookups can skip the segment.</source>
+        <translation>日志段 {segment} 的时间索引以零结尾，Broker 会将其读作 1970 年。按时间戳查找可能跳过该日志段。</translation>
+    </message>
+    <message>
+        <source>The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
+        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
+    </message>
+    <message>
+        <source>The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
+        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}（默认值）。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Retention can delete the segment at its next check.</source>
+        <translation>日志段 {segment} 的时间索引以零结尾，Broker 会将其读作 1970 年。保留策略可能在下次检查时删除该日志段。</translation>
+    </message>
+    <message>
+        <source>Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.</source>
+        <translation>若不重建索引，该日志段一旦成为最旧的日志段就会被保留策略删除。</translation>
+    </message>
+    <message>
+        <source>Retention counts the segment&apos;s age from {entryTimestamp} and can delete it too early.</source>
+        <translation>保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能过早将其删除。</translation>
+    </message>
+    <message>
+        <source>Time-based retention counts the segment&apos;s age from {entryTimestamp}, so it can keep this and all later segments too long.</source>
+        <translation>基于时间的保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能使它及之后的所有日志段保留过久。</translation>
+    </message>
+    <message>
+        <source>Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.</source>
+        <translation>时间索引有误：它止于 {entryTimestamp}，但日志段 {segment} 的有效批次都没有时间戳。</translation>
+    </message>
+    <message>
+        <source>Outside log recovery the broker replaces a missing .timeindex with an empty file. Retention then uses the modification time of the .log file, which copying can change.</source>
+        <translation>若不执行日志恢复，Broker 只会用空文件代替缺失的 .timeindex。此后保留策略依据 .log 文件的修改时间，而复制可能改变该时间。</translation>
+    </message>
+    <message>
+        <source>Missing time index: segment {segment} has no .timeindex file, although it has a record from {maxTimestamp}.</source>
+        <translation>缺少时间索引：日志段 {segment} 有 {maxTimestamp} 的记录，却没有 .timeindex 文件。</translation>
+    </message>
+    <message>
+        <source>Index files were deleted or not copied.</source>
+        <translation>索引文件被删除或未被复制。</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log, preserving the modification time of the .log file.</source>
+        <translation>根据日志重建索引，并保持 .log 文件的修改时间不变。</translation>
+    </message>
+    <message>
+        <source>Normal: the empty active segment {segment} has no .timeindex file.</source>
+        <translation>正常：空的活跃段 {segment} 没有 .timeindex 文件。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.</source>
+        <translation>正常：日志段 {segment} 没有 .timeindex 文件，其中也未发现时间戳。</translation>
+    </message>
+    <message>
+        <source>The segment predates Kafka 0.10.1, or its empty time index was not copied.</source>
+        <translation>该日志段写于 Kafka 0.10.1 之前，或其空的时间索引未被复制。</translation>
+    </message>
+    <message>
+        <source>Empty time index</source>
+        <translation>时间索引为空</translation>
+    </message>
+    <message>
+        <source>A rolled segment&apos;s time index ends with its largest timestamp. If the index is empty, retention uses the modification time of the .log file instead.</source>
+        <translation>已滚动日志段的时间索引以其最大时间戳结尾。若索引为空，保留策略会改用 .log 文件的修改时间。</translation>
+    </message>
+    <message>
+        <source>Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.</source>
+        <translation>时间索引为空：日志段 {segment} 的时间戳最大为 {maxTimestamp}，却没有索引项。</translation>
+    </message>
+    <message>
+        <source>The broker recreated a missing .timeindex as an empty file.</source>
+        <translation>Broker 把缺失的 .timeindex 重新创建成了空文件。</translation>
+    </message>
+    <message>
+        <source>Incomplete time index</source>
+        <translation>时间索引不完整</translation>
+    </message>
+    <message>
+        <source>Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, so the last entry, which retention relies on, may be missing.</source>
+        <translation>时间索引的每项为 12 字节。末尾有多余字节说明写入被中断，保留策略所依据的最后一项可能缺失。</translation>
+    </message>
+    <message>
+        <source>Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.</source>
+        <translation>日志段 {segment} 的时间索引不完整：大小为 {fileSize}，不是 12 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>A full disk or an interrupted copy.</source>
+        <translation>磁盘已满或复制被中断。</translation>
+    </message>
+    <message>
+        <source>Preallocated time index of the active segment</source>
+        <translation>活跃段的预分配时间索引</translation>
+    </message>
+    <message>
+        <source>The active segment&apos;s time index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker dates the segment to 1970 and retention can delete it.</source>
+        <translation>活跃段的时间索引以零预分配，并在正常关闭时裁剪。若存在正常关闭文件而这些零仍在，Broker 会认为该日志段属于 1970 年，保留策略可能将其删除。</translation>
+    </message>
+    <message>
+        <source>Rebuild the index and force log recovery at the next startup.</source>
+        <translation>重建索引，并在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
+        <translation>正常：活跃段的时间索引是预分配的（{indexSize}），以零结尾。</translation>
+    </message>
+    <message>
+        <source>The broker takes a segment&apos;s largest timestamp from its last time index entry. Zeros mean 1970, so time-based retention treats the segment as expired, however new its records are.</source>
+        <translation>Broker 从时间索引的最后一项获取日志段的最大时间戳。零表示 1970 年，因此无论记录多新，基于时间的保留策略都会认为该日志段已过期。</translation>
+    </message>
+    <message>
+        <source>A manually created clean shutdown file, an interrupted segment swap, or a crash after the recovery point had passed the segment.</source>
+        <translation>手动创建了正常关闭文件、日志段替换被中断，或在恢复点越过该日志段后发生崩溃。</translation>
+    </message>
+    <message>
+        <source>Time index ends before its first timestamp</source>
+        <translation>时间索引末项早于首项</translation>
+    </message>
+    <message>
+        <source>Timestamps in a time index must increase. Retention and timestamp lookups treat the last one as the segment&apos;s largest.</source>
+        <translation>时间索引中的时间戳必须递增。保留策略和按时间戳查找都把最后一个当作日志段的最大时间戳。</translation>
+    </message>
+    <message>
+        <source>Corrupt time index in segment {segment}: its last timestamp, {entryTimestamp}, is earlier than its first, {firstTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引损坏：最后一个时间戳 {entryTimestamp} 早于第一个时间戳 {firstTimestamp}。</translation>
+    </message>
+    <message>
+        <source>Timestamps out of order in the time index</source>
+        <translation>时间索引中的时间戳乱序</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return wrong offsets.</source>
+        <translation>按时间戳查找使用二分查找，要求时间戳递增，否则可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: timestamp {entryTimestamp} is out of order (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>时间索引损坏：时间戳 {entryTimestamp} 乱序（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Offsets out of order in the time index</source>
+        <translation>时间索引中的偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offsets in a time index must not decrease. Appends to the active segment can fail if the offset of its last entry is too high.</source>
+        <translation>时间索引中的偏移量不得减小。若活跃段最后一项的偏移量过大，追加可能失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>时间索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The last entry is beyond the log end offset, so appends and replication can fail.</source>
+        <translation>最后一个索引项超出了日志末端偏移量，追加和复制可能失败。</translation>
+    </message>
+    <message>
+        <source>Time index entry below the base offset</source>
+        <translation>时间索引项小于起始偏移量</translation>
+    </message>
+    <message>
+        <source>A segment has no offsets below its base offset. Timestamp lookups that use such an entry can return wrong offsets.</source>
+        <translation>日志段中不存在小于起始偏移量的偏移量。用到这类索引项的时间戳查找可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: offset {entryOffset} is below base offset {segment} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>时间索引损坏：偏移量 {entryOffset} 小于起始偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Time index refers to a missing offset</source>
+        <translation>时间索引指向不存在的偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry records the offset at which a timestamp was first reached. If no batch contains that offset, the index is from another version of the segment.</source>
+        <translation>每个索引项记录首次达到某时间戳时的偏移量。若没有批次包含该偏移量，说明索引属于该日志段的另一个版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale time index: offset {entryOffset} is not in segment {segment} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>时间索引已过时：偏移量 {entryOffset} 不在日志段 {segment} 中（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The index predates a truncation or log compaction.</source>
+        <translation>该索引生成于截断或日志压实之前。</translation>
+    </message>
+    <message>
+        <source>Time index does not match the log</source>
+        <translation>时间索引与日志不一致</translation>
+    </message>
+    <message>
+        <source>Each entry holds the largest timestamp so far and an offset in the batch that reached it. If the log disagrees, timestamp lookups can return wrong offsets.</source>
+        <translation>每个索引项记录到目前为止的最大时间戳，以及达到该时间戳的批次中的偏移量。若与日志不一致，按时间戳查找可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}; %n entries affected). The largest timestamp up to that batch is {logTimestamp}.</source>
+        <translation>
+            <numerusform>时间索引不匹配：{entryTimestamp} 与偏移量 {entryOffset} 不对应（索引项 {entry}，共 %n 项异常）。截至该批次的最大时间戳为 {logTimestamp}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or an edited log.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或日志被修改过。</translation>
+    </message>
+    <message>
+        <source>Time index ends too early</source>
+        <translation>时间索引末项过早</translation>
+    </message>
+    <message>
+        <source>Time-based retention uses a rolled segment&apos;s last time index entry. If that is older than the newest record, the segment can be deleted too early.</source>
+        <translation>基于时间的保留策略依据已滚动日志段的最后一个时间索引项。若它早于最新的记录，日志段可能被过早删除。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends too early: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引末项过早：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>The last entry was lost in a crash, or the index is older than the log.</source>
+        <translation>最后一个索引项在崩溃中丢失，或索引比日志旧。</translation>
+    </message>
+    <message>
+        <source>Time index ends too late</source>
+        <translation>时间索引末项过晚</translation>
+    </message>
+    <message>
+        <source>Time-based retention uses a segment&apos;s last time index entry. If that is newer than every record, this and all later segments can be kept too long.</source>
+        <translation>基于时间的保留策略依据日志段的最后一个时间索引项。若它晚于所有记录，该日志段及之后的所有日志段都可能保留过久。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends too late: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引末项过晚：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>The log was truncated without its index, or the index is corrupt.</source>
+        <translation>日志被截断而索引没有，或索引已损坏。</translation>
+    </message>
+    <message>
+        <source>Rebuild the transaction index from the log.</source>
+        <translation>根据日志重建事务索引。</translation>
+    </message>
+    <message>
+        <source>The broker uses the index to tell read_committed consumers which records to skip, without comparing it with the log.</source>
+        <translation>Broker 依据该索引告知 read_committed 消费者应跳过哪些记录，不会与日志核对。</translation>
+    </message>
+    <message>
+        <source>Incomplete transaction index</source>
+        <translation>事务索引不完整</translation>
+    </message>
+    <message>
+        <source>Transaction index entries are 34 bytes long. An incomplete entry hides an aborted transaction from consumers and misaligns any entries appended after it.</source>
+        <translation>事务索引的每项为 34 字节。不完整的索引项会使消费者无从得知某个已中止的事务，并使之后追加的索引项错位。</translation>
+    </message>
+    <message>
+        <source>Incomplete transaction index in segment {segment}: its size, {fileSize}, is not a multiple of 34.</source>
+        <translation>日志段 {segment} 的事务索引不完整：大小为 {fileSize}，不是 34 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>The broker appends the next aborted transaction after the trailing bytes, so all new entries are misread.</source>
+        <translation>Broker 会把下一个已中止的事务追加在多余字节之后，导致所有新索引项被错误解析。</translation>
+    </message>
+    <message>
+        <source>Unknown transaction index version</source>
+        <translation>未知的事务索引版本</translation>
+    </message>
+    <message>
+        <source>Every entry must have version 0. The broker reads all entries at startup, and another version can make startup fail.</source>
+        <translation>每个索引项的版本都必须为 0。Broker 启动时会读取所有索引项，其他版本可能导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: version {version} instead of 0 (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：版本为 {version}，应为 0（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk corruption, or entries appended after an incomplete entry.</source>
+        <translation>磁盘数据损坏，或在不完整的索引项之后追加了索引项。</translation>
+    </message>
+    <message>
+        <source>Transaction index entry below the base offset</source>
+        <translation>事务索引项小于起始偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry refers to an ABORT marker in its own segment. An entry below the base offset triggers log recovery of the segment, which also deletes later producer snapshots.</source>
+        <translation>每个索引项对应本日志段中的一个 ABORT 标记。小于起始偏移量的索引项会触发该日志段的日志恢复，并删除之后的生产者快照。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index: last offset {lastOffset} is below base offset {segment} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>事务索引损坏：最后偏移量 {lastOffset} 小于起始偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Entries are sorted by the offset of their ABORT marker. An entry that is out of order is wrong or duplicated.</source>
+        <translation>索引项按 ABORT 标记的偏移量排序。乱序的索引项要么有误，要么重复。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: last offset {offsetAfter} follows last offset {offsetBefore} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：最后偏移量 {offsetAfter} 出现在最后偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Interrupted log recovery, or disk corruption.</source>
+        <translation>日志恢复被中断，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Invalid offset range in the transaction index</source>
+        <translation>事务索引中的偏移量范围无效</translation>
+    </message>
+    <message>
+        <source>A transaction cannot start after its ABORT marker. With such an entry, read_committed consumers can see aborted records.</source>
+        <translation>事务不可能在其 ABORT 标记之后才开始。存在这样的索引项时，read_committed 消费者可能读到已中止的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: first offset {firstOffset} is above last offset {lastOffset} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：第一个偏移量 {firstOffset} 大于最后偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Transaction index does not match the log</source>
+        <translation>事务索引与日志不一致</translation>
+    </message>
+    <message>
+        <source>read_committed consumers skip the records that the transaction index lists as aborted. A wrong entry can make them skip committed records.</source>
+        <translation>read_committed 消费者会跳过事务索引列为已中止的记录。错误的索引项可能使其跳过已提交的记录。</translation>
+    </message>
+    <message>
+        <source>First offset according to the log</source>
+        <translation>根据日志得出的第一个偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} (entry {entry}; %n entries affected). read_committed consumers can skip committed records.</source>
+        <translation>
+            <numerusform>事务索引有误：生产者 {producerId} 在偏移量 {lastOffset} 处没有 ABORT 标记（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The index predates a truncation or belongs to another log.</source>
+        <translation>该索引生成于截断之前，或属于其他日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: an aborted transaction starts at offset {expectedFirstOffset}, not {firstOffset} (entry {entry}; %n entries affected). read_committed consumers can skip committed records.</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {expectedFirstOffset}，而非 {firstOffset}（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Aborted transaction missing from the index</source>
+        <translation>索引中缺少已中止的事务</translation>
+    </message>
+    <message>
+        <source>Consumers learn about aborted transactions only from the transaction index. They read a transaction that is missing there as committed, without any error.</source>
+        <translation>消费者只能通过事务索引得知已中止的事务。索引中缺少的事务会被当作已提交读取，且不会报错。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The transaction index of segment {segment} lacks %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引缺少 %n 个已中止的事务（首个：生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction.</source>
+        <translation>.txnindex 文件被删除、未被复制，或被日志压实错误地重写。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing transaction index: segment {segment} has %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>缺少事务索引：日志段 {segment} 有 %n 个已中止的事务（首个：生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset} (%n entries affected). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {firstOffset}，而非 {indexedOffset}（共 %n 项异常）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Wrong last stable offset in the transaction index</source>
+        <translation>事务索引中的最后稳定偏移量有误</translation>
+    </message>
+    <message>
+        <source>An entry&apos;s last stable offset tells the broker when to stop searching for aborted transactions. If it is too high, some can be missed; if it is too low, the search only takes longer.</source>
+        <translation>Broker 根据索引项的最后稳定偏移量决定何时停止查找已中止的事务。该值过大可能漏掉事务；过小只会使查找变慢。</translation>
+    </message>
+    <message>
+        <source>Last stable offset according to the log</source>
+        <translation>根据日志得出的最后稳定偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} should be {expectedLastStableOffset} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引有误：最后稳定偏移量为 {lastStableOffset}，应为 {expectedLastStableOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bug in an old Kafka version, or disk corruption.</source>
+        <translation>旧版 Kafka 的缺陷，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Transaction index entry beyond the last offset</source>
+        <translation>事务索引项超出最后偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry refers to an ABORT marker in its own segment. An entry beyond the last offset is from another version of the segment.</source>
+        <translation>每个索引项对应本日志段中的一个 ABORT 标记。超出最后偏移量的索引项属于该日志段的另一个版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale transaction index: it refers to offset {lastOffset}, but segment {segment} has no offset above {segmentLastOffset} (entry {entry}; %n entries affected).</source>
+        <translation>
+            <numerusform>事务索引已过时：它指向偏移量 {lastOffset}，但日志段 {segment} 没有大于 {segmentLastOffset} 的偏移量（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A segment without aborted transactions needs no transaction index. An empty file is harmless.</source>
+        <translation>没有已中止事务的日志段不需要事务索引，空文件无害。</translation>
+    </message>
+    <message>
+        <source>Normal: the transaction index of segment {segment} is empty.</source>
+        <translation>正常：日志段 {segment} 的事务索引为空。</translation>
+    </message>
+    <message>
+        <source>Log recovery found no aborted transactions.</source>
+        <translation>日志恢复未发现已中止的事务。</translation>
+    </message>
+    <message>
+        <source>The broker does not need snapshots at or below the log start offset. It deletes them at startup.</source>
+        <translation>Broker 不需要小于或等于日志起始偏移量的快照，会在启动时将其删除。</translation>
     </message>
 </context>
 <context>

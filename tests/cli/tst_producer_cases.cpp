@@ -81,10 +81,8 @@ void TestProducerCases::hangingTransaction()
 void TestProducerCases::transactionOfDeletedRecords()
 {
     const Json finding = onlyFinding(check(written(test::transactionOfDeletedRecords())), "psnap-open-txn-stale");
-    QCOMPARE(sentence(finding),
-             QStringLiteral("The transaction of producer 4000 (epoch 3) is open in the producer snapshot "
-                            "00000000000000000009.snapshot alone: it began at offset 0, below the log start 5, so its "
-                            "records are gone."));
+    QCOMPARE(sentence(finding), QStringLiteral("Stale open transaction in 00000000000000000009.snapshot: producer 4000 "
+                                               "(epoch 3) started it at offset 0, below log start offset 5."));
     QCOMPARE(finding["repair"]["verb"], Json("rebuild-snapshots"));
 }
 
@@ -107,8 +105,8 @@ void TestProducerCases::abortedDataThatIsVisible()
 {
     const Json finding = onlyFinding(check(written(test::abortedDataThatIsVisible())), "xidx-missing-entry");
     QCOMPARE(sentence(finding),
-             QStringLiteral("Segment 0 has no .txnindex, but an aborted transaction of producer 4000, from offset 0 to "
-                            "7, ends in it: read_committed consumers see its records."));
+             QStringLiteral("Missing transaction index: segment 0 has 1 aborted transaction (producer 4000, offsets 0 "
+                            "to 7). read_committed consumers see aborted records."));
     QCOMPARE(finding["severity"], Json("wrong"));
 }
 
@@ -139,8 +137,8 @@ void TestProducerCases::emptyControlBatch()
     QCOMPARE(finding["harmless"], Json(true));
     QCOMPARE(finding["offset"], Json(2));
     QCOMPARE(sentence(finding),
-             QStringLiteral("Normal: the control batch at offset 2 has no record; compaction removed "
-                            "its end marker."));
+             QStringLiteral(
+                 "Normal: the control batch at offset 2 is empty. Log compaction removed its transaction marker."));
 }
 
 QTEST_APPLESS_MAIN(TestProducerCases)

@@ -7,193 +7,406 @@ namespace core {
 namespace {
 
 constexpr const char* kOffsetIndexSection = "health checks 1";
-constexpr const char* kOffsetIndexRebuild =
-    CORE_TEXT("core", "Rebuild the index from the log, as the broker's recovery does.");
-constexpr const char* kRebuildAndUnclean = CORE_TEXT(
-    "core", "Settle what the log lost first, then rebuild the index and let the next start be an unclean one.");
+
+constexpr FactSpec kIdxLogSize = {"logSize", FactKind::Size, CORE_TEXT("core", "Log size")};
+constexpr FactSpec kIdxFileSize = {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")};
+constexpr FactSpec kIdxEntry = {"entry", FactKind::Count, CORE_TEXT("core", "Index entry")};
+constexpr FactSpec kIdxEntryOffset = {"entryOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset in the entry")};
+constexpr FactSpec kIdxEntryPosition = {"entryPosition", FactKind::Byte, CORE_TEXT("core", "Position in the entry")};
+constexpr FactSpec kIdxBaseOffset = {"baseOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset")};
+constexpr FactSpec kIdxEntries = {"entries", FactKind::Count, CORE_TEXT("core", "Entries")};
+constexpr FactSpec kIdxZeroEntries = {"zeroEntries", FactKind::Count, CORE_TEXT("core", "Trailing zero entries")};
+constexpr FactSpec kIdxIndexSize = {"indexSize", FactKind::Size};
+constexpr FactSpec kIdxOffsetBefore = {"offsetBefore", FactKind::LogOffset, CORE_TEXT("core", "Previous offset")};
+constexpr FactSpec kIdxOffsetAfter = {"offsetAfter", FactKind::LogOffset, CORE_TEXT("core", "Following offset")};
+constexpr FactSpec kIdxPositionBefore = {"positionBefore", FactKind::Byte, CORE_TEXT("core", "Previous position")};
+constexpr FactSpec kIdxPositionAfter = {"positionAfter", FactKind::Byte, CORE_TEXT("core", "Following position")};
+constexpr FactSpec kIdxInterval = {"interval", FactKind::Count};
+constexpr FactSpec kIdxEntriesNeeded = {"entriesNeeded", FactKind::Count, CORE_TEXT("core", "Entries needed")};
+
+constexpr FixSpec kIdxRebuild = {RepairVerb::RebuildIndexes, true,
+                                 CORE_TEXT("core", "Rebuild the index from the log.")};
+constexpr FixSpec kIdxRebuildAndRecover = {
+    RepairVerb::RebuildIndexes, true,
+    CORE_TEXT(
+        "core",
+        "Check whether the log has lost records. Then rebuild the index and force log recovery at the next startup.")};
+constexpr const char* kIdxScans =
+    CORE_TEXT("core", "Fetches scan the segment from the beginning. They are slower but correct.");
+constexpr const char* kIdxTrusted = CORE_TEXT("core", "Fetches use the index without validating it.");
+constexpr const char* kIdxReusesOffsets = CORE_TEXT(
+    "core", "The log end offset falls back to {segment}, so the broker reuses this segment's offsets for new records.");
 
 const CheckRow kOffsetIndexRows[] = {
-    {{"idx-missing", Depth::Walk, CORE_TEXT("core", "Missing offset index"),
-      CORE_TEXT("core",
-                "Without an .index the broker reads and verifies the whole segment at its next start, which can "
-                "take hours for many segments. If the log has damage, that pass cuts it there and goes on."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "Index files were deleted by hand, the segment was copied without them, or the disk was full."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-orphan", Depth::Glance, CORE_TEXT("core", "Index without a log"),
-      CORE_TEXT("core",
-                "An index belongs to the .log of the same number. The broker deletes one that has no log, so it "
-                "is the last trace of a segment that is gone."),
-      kOffsetIndexSection},
-     CORE_TEXT("core",
-               "An interrupted deletion, a .log removed by hand, or a directory entry lost in a power failure."),
-     RepairVerb::Clean,
-     false,
-     CORE_TEXT("core", "Find out first where the .log went; then the index can be deleted."),
-     CORE_TEXT("core", "The last trace of the segment's name.")},
-    {{"idx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Offset index of an odd size"),
-      CORE_TEXT("core",
-                "An offset index consists of entries of 8 bytes. Surplus bytes mean that a write was cut off, so "
-                "the last entries may be missing or wrong too."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "A short write on a full disk, a copy that was cut off, or a file system repair."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-last-offset-below-base", Depth::Glance, CORE_TEXT("core", "Last index entry below the base offset"),
-      CORE_TEXT("core", "No record of a segment has an offset below the segment's base offset. With such a last entry "
-                        "the broker's search goes astray, and consumers miss records."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "Blocks of another file in the index, or an index that belongs to another segment."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-last-offset-not-above-base", Depth::Glance, CORE_TEXT("core", "Last index entry equals the base offset"),
-      CORE_TEXT("core",
-                "Only the first batch can hold the base offset, and the first batch is never indexed. Everything "
-                "before the byte that this entry names cannot be reached through the index."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "A damaged entry. The old log line of this wording mostly means a zero tail left by a kill."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-zero-tail-active", Depth::Glance, CORE_TEXT("core", "Pre-allocated index of the active segment"),
-      CORE_TEXT("core",
-                "While a segment is active its index is pre-allocated and filled with zeros. After a crash that "
-                "is normal; with the clean-shutdown marker the broker takes the zeros for entries and the "
-                "index for full."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "The broker was killed, or is running. With the marker: the marker was made by hand."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kRebuildAndUnclean},
-    {{"idx-zero-tail-inactive", Depth::Glance, CORE_TEXT("core", "Offset index ends in zeros"),
-      CORE_TEXT("core", "The broker trims an index when its segment is rolled. Zeros at the end count as entries, so "
-                        "searches land among them and every read of this segment scans from its first byte."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "An interrupted swap without an index, a marker made by hand, or a copy of a live partition."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-all-zero", Depth::Walk, CORE_TEXT("core", "Offset index holds only zeros"),
-      CORE_TEXT("core", "The log is long enough to need index entries, and the index has room but no entry. Every read "
-                        "scans the segment from its first byte."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "The file system zeroed the file, or a sparse file was copied without its content."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-offsets-not-increasing", Depth::Glance, CORE_TEXT("core", "Index offsets do not rise"),
-      CORE_TEXT("core",
-                "The broker searches the index by halving, which works only on rising offsets. It may start too "
-                "late in the log, and then records appear to be missing."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "Duplicate offsets written by an old broker, a mixture of two replicas, or damaged bytes."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-positions-not-increasing", Depth::Glance, CORE_TEXT("core", "Index positions do not rise"),
-      CORE_TEXT("core", "Later offsets stand later in the log, so the bytes that the entries name must rise too. Where "
-                        "they don't, reads start at the wrong place."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "Damaged bytes, or two index files joined into one."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-position-beyond-log", Depth::Walk, CORE_TEXT("core", "Index points past the end of the log"),
-      CORE_TEXT("core", "The index knows more than the log holds. After a clean start of the active segment the broker "
-                        "then takes the base offset for the log end: it forgets the whole segment and gives its "
-                        "offsets to new records. In an older segment, reads skip to the next one."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "The log was shortened by hand or by the file system, or the index is another replica's."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kRebuildAndUnclean},
-    {{"idx-position-not-batch-start", Depth::Walk, CORE_TEXT("core", "Index points into the middle of a batch"),
-      CORE_TEXT("core",
-                "A read that starts there sends bytes that are no batch. Consumers then report checksum or size "
-                "errors though the log itself is sound."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "An index left over from another version of the log, or damaged bytes."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-entry-skips-data", Depth::Walk, CORE_TEXT("core", "Index entry skips data"),
-      CORE_TEXT("core", "A read of an offset at or above the entry's starts at the byte it names. Batches before that "
-                        "byte that hold such offsets cannot be reached."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "A mixture of two generations of the segment, or a fault of an old release."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-offset-mismatch", Depth::Walk, CORE_TEXT("core", "Index entries that stand for several batches"),
-      CORE_TEXT("core", "Releases 2.0 to 3.9.0 and 4.0.0 write one entry an append, with the last offset of the whole "
-                        "append; up to 1.1 it is the first offset. Searches find the same records; only the official "
-                        "dump tool calls them mismatches."),
-      kOffsetIndexSection},
-     CORE_TEXT("core",
-               "A follower's fetch or the cleaner appended several batches at once, or an old release wrote it."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"idx-offset-beyond-segment", Depth::Walk, CORE_TEXT("core", "Index entry beyond the segment's last offset"),
-      CORE_TEXT("core", "The broker finds the log end by looking for the offset of the last index entry. When no batch "
-                        "reaches it, it takes the base offset for the log end after a clean start."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "The index was kept while the log was truncated."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kRebuildAndUnclean},
-    {{"idx-too-sparse", Depth::Walk, CORE_TEXT("core", "Long stretch without an index entry"),
-      CORE_TEXT("core", "A read inside the stretch scans the log from its beginning. It is legal, since old releases "
-                        "write one entry an append, but slow."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "Large fetches of a follower before 3.9.1 or 4.0.1; a restart also starts the count anew."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-too-dense", Depth::Walk, CORE_TEXT("core", "Index entries closer than the interval"),
-      CORE_TEXT("core", "The broker writes an entry after more than index.interval.bytes. Closer entries mean that the "
-                        "setting was smaller once; they cost room in the index and nothing else, unless it is full."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "index.interval.bytes was smaller when the segment was written."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
-    {{"idx-empty-large-log", Depth::Walk, CORE_TEXT("core", "Empty index beside a large log"),
-      CORE_TEXT("core", "The log is long enough to need index entries and the index has none. Reads scan the segment "
-                        "from its first byte."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "A missing index was created again as an empty file, or the index was truncated."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kOffsetIndexRebuild},
-    {{"idx-unindexable", Depth::Walk, CORE_TEXT("core", "Log needs more index entries than fit"),
-      CORE_TEXT("core", "Recovery writes an entry every index.interval.bytes. When they don't fit into "
-                        "segment.index.bytes, recovery of the segment fails and the broker does not start."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "segment.index.bytes or index.interval.bytes was lowered after the data was written."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Raise segment.index.bytes, or split the segment.")},
-    {{"idx-active-larger-than-config", Depth::Glance, CORE_TEXT("core", "Active index larger than its limit"),
-      CORE_TEXT("core", "At a clean start the broker resizes the active segment's indexes to segment.index.bytes. It "
-                        "refuses when there are more entries than that, and does not start."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "segment.index.bytes was lowered, or a marker stands beside indexes that were never trimmed."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Raise segment.index.bytes, or remove the clean-shutdown marker: recovery resets the indexes.")},
-    {{"idx-full-empty-segment", Depth::Glance, CORE_TEXT("core", "Empty index of an empty active segment"),
-      CORE_TEXT("core", "An orderly stop of 3.2 and newer leaves the indexes of an empty active segment at 0 bytes. "
-                        "Releases before 2.2 take such an index for full and try to roll for ever."),
-      kOffsetIndexSection},
-     CORE_TEXT("core", "An orderly stop just after a roll; before 2.2 a crash between creating and resizing the file."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
+    {.info = {"idx-missing", Depth::Walk, CORE_TEXT("core", "Missing offset index"),
+              CORE_TEXT(
+                  "core",
+                  "Except in Kafka 1.1 to 2.2, a missing .index file triggers log recovery of its segment, even after "
+                  "a clean shutdown. That slows startup and truncates the segment at its first corrupt batch, if any."),
+              kOffsetIndexSection},
+     .facts = {kIdxLogSize},
+     .text = {.message = {CORE_TEXT("core", "Missing offset index: segment {segment} ({logSize}) has no .index file.")},
+              .cause = CORE_TEXT("core", "Index files were deleted or not copied, or the disk was full."),
+              .effect = BrokerEffect::Repairs,
+              .fix = kIdxRebuild},
+     .variants = {{.variant = "empty-segment",
+                   .message = {CORE_TEXT("core", "Normal: the empty active segment {segment} has no .index file.")},
+                   .cause = CORE_TEXT("core", "The broker has not created the file yet."),
+                   .effect = BrokerEffect::Normal},
+                  {.variant = "not-recovered", .effect = BrokerEffect::DoesNotNotice, .inService = kIdxScans},
+                  {.variant = "corrupt-log",
+                   .message = {CORE_TEXT(
+                       "core", "Missing offset index: segment {segment} ({logSize}) has no .index file, and its log is "
+                               "corrupt. Log recovery truncates a segment at its first corrupt batch.")},
+                   .effect = BrokerEffect::MakesWorse,
+                   .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Repair the corrupt log first.")}}}},
+    {.info = {"idx-orphan", Depth::Glance, CORE_TEXT("core", "Orphaned index file"),
+              CORE_TEXT("core", "Each index belongs to the .log file with the same base offset. An orphaned index may "
+                                "be the only evidence of a lost segment."),
+              kOffsetIndexSection},
+     .facts = {kIdxFileSize},
+     .text = {.message = {CORE_TEXT("core", "Orphaned index file: {file} has no matching .log file.")},
+              .cause = CORE_TEXT("core", "An interrupted deletion, a manually removed .log file, or a power failure."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {RepairVerb::Clean, false,
+                      CORE_TEXT("core", "Find out why the .log file is missing, then delete the index."),
+                      CORE_TEXT("core", "Evidence that the segment existed.")}}},
+    {.info = {"idx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete offset index"),
+              CORE_TEXT("core", "Offset index entries are 8 bytes long. Trailing bytes indicate an interrupted write, "
+                                "so the last entries may be missing or wrong."),
+              kOffsetIndexSection},
+     .facts = {kIdxFileSize, {"surplusBytes", FactKind::Count, CORE_TEXT("core", "Trailing bytes")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Incomplete offset index in segment {segment}: its size, {fileSize}, is not a multiple of 8.")},
+              .cause = CORE_TEXT("core", "A full disk, an interrupted copy, or a file system repair."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
+              .fix = kIdxRebuild}},
+    {.info = {"idx-last-offset-below-base", Depth::Glance, CORE_TEXT("core", "Offset index ends below the base offset"),
+              CORE_TEXT("core", "A segment has no offsets below its base offset. Such an entry misleads offset "
+                                "lookups, so consumers can skip records."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
+     .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last offset, {entryOffset}, is below base "
+                                            "offset {baseOffset}. Consumers can skip records.")},
+              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-last-offset-not-above-base", Depth::Glance,
+              CORE_TEXT("core", "Offset index ends at the base offset"),
+              CORE_TEXT("core", "The base offset can only be in the first batch, at position 0. A fetch that uses this "
+                                "entry skips everything before the entry's position."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Corrupt offset index: its last entry maps base offset {baseOffset} to position "
+                                    "{entryPosition}. Consumers can skip the records before that position.")},
+              .cause = CORE_TEXT("core", "Disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-zero-tail-active", Depth::Glance,
+              CORE_TEXT("core", "Preallocated offset index of the active segment"),
+              CORE_TEXT("core",
+                        "The active segment's index is preallocated with zeros and trimmed at a clean shutdown. If the "
+                        "clean shutdown file exists and the zeros remain, the broker counts them as entries."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntries, kIdxZeroEntries, kIdxIndexSize},
+     .text = {.message = {CORE_TEXT("core", "Untrimmed offset index: the index of active segment {segment} "
+                                            "({indexSize}) ends in zeros despite a clean shutdown.")},
+              .cause = CORE_TEXT(
+                  "core",
+                  "The clean shutdown file was created manually, or the index was copied from a running broker."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker counts the zeros as entries and rolls the segment if they "
+                                             "fill the index. Fetches scan this segment from the beginning."),
+              .fix = kIdxRebuildAndRecover},
+     .variants =
+         {{.variant = "preallocated",
+           .message = {CORE_TEXT(
+               "core",
+               "Normal: the offset index of the active segment is preallocated ({indexSize}) and ends in zeros.")},
+           .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
+           .effect = BrokerEffect::Normal},
+          {.variant = "deleted-dir",
+           .cause =
+               CORE_TEXT("core", "The broker does not trim indexes in a directory that is marked for deletion.")}}},
+    {.info = {"idx-zero-tail-inactive", Depth::Glance, CORE_TEXT("core", "Offset index ends in zeros"),
+              CORE_TEXT("core", "The broker trims an index when it rolls the segment. Remaining zeros count as entries "
+                                "and make fetches scan the segment from the beginning."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntries, kIdxZeroEntries, kIdxIndexSize},
+     .text =
+         {.message = {CORE_TEXT("core", "Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) "
+                                        "ends in zeros, which slows fetches.")},
+          .cause = CORE_TEXT(
+              "core",
+              "An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kIdxScans,
+          .fix = kIdxRebuild}},
+    {.info = {"idx-all-zero", Depth::Walk, CORE_TEXT("core", "Offset index contains only zeros"),
+              CORE_TEXT("core", "The log is large enough to need index entries, but the index has none. Fetches scan "
+                                "the segment from the beginning."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntries, kIdxZeroEntries, kIdxIndexSize},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "The offset index of segment {segment} ({indexSize}) contains only zeros, which slows fetches.")},
+              .cause = CORE_TEXT("core",
+                                 "The file system zeroed the file, or a sparse file was copied without its content."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxScans,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-offsets-not-increasing", Depth::Glance,
+              CORE_TEXT("core", "Offsets out of order in the offset index"),
+              CORE_TEXT("core", "Offset lookups use binary search, which needs increasing offsets. Otherwise a fetch "
+                                "can start too late in the log and skip records."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxOffsetBefore, kIdxOffsetAfter, kIdxPositionBefore, kIdxPositionAfter},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry "
+                                      "{entry}; %n entries affected). Consumers can skip records."),
+                          "Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}). "
+                          "Consumers can skip records."},
+              .cause = CORE_TEXT(
+                  "core", "Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-positions-not-increasing", Depth::Glance,
+              CORE_TEXT("core", "Positions out of order in the offset index"),
+              CORE_TEXT("core",
+                        "Positions must increase with offsets. Otherwise fetches start at the wrong place in the log."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxOffsetBefore, kIdxOffsetAfter, kIdxPositionBefore, kIdxPositionAfter},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Corrupt offset index: position {positionAfter} follows position {positionBefore} "
+                                  "(entry {entry}; %n entries affected). Consumers can skip records."),
+                      "Corrupt offset index: position {positionAfter} follows position {positionBefore} (entry "
+                      "{entry}). Consumers can skip records."},
+          .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kIdxTrusted,
+          .fix = kIdxRebuild}},
+    {.info = {"idx-position-beyond-log", Depth::Walk, CORE_TEXT("core", "Offset index points past the end of the log"),
+              CORE_TEXT("core", "The index refers to data that is not in the log. In the active segment this can reset "
+                                "the log end offset to the base offset, so offsets are reused. In a rolled segment, "
+                                "fetches skip to the next segment."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxLogSize},
+     .text =
+         {.message =
+              {CORE_TEXT_N("core", "Corrupt offset index: %n entries point outside the complete batches of segment "
+                                   "{segment} ({logSize})."),
+               "Corrupt offset index: 1 entry points outside the complete batches of segment {segment} ({logSize})."},
+          .cause = CORE_TEXT(
+              "core", "The log was truncated manually or by the file system, or the index is from another replica."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kIdxTrusted,
+          .fix = kIdxRebuildAndRecover},
+     .variants = {{.variant = "rolled",
+                   .inService = CORE_TEXT("core", "A fetch that uses such an entry continues in the next segment, so "
+                                                  "consumers skip the records in between.")},
+                  {.variant = "loses-log-end", .effect = BrokerEffect::MakesWorse, .inService = kIdxReusesOffsets}}},
+    {.info = {"idx-position-not-batch-start", Depth::Walk, CORE_TEXT("core", "Offset index points inside a batch"),
+              CORE_TEXT("core", "A fetch that starts inside a batch reads invalid data. It fails with CRC or record "
+                                "size errors even if the log is intact."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry,
+               kIdxEntryOffset,
+               kIdxEntryPosition,
+               {"batchPosition", FactKind::Byte, CORE_TEXT("core", "Position of the enclosing batch")}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt offset index: no batch starts at position {entryPosition} of segment "
+                                      "{segment} (entry {entry}; %n entries affected). Fetches can fail."),
+                          "Corrupt offset index: no batch starts at position {entryPosition} of segment {segment} "
+                          "(entry {entry}). Fetches can fail."},
+              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-entry-skips-data", Depth::Walk, CORE_TEXT("core", "Offset index entry skips records"),
+              CORE_TEXT("core", "A fetch starts at the position given by the index. It misses requested records that "
+                                "are stored before that position."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry,
+               kIdxEntryOffset,
+               kIdxEntryPosition,
+               {"lastOffsetBefore", FactKind::LogOffset, CORE_TEXT("core", "Last offset before that position")}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after "
+                       "offset {lastOffsetBefore} (entry {entry}; %n entries affected). Consumers can skip records."),
+                   "Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after offset "
+                   "{lastOffsetBefore} (entry {entry}). Consumers can skip records."},
+              .cause = CORE_TEXT(
+                  "core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-offset-mismatch", Depth::Walk, CORE_TEXT("core", "Harmless offset index mismatch"),
+              CORE_TEXT("core", "Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span "
+                                "several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports "
+                                "such entries as mismatches, but lookups are correct."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition},
+     .text = {.message = {CORE_TEXT_N("core", "Normal: %n offset index entries of segment {segment} do not hold the "
+                                              "last offset of their batch. Lookups are still correct."),
+                          "Normal: 1 offset index entry of segment {segment} does not hold the last offset of its "
+                          "batch. Lookups are still correct."},
+              .cause = CORE_TEXT("core", "A follower or the log cleaner appended several batches at once, or an old "
+                                         "Kafka version wrote the index."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"idx-offset-beyond-segment", Depth::Walk, CORE_TEXT("core", "Offset index entry beyond the last offset"),
+              CORE_TEXT(
+                  "core",
+                  "After a clean shutdown the broker finds the log end offset from the active segment's last index "
+                  "entry. If no batch reaches that entry's offset, the log end offset falls back to the base offset."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry,
+               kIdxEntryOffset,
+               kIdxEntryPosition,
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Stale offset index: it refers to offset {entryOffset}, but segment {segment} "
+                                      "ends at offset {lastOffset} (entry {entry}; %n entries affected)."),
+                          "Stale offset index: it refers to offset {entryOffset}, but segment {segment} ends at offset "
+                          "{lastOffset} (entry {entry})."},
+              .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuildAndRecover},
+     .variants = {{.variant = "loses-log-end", .effect = BrokerEffect::MakesWorse, .inService = kIdxReusesOffsets}}},
+    {.info = {"idx-too-sparse", Depth::Walk, CORE_TEXT("core", "Large gap in the offset index"),
+              CORE_TEXT("core", "A fetch scans the log from the preceding index entry. A gap of more than 64 times "
+                                "index.interval.bytes is valid but slows fetches."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry,
+               kIdxEntryOffset,
+               kIdxEntryPosition,
+               {"stretchBytes", FactKind::Size, CORE_TEXT("core", "Bytes without an entry")},
+               kIdxInterval},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Large gap in the offset index: {stretchBytes} of segment {segment} without an "
+                                      "entry (first of %n gaps), although index.interval.bytes is {interval}."),
+                          "Large gap in the offset index: {stretchBytes} of segment {segment} without an entry, "
+                          "although index.interval.bytes is {interval}."},
+              .cause = CORE_TEXT("core", "Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger "
+                                         "index.interval.bytes when the segment was written."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "Fetches inside a gap are slower but correct."),
+              .fix = kIdxRebuild},
+     .variants = {{.variant = "default-setting",
+                   .message =
+                       {CORE_TEXT_N("core",
+                                    "Large gap in the offset index: {stretchBytes} of segment {segment} without an "
+                                    "entry (first of %n gaps), although index.interval.bytes is {interval} (default)."),
+                        "Large gap in the offset index: {stretchBytes} of segment {segment} without an entry, although "
+                        "index.interval.bytes is {interval} (default)."}}}},
+    {.info = {"idx-too-dense", Depth::Walk, CORE_TEXT("core", "Dense offset index"),
+              CORE_TEXT("core", "The broker adds an entry after more than index.interval.bytes of data. Closer entries "
+                                "only use more index space."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntry,
+               kIdxEntryOffset,
+               kIdxEntryPosition,
+               {"distanceBytes", FactKind::Size, CORE_TEXT("core", "Distance from the previous entry")},
+               kIdxInterval},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Dense offset index: %n entries of segment {segment} are spaced more closely "
+                                      "than expected for index.interval.bytes={interval}. Lookups are still correct."),
+                          "Dense offset index: 1 entry of segment {segment} is spaced more closely than expected for "
+                          "index.interval.bytes={interval}. Lookups are still correct."},
+              .cause = CORE_TEXT("core", "index.interval.bytes was smaller when the segment was written."),
+              .effect = BrokerEffect::Normal},
+     .variants = {{.variant = "default-setting",
+                   .message =
+                       {CORE_TEXT_N(
+                            "core",
+                            "Dense offset index: %n entries of segment {segment} are spaced more closely than expected "
+                            "for index.interval.bytes={interval} (default). Lookups are still correct."),
+                        "Dense offset index: 1 entry of segment {segment} is spaced more closely than expected for "
+                        "index.interval.bytes={interval} (default). Lookups are still correct."}},
+                  {.variant = "full",
+                   .effect = BrokerEffect::LeavesIt,
+                   .inService = CORE_TEXT("core", "The index is full, so the broker rolls the segment early.")}}},
+    {.info = {"idx-empty-large-log", Depth::Walk, CORE_TEXT("core", "Empty offset index"),
+              CORE_TEXT("core", "The log is large enough to need index entries, but the index has none. Fetches scan "
+                                "the segment from the beginning."),
+              kOffsetIndexSection},
+     .facts = {kIdxLogSize, kIdxEntriesNeeded},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Empty offset index: segment {segment} holds {logSize} but has no index entries.")},
+              .cause = CORE_TEXT("core", "A missing index was recreated as an empty file, or the index was truncated."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = kIdxScans,
+              .fix = kIdxRebuild}},
+    {.info = {"idx-unindexable", Depth::Walk, CORE_TEXT("core", "segment.index.bytes too small for log recovery"),
+              CORE_TEXT("core", "Log recovery adds an index entry every index.interval.bytes. If the entries exceed "
+                                "segment.index.bytes, recovery fails and the broker does not start."),
+              kOffsetIndexSection},
+     .facts = {kIdxEntriesNeeded,
+               {"slots", FactKind::Count, CORE_TEXT("core", "Index capacity in entries")},
+               {"usable", FactKind::Count},
+               {"limit", FactKind::Count}},
+     .text = {.message = {CORE_TEXT_N("core", "Segment {segment} cannot be recovered: it needs %n index entries, but "
+                                              "segment.index.bytes={limit} allows {usable}."),
+                          "Segment {segment} cannot be recovered: it needs 1 index entry, but "
+                          "segment.index.bytes={limit} allows {usable}."},
+              .cause = CORE_TEXT("core",
+                                 "segment.index.bytes or index.interval.bytes was lowered after the data was written."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Increase segment.index.bytes, or split the segment.")}},
+     .variants = {{.variant = "default-setting",
+                   .message = {CORE_TEXT_N("core", "Segment {segment} cannot be recovered: it needs %n index entries, "
+                                                   "but segment.index.bytes={limit} (default) allows {usable}."),
+                               "Segment {segment} cannot be recovered: it needs 1 index entry, but "
+                               "segment.index.bytes={limit} (default) allows {usable}."}},
+                  {.variant = "recovered", .effect = BrokerEffect::WillNotStart}}},
+    {.info = {"idx-active-larger-than-config", Depth::Glance,
+              CORE_TEXT("core", "Active index exceeds segment.index.bytes"),
+              CORE_TEXT("core", "After a clean shutdown the broker resizes the active segment's indexes to "
+                                "segment.index.bytes. Startup fails if the existing entries do not fit."),
+              kOffsetIndexSection},
+     .facts = {kIdxFileSize, {"segmentIndexBytes", FactKind::Count, CORE_TEXT("core", "segment.index.bytes")}},
+     .text = {.message = {CORE_TEXT("core", "Index too large: {file} is {fileSize}, but segment.index.bytes is "
+                                            "{segmentIndexBytes}. The broker cannot resize it.")},
+              .cause = CORE_TEXT("core", "segment.index.bytes was lowered, or the clean shutdown file exists although "
+                                         "the indexes were never trimmed."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Increase segment.index.bytes, or remove the clean shutdown file so that log "
+                                        "recovery rebuilds the indexes.")}},
+     .variants = {{.variant = "default-setting",
+                   .message = {CORE_TEXT("core", "Index too large: {file} is {fileSize}, but segment.index.bytes is "
+                                                 "{segmentIndexBytes} (default). The broker cannot resize it.")}}}},
+    {.info = {"idx-full-empty-segment", Depth::Glance, CORE_TEXT("core", "Empty index of an empty active segment"),
+              CORE_TEXT("core",
+                        "A clean shutdown trims the indexes of an empty active segment to 0 bytes. Some old Kafka "
+                        "versions treat such an index as full and then fail to roll the segment (KAFKA-6388)."),
+              kOffsetIndexSection},
+     .facts = {kIdxFileSize},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.")},
+              .cause = CORE_TEXT("core", "The broker stopped before any record was written to the segment."),
+              .effect = BrokerEffect::Normal},
+     .variants =
+         {{.variant = "blocks-appends",
+           .message =
+               {CORE_TEXT("core", "The offset index of the empty active segment {segment} has no room for an entry. "
+                                  "This Kafka version can treat it as full and fail to roll the segment.")},
+           .effect = BrokerEffect::LeavesIt,
+           .inService = CORE_TEXT("core", "The partition accepts no new records while the roll fails."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Delete the empty segment's index files and force log recovery at the next startup.")}}}},
 };
 
 } // namespace

@@ -7,104 +7,265 @@ namespace core {
 namespace {
 
 constexpr const char* kProducerSection = "health checks 5";
-constexpr const char* kProducerNothing = CORE_TEXT("core", "Nothing to do.");
+
+constexpr FactSpec kPidOffset = {"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the batch")};
+constexpr FactSpec kPidProducerId = {"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
+constexpr FactSpec kPidProducerEpoch = {"producerEpoch", FactKind::Number, CORE_TEXT("core", "Producer epoch")};
+constexpr FactSpec kPidBaseSequence = {"baseSequence", FactKind::Number, CORE_TEXT("core", "First sequence number")};
+constexpr FactSpec kPidFirstOffset = {"firstOffset", FactKind::LogOffset,
+                                      CORE_TEXT("core", "First offset of the transaction")};
+
+constexpr FixSpec kPidNoFix = {.how = CORE_TEXT("core", "Nothing to do.")};
+constexpr const char* kPidServed = CORE_TEXT("core", "The broker serves stored batches to consumers unchanged.");
+constexpr const char* kPidThirdParty = CORE_TEXT("core", "A third-party client or tool wrote the batch.");
+
+constexpr FindingText kPidRecovered = {.variant = "recovered", .effect = BrokerEffect::WillNotStart};
 
 const CheckRow kProducerRows[] = {
-    {{"pid-sequence-gap", Depth::Walk, CORE_TEXT("core", "Sequence numbers of a producer don't go on"),
-      CORE_TEXT("core", "A producer numbers its records, and a leader refuses a batch that does not go on from the one "
-                        "before. Where one was taken all the same, the leader did not know the producer any more, or "
-                        "a batch in between is gone."),
-      kProducerSection},
-     CORE_TEXT("core", "The leader had lost or dropped what it knew of the producer. With missing offsets in between: "
-                       "a lost batch."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do here; compare with another replica.")},
-    {{"pid-duplicate", Depth::Walk, CORE_TEXT("core", "Batch written twice by its producer"),
-      CORE_TEXT("core",
-                "Two batches of one producer have the same sequence numbers: the same records, sent again after "
-                "a lost answer and taken twice. Consumers read them twice."),
-      kProducerSection},
-     CORE_TEXT("core", "The leader had lost its producer snapshots when the producer tried again."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Let the consumers drop the second copy.")},
-    {{"pid-epoch-backwards", Depth::Walk, CORE_TEXT("core", "Producer epoch goes back"),
-      CORE_TEXT("core", "The epoch of a producer id only rises: a lower one belongs to an instance that was shut out. "
-                        "Brokers up to 2.4 may refuse to start over it."),
-      kProducerSection},
-     CORE_TEXT("core", "A fault of the transaction coordinator, or files of two replicas mixed up."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Nothing to do from 2.5 on; start an older broker only after an upgrade.")},
-    {{"pid-without-sequence", Depth::Walk, CORE_TEXT("core", "Batch of a producer without sequence number"),
-      CORE_TEXT("core", "Batches with a producer id carry a sequence number, but for end markers and for the offsets "
-                        "that a coordinator commits. Without one, retries cannot be told from new records."),
-      kProducerSection},
-     CORE_TEXT("core", "A client or tool other than Kafka's own."),
-     RepairVerb::None,
-     false,
-     kProducerNothing},
-    {{"txn-flag-without-pid", Depth::Walk, CORE_TEXT("core", "Transactional batch without producer"),
-      CORE_TEXT("core", "A batch is marked as part of a transaction, but names no producer. No end marker can ever "
-                        "belong to it, and a broker would not have taken it from a client."),
-      kProducerSection},
-     CORE_TEXT("core", "A client or tool other than Kafka's own."),
-     RepairVerb::None,
-     false,
-     kProducerNothing},
-    {{"txn-nontransactional-inside", Depth::Walk, CORE_TEXT("core", "Plain batch inside a transaction"),
-      CORE_TEXT("core", "A producer with an open transaction wrote a batch outside of it. A broker that reads the log "
-                        "again to learn about its producers stops there and does not start."),
-      kProducerSection},
-     CORE_TEXT("core", "Two writers with one producer id, or files of two replicas mixed up."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Fetch the partition again from a healthy replica; without one, cut out the batch."),
-     CORE_TEXT("core", "The records of the batch.")},
-    {{"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
-      CORE_TEXT("core", "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "
+    {.info = {"pid-sequence-gap", Depth::Walk, CORE_TEXT("core", "Producer sequence gap"),
+              CORE_TEXT("core", "A leader rejects batches with out-of-order sequence numbers. A gap in the log means "
+                                "that the leader had lost the producer's state, or that a batch is missing."),
+              kProducerSection},
+     .facts = {kPidOffset,
+               kPidProducerId,
+               kPidProducerEpoch,
+               {"sequenceBefore", FactKind::Number, CORE_TEXT("core", "Previous sequence number")},
+               kPidBaseSequence},
+     .text = {.message = {CORE_TEXT_N(
+                              "core",
+                              "Sequence gap at offset {offset}: producer {producerId} jumps from {sequenceBefore} to "
+                              "{baseSequence} (%n batches affected). No offsets are missing."),
+                          "Sequence gap at offset {offset}: producer {producerId} jumps from {sequenceBefore} to "
+                          "{baseSequence}. No offsets are missing."},
+              .cause = CORE_TEXT("core", "The leader had lost or expired the producer's state."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {.how = CORE_TEXT("core", "Compare the partition with another replica.")}},
+     .variants = {{.variant = "lost-batch",
+                   .message = {CORE_TEXT_N(
+                                   "core",
+                                   "Missing records before offset {offset}: producer {producerId} jumps from sequence "
+                                   "{sequenceBefore} to {baseSequence} across an offset gap (%n batches affected)."),
+                               "Missing records before offset {offset}: producer {producerId} jumps from sequence "
+                               "{sequenceBefore} to {baseSequence} across an offset gap."},
+                   .cause = CORE_TEXT("core", "A batch or segment was lost.")}}},
+    {.info = {"pid-duplicate", Depth::Walk, CORE_TEXT("core", "Duplicate batch"),
+              CORE_TEXT("core", "Two batches of one producer have the same sequence numbers, so a retry was not "
+                                "deduplicated. Consumers read the records twice."),
+              kProducerSection},
+     .facts = {kPidOffset,
+               kPidProducerId,
+               kPidProducerEpoch,
+               kPidBaseSequence,
+               {"lastSequence", FactKind::Number, CORE_TEXT("core", "Last sequence number")}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Duplicate batch at offset {offset}: producer {producerId} already wrote sequences "
+                       "{baseSequence} to {lastSequence} (%n batches affected). Consumers read these records twice."),
+                   "Duplicate batch at offset {offset}: producer {producerId} already wrote sequences {baseSequence} "
+                   "to {lastSequence}. Consumers read these records twice."},
+              .cause = CORE_TEXT("core", "The producer retried after the leader had lost its producer state."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Deduplicate the records in the consuming application.")}}},
+    {.info = {"pid-epoch-backwards", Depth::Walk, CORE_TEXT("core", "Producer epoch decreases"),
+              CORE_TEXT("core", "A lower epoch belongs to a fenced producer instance. Log recovery can fail on it up "
+                                "to Kafka 2.4; later versions log a warning."),
+              kProducerSection},
+     .facts = {kPidOffset,
+               kPidProducerId,
+               kPidProducerEpoch,
+               {"producerEpochBefore", FactKind::Number, CORE_TEXT("core", "Previous producer epoch")}},
+     .text = {.message = {CORE_TEXT_N("core", "The epoch of producer {producerId} decreases from {producerEpochBefore} "
+                                              "to {producerEpoch} at offset {offset} (%n batches affected)."),
+                          "The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} "
+                          "at offset {offset}."},
+              .cause = CORE_TEXT("core", "A transaction coordinator bug, or mixed files from two replicas."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting "
+                                        "it, because its log recovery can fail here.")}},
+     .variants = {kPidRecovered}},
+    {.info = {"pid-without-sequence", Depth::Walk, CORE_TEXT("core", "Missing sequence number"),
+              CORE_TEXT("core", "A batch with a producer ID has a sequence number, except for transaction markers and "
+                                "offset commits. Without one the broker cannot deduplicate retries."),
+              kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
+     .text = {.message = {CORE_TEXT_N("core", "The batch at offset {offset} has producer ID {producerId} but no "
+                                              "sequence number (%n batches affected)."),
+                          "The batch at offset {offset} has producer ID {producerId} but no sequence number."},
+              .cause = kPidThirdParty,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = kPidNoFix}},
+    {.info = {"txn-flag-without-pid", Depth::Walk, CORE_TEXT("core", "Transactional batch without a producer ID"),
+              CORE_TEXT("core", "No transaction marker can commit or abort a batch that has no producer ID. A broker "
+                                "rejects such a batch from a client."),
+              kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "The batch at offset {offset} is transactional but has no producer ID (%n batches affected)."),
+                   "The batch at offset {offset} is transactional but has no producer ID."},
+              .cause = kPidThirdParty,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = kPidNoFix}},
+    {.info = {"txn-nontransactional-inside", Depth::Walk,
+              CORE_TEXT("core", "Non-transactional batch inside a transaction"),
+              CORE_TEXT("core", "A producer with an open transaction may only write transactional batches. Startup "
+                                "fails if the broker replays this batch to rebuild producer state."),
+              kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch, kPidFirstOffset},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from "
+                       "offset {firstOffset} (%n batches affected). Log recovery of this segment would fail."),
+                   "Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from "
+                   "offset {firstOffset}. Log recovery of this segment would fail."},
+              .cause = CORE_TEXT("core", "Two producers with the same ID, or mixed files from two replicas."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT(
+                          "core",
+                          "Replicate the partition again from a healthy replica. If there is none, remove the batch."),
+                      CORE_TEXT("core", "The records of the batch.")}},
+     .variants = {kPidRecovered}},
+    {.info = {"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
+              CORE_TEXT("core",
+                        "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "
                         "at its first offset. It hangs only if the coordinator no longer tracks it."),
-      kProducerSection},
-     CORE_TEXT("core", "A lost end marker, or a batch that arrived after its transaction had ended."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Abort it only if kafka-transactions.sh find-hanging lists it on the running cluster. Aborting "
-                       "discards its records, even if the producer committed them.")},
-    {{"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "End marker without a transaction"),
-      CORE_TEXT("core", "An end marker was written though its producer has no open transaction here. It has no effect: "
-                        "coordinators send markers again, and transactions may write nothing to a partition."),
-      kProducerSection},
-     CORE_TEXT("core", "A retry, compaction, or a log start that moved past the transaction."),
-     RepairVerb::None,
-     false,
-     kProducerNothing},
-    {{"txn-marker-undecodable", Depth::Walk, CORE_TEXT("core", "End marker that cannot be read"),
-      CORE_TEXT("core", "A control batch says neither commit nor abort, though its checksum is right. A recovery keeps "
-                        "this batch, cuts off everything behind it, and then the start fails at the same batch, every "
-                        "time."),
-      kProducerSection},
-     CORE_TEXT("core", "A program other than a broker wrote it."),
-     RepairVerb::Propose,
-     false,
-     CORE_TEXT("core", "Cut out the batch before the broker starts."),
-     CORE_TEXT("core", "The end of the transaction, which stays open then.")},
-    {{"txn-control-batch-shape", Depth::Walk, CORE_TEXT("core", "Control batch without exactly one record"),
-      CORE_TEXT("core", "An end marker is a batch of one record. Compaction leaves some without any, which is normal; "
-                        "of several records only the first one counts."),
-      kProducerSection},
-     CORE_TEXT("core", "Compaction; for several records, a program other than a broker."),
-     RepairVerb::None,
-     false,
-     kProducerNothing},
-    {{"producers-over-read-limit", Depth::Walk, CORE_TEXT("core", "More producers than are followed"),
-      CORE_TEXT("core", "Each producer that is followed takes memory, so there is a limit. Beyond it nothing is said "
-                        "about open transactions, transaction indexes and snapshots up to the next snapshot."),
-      "health checks 0"},
-     "",
-     RepairVerb::None,
-     false,
-     kProducerNothing},
+              kProducerSection},
+     .facts = {kPidProducerId,
+               kPidProducerEpoch,
+               kPidFirstOffset,
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the transaction")},
+               {"begun", FactKind::Time, CORE_TEXT("core", "Started at")},
+               {"lastBatch", FactKind::Time, CORE_TEXT("core", "Last batch at")},
+               {"now", FactKind::Time, CORE_TEXT("core", "Reference time")},
+               {"lastStableOffset", FactKind::LogOffset, CORE_TEXT("core", "Last stable offset")},
+               {"waitingOffsets", FactKind::Count, CORE_TEXT("core", "Blocked offsets")},
+               {"command", FactKind::Words, CORE_TEXT("core", "Command")},
+               {"age", FactKind::Duration}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n "
+                                  "producers affected); read_committed consumers stop at offset {lastStableOffset}."),
+                      "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}; read_committed "
+                      "consumers stop at offset {lastStableOffset}."},
+          .cause =
+              CORE_TEXT("core", "A lost transaction marker, or a batch that arrived after its transaction had ended."),
+          .effect = BrokerEffect::LeavesIt,
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT("core", "Abort it only if kafka-transactions.sh find-hanging lists it on the running "
+                                    "cluster. Aborting discards its records, even if the producer committed them.")}},
+     .variants =
+         {{.variant = "no-find-hanging",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Abort it only if it is also open on the running leader and __transaction_state "
+                                     "no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting "
+                                     "discards its records, even if the producer committed them.")}},
+          {.variant = "in-progress",
+           .message = {CORE_TEXT("core", "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
+                                         "offset {firstOffset}; read_committed consumers wait until it ends.")},
+           .cause =
+               CORE_TEXT("core", "The transaction was in progress when the broker stopped or the files were read."),
+           .fix = {.how = CORE_TEXT("core", "Do not abort it yet: nothing shows that a broker ran past its timeout. "
+                                            "Check again with the cluster running.")}},
+          {.variant = "times-out",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is Ongoing in __transaction_state. A running coordinator "
+                                          "aborts it by itself once it has timed out, also after a restart.")},
+          {.variant = "two-phase",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "This is a two-phase commit, which never times out. Its external transaction "
+                                          "manager commits or aborts it; do not abort it by hand.")},
+          {.variant = "commits",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is PrepareCommit in __transaction_state. The coordinator "
+                                          "writes the COMMIT marker once the partition is online; do not abort it.")},
+          {.variant = "aborts",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is PrepareAbort in __transaction_state. The coordinator "
+                                          "writes the ABORT marker once the partition is online.")},
+          {.variant = "untracked",
+           .inService = CORE_TEXT("core", "__transaction_state on this broker has no open transaction of this producer "
+                                          "for this partition, so the coordinator will not send a marker.")},
+          {.variant = "unknown",
+           .inService = CORE_TEXT("core", "It is not known whether the coordinator will end this transaction: its "
+                                          "current state could not be read from __transaction_state here.")}}},
+    {.info = {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
+              CORE_TEXT("core",
+                        "A marker has no effect if its producer has no open transaction in the partition. Coordinators "
+                        "resend markers, and a transaction need not write to every partition that it added."),
+              kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
+     .text =
+         {.message =
+              {CORE_TEXT_N("core", "Normal: the transaction marker of producer {producerId} at offset {offset} ends no "
+                                   "open transaction (first of %n such markers)."),
+               "Normal: the transaction marker of producer {producerId} at offset {offset} ends no open transaction."},
+          .cause =
+              CORE_TEXT("core", "A retry, an empty transaction, or records removed by log compaction or retention."),
+          .effect = BrokerEffect::Normal}},
+    {.info = {"txn-marker-undecodable", Depth::Walk, CORE_TEXT("core", "Invalid transaction marker"),
+              CORE_TEXT("core", "A control batch has a valid CRC but is neither COMMIT nor ABORT. Log recovery can "
+                                "truncate everything after it, and startup fails whenever the batch is replayed."),
+              kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Invalid transaction marker at offset {offset}: the control batch of producer {producerId} is "
+                       "neither COMMIT nor ABORT (%n batches affected). Log recovery of this segment would fail."),
+                   "Invalid transaction marker at offset {offset}: the control batch of producer {producerId} is "
+                   "neither COMMIT nor ABORT. Log recovery of this segment would fail."},
+              .cause = kPidThirdParty,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Remove the batch before the broker starts."),
+                      CORE_TEXT("core", "The transaction marker, so the transaction stays open.")}},
+     .variants = {kPidRecovered}},
+    {.info = {"txn-control-batch-shape", Depth::Walk, CORE_TEXT("core", "Control batch without exactly one record"),
+              CORE_TEXT("core", "A control batch holds one transaction marker. Log compaction can leave it empty, "
+                                "which is normal. If it has several records, only the first counts."),
+              kProducerSection},
+     .facts = {kPidOffset,
+               kPidProducerId,
+               kPidProducerEpoch,
+               {"recordsCount", FactKind::Number, CORE_TEXT("core", "Record count in the header")}},
+     .text = {.message = {CORE_TEXT_N("core", "The control batch at offset {offset} has {recordsCount} records instead "
+                                              "of 1 (%n batches affected)."),
+                          "The control batch at offset {offset} has {recordsCount} records instead of 1."},
+              .cause = kPidThirdParty,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker uses the first record as the transaction marker."),
+              .fix = kPidNoFix},
+     .variants = {{.variant = "empty",
+                   .message = {CORE_TEXT_N("core", "Normal: the control batch at offset {offset} is empty (first of %n "
+                                                   "such batches). Log compaction removed its transaction marker."),
+                               "Normal: the control batch at offset {offset} is empty. Log compaction removed its "
+                               "transaction marker."},
+                   .cause =
+                       CORE_TEXT("core", "Log compaction keeps the batch header to preserve the producer's epoch."),
+                   .effect = BrokerEffect::Normal}}},
+    {.info = {"producers-over-read-limit", Depth::Walk, CORE_TEXT("core", "Too many producers to check"),
+              CORE_TEXT("core", "Seglens tracks a limited number of producers to bound its memory use. Beyond that "
+                                "limit, transactions and producer snapshots are not fully checked."),
+              "health checks 0"},
+     .facts = {{"limit", FactKind::Count}, {"from", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "The log has more than {limit} producers. Transactions and producer "
+                                            "snapshots were not fully checked from offset {from}.")},
+              .cause = CORE_TEXT("core", "Applications create many short-lived producers."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker keeps each producer's state in memory until it expires."),
+              .fix = kPidNoFix}},
 };
 
 } // namespace

@@ -7,82 +7,190 @@ namespace core {
 namespace {
 
 constexpr const char* kSnapshotSection = "health checks 7";
-constexpr const char* kSnapshotNothing = CORE_TEXT("core", "Nothing to do.");
-constexpr const char* kRewrite = CORE_TEXT("core", "Write the snapshot anew by replaying the log.");
 
-CheckRow normal(const char* id, Depth depth, const char* title, const char* meaning, const char* cause)
-{
-    return {{id, depth, title, meaning, kSnapshotSection}, cause, RepairVerb::None, false, kSnapshotNothing};
-}
+constexpr FactSpec kPsnapProducerId = {"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
+
+constexpr FixSpec kPsnapRebuild = {RepairVerb::RebuildSnapshots, true,
+                                   CORE_TEXT("core", "Rebuild the producer snapshot from the log.")};
 
 const CheckRow kSnapshotRows[] = {
-    {{"psnap-corrupt", Depth::Glance, CORE_TEXT("core", "Producer snapshot that cannot be read"),
-      CORE_TEXT("core",
-                "A producer snapshot is one checksummed block. A start that comes upon a damaged one deletes it "
-                "and goes on from an older one, so that it has to read more of the log."),
-      kSnapshotSection},
-     CORE_TEXT("core", "A power failure: releases before 2.8 did not sync the file to the disk."),
-     RepairVerb::RebuildSnapshots,
-     true,
-     kRewrite},
-    normal("psnap-ahead-of-leo", Depth::Walk, CORE_TEXT("core", "Producer snapshot beyond the log end"),
-           CORE_TEXT("core",
-                     "A snapshot names an offset that the log does not reach. The next start deletes it; but it "
-                     "tells that the log was longer once."),
-           CORE_TEXT("core", "A truncation, or a lost last segment.")),
-    normal("psnap-below-start", Depth::Glance, CORE_TEXT("core", "Producer snapshot at or below the log start"),
-           CORE_TEXT("core", "Snapshots at or below the log start are of no use any more. The next start deletes "
-                             "them."),
-           CORE_TEXT("core", "Retention, or deleted records.")),
-    normal("psnap-stray", Depth::Glance, CORE_TEXT("core", "Producer snapshot that belongs to no segment"),
-           CORE_TEXT("core", "An orderly stop writes a snapshot at the log end, and the log grows past it afterwards. "
-                             "From 2.8 on the next start deletes such a snapshot."),
-           CORE_TEXT("core", "An orderly stop before the last one.")),
-    {{"psnap-missing-for-segment", Depth::Glance, CORE_TEXT("core", "Segment without producer snapshot"),
-      CORE_TEXT("core",
-                "From 2.8 on a broker keeps a producer snapshot for the start of each segment. Without one an "
-                "unclean start has to read more of the log, and tiered storage may fail to upload the segment."),
-      kSnapshotSection},
-     CORE_TEXT("core", "An upgrade from before 2.8, or a file that was deleted."),
-     RepairVerb::RebuildSnapshots,
-     true,
-     CORE_TEXT("core", "Write the snapshots by replaying the log; that can be left out.")},
-    {{"psnap-none-clean", Depth::Walk, CORE_TEXT("core", "No producer snapshot though the stop was orderly"),
-      CORE_TEXT("core",
-                "After an orderly stop the broker believes the snapshots and does not read the log. Without any "
-                "it forgets all producers: duplicates are taken, open transactions are forgotten."),
-      kSnapshotSection},
-     CORE_TEXT("core", "The snapshots were deleted by hand, or not copied."),
-     RepairVerb::RebuildSnapshots,
-     true,
-     CORE_TEXT("core",
-               "Write a snapshot at the log end by replaying the log, or let the next start be an unclean one.")},
-    {{"psnap-content-mismatch", Depth::Walk, CORE_TEXT("core", "Producer snapshot disagrees with the log"),
-      CORE_TEXT("core", "A start believes a snapshot as it is. Where it says of a producer what the log does not, "
-                        "the broker refuses good batches or takes duplicates."),
-      kSnapshotSection},
-     CORE_TEXT("core", "Files of two replicas mixed up, or a fault of the broker."),
-     RepairVerb::RebuildSnapshots,
-     true,
-     kRewrite},
-    {{"psnap-open-txn-stale", Depth::Walk, CORE_TEXT("core", "Open transaction that only a snapshot knows"),
-      CORE_TEXT("core", "A snapshot says that a transaction is open, but its records are gone or its end marker is in "
-                        "the log. The broker believes the snapshot: consumers that read only committed records wait "
-                        "for good."),
-      kSnapshotSection},
-     CORE_TEXT("core", "A fault of older releases, or retention that overtook a hanging transaction."),
-     RepairVerb::RebuildSnapshots,
-     true,
-     kRewrite},
-    {{"psnap-bad-name", Depth::Glance, CORE_TEXT("core", "Producer snapshot whose name is no number"),
-      CORE_TEXT("core",
-                "The name of a producer snapshot is an offset. A broker that meets one whose name does not begin "
-                "with a number does not start."),
-      kSnapshotSection},
-     CORE_TEXT("core", "A copy that was made inside of the partition directory."),
-     RepairVerb::Names,
-     true,
-     CORE_TEXT("core", "Move the file out of the directory.")},
+    {.info = {"psnap-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt producer snapshot"),
+              CORE_TEXT("core", "The broker cannot load producer state from a corrupt snapshot. It falls back to an "
+                                "older one and has to replay more of the log."),
+              kSnapshotSection},
+     .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"storedCrc", FactKind::Hex32, CORE_TEXT("core", "Stored CRC")},
+               {"computedCrc", FactKind::Hex32, CORE_TEXT("core", "Computed CRC")},
+               {"minimum", FactKind::Size},
+               {"version", FactKind::Number},
+               {"declared", FactKind::Number}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core",
+              "Corrupt producer snapshot: {file} fails its CRC check (stored {storedCrc}, computed {computedCrc}).")},
+          .cause = CORE_TEXT(
+              "core", "Disk corruption or a power failure. Before Kafka 2.8, snapshots were not flushed to disk."),
+          .effect = BrokerEffect::Repairs,
+          .inService = CORE_TEXT("core", "The broker deletes a corrupt snapshot when it tries to load it."),
+          .fix = kPsnapRebuild},
+     .variants = {{.variant = "too-short",
+                   .message = {CORE_TEXT(
+                       "core", "Incomplete producer snapshot: {file} has {fileSize}; the minimum is {minimum}.")}},
+                  {.variant = "version",
+                   .message = {CORE_TEXT("core",
+                                         "Corrupt producer snapshot: {file} has version {version} instead of 1.")}},
+                  {.variant = "entry-count",
+                   .message = {CORE_TEXT("core", "Corrupt producer snapshot: {file} has an entry count of {declared}, "
+                                                 "which does not match its size of {fileSize}.")}}}},
+    {.info = {"psnap-ahead-of-leo", Depth::Walk, CORE_TEXT("core", "Producer snapshot beyond the log end offset"),
+              CORE_TEXT("core", "The broker discards snapshots beyond the log end offset. Such a snapshot shows that "
+                                "the log used to be longer."),
+              kSnapshotSection},
+     .facts = {{"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Producer snapshot {file} is beyond log end offset {logEnd}, so the log used to be longer.")},
+              .cause = CORE_TEXT("core", "The log was truncated, or its last segment was lost."),
+              .effect = BrokerEffect::Repairs,
+              .fix = {.how = CORE_TEXT("core", "Nothing to do.")}}},
+    {.info = {"psnap-below-start", Depth::Glance, CORE_TEXT("core", "Obsolete producer snapshot"),
+              CORE_TEXT(
+                  "core",
+                  "The broker does not need snapshots at or below the log start offset. It deletes them at startup."),
+              kSnapshotSection},
+     .facts = {{"startOffset", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "Normal: producer snapshot {file} is at or below log start offset "
+                                            "{startOffset} and is no longer needed.")},
+              .cause = CORE_TEXT("core", "Retention or a DeleteRecords request advanced the log start offset."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"psnap-stray", Depth::Glance, CORE_TEXT("core", "Producer snapshot without a segment"),
+              CORE_TEXT("core", "A clean shutdown writes a snapshot at the log end offset, and the log later grows "
+                                "past it. Kafka 2.8 and later delete such snapshots at startup."),
+              kSnapshotSection},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Normal: producer snapshot {file} matches no segment and is no longer needed.")},
+              .cause = CORE_TEXT("core", "An earlier clean shutdown."),
+              .effect = BrokerEffect::Normal}},
+    {.info = {"psnap-missing-for-segment", Depth::Glance, CORE_TEXT("core", "Missing producer snapshot"),
+              CORE_TEXT("core", "Kafka 2.8 and later keep a producer snapshot at each segment's base offset. Without "
+                                "it log recovery replays more of the log, and tiered storage uploads can fail."),
+              kSnapshotSection},
+     .text = {.message = {CORE_TEXT_N("core", "Missing producer snapshot: segment {segment} has none, although an "
+                                              "earlier segment does (%n segments affected)."),
+                          "Missing producer snapshot: segment {segment} has none, although an earlier segment does."},
+              .cause = CORE_TEXT("core", "An upgrade from a Kafka version before 2.8, or a deleted file."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService =
+                  CORE_TEXT("core", "Rebuilding producer state can take longer, and tiered storage uploads can fail."),
+              .fix = {RepairVerb::RebuildSnapshots, true,
+                      CORE_TEXT("core", "Optionally, rebuild the producer snapshots from the log.")}},
+     .variants = {{.variant = "oldest-segments",
+                   .message = {CORE_TEXT_N("core",
+                                           "Normal: %n segments, starting with segment {segment}, have no producer "
+                                           "snapshot. Kafka versions before 2.8 kept only the newest snapshots."),
+                               "Normal: segment {segment} has no producer snapshot. Kafka versions before 2.8 kept "
+                               "only the newest snapshots."},
+                   .effect = BrokerEffect::Normal}}},
+    {.info = {"psnap-none-clean", Depth::Walk, CORE_TEXT("core", "No producer snapshot after a clean shutdown"),
+              CORE_TEXT("core", "After a clean shutdown the broker restores producer state from snapshots. If there "
+                                "are none, it assumes that the log has no producers."),
+              kSnapshotSection},
+     .facts = {{"producers", FactKind::Count, CORE_TEXT("core", "Producers")},
+               {"openTransactions", FactKind::Count, CORE_TEXT("core", "Open transactions")}},
+     .text =
+         {.message = {CORE_TEXT("core", "No usable producer snapshot after a clean shutdown. Producer state would be "
+                                        "lost (producers: {producers}, open transactions: {openTransactions}).")},
+          .cause = CORE_TEXT("core", "The snapshots were deleted or not copied."),
+          .effect = BrokerEffect::MakesWorse,
+          .inService = CORE_TEXT(
+              "core",
+              "Without producer state the broker can accept duplicates and no longer tracks open transactions."),
+          .fix = {RepairVerb::RebuildSnapshots, true,
+                  CORE_TEXT(
+                      "core",
+                      "Rebuild the snapshot at the log end offset, or force log recovery at the next startup.")}}},
+    {.info = {"psnap-content-mismatch", Depth::Walk, CORE_TEXT("core", "Producer snapshot does not match the log"),
+              CORE_TEXT("core", "The broker loads a snapshot without comparing it with the log. Wrong producer state "
+                                "breaks the checks of sequence numbers and epochs."),
+              kSnapshotSection},
+     .facts = {kPsnapProducerId,
+               {"storedEpoch", FactKind::Number, CORE_TEXT("core", "Producer epoch in the snapshot")},
+               {"logEpoch", FactKind::Number, CORE_TEXT("core", "Producer epoch in the log")},
+               {"storedSequence", FactKind::Number, CORE_TEXT("core", "Last sequence number in the snapshot")},
+               {"logSequence", FactKind::Number, CORE_TEXT("core", "Last sequence number in the log")},
+               {"storedLastOffset", FactKind::Number, CORE_TEXT("core", "Last offset in the snapshot")},
+               {"logLastOffset", FactKind::Number, CORE_TEXT("core", "Last offset in the log")},
+               {"storedOpenOffset", FactKind::Number, CORE_TEXT("core", "Open transaction in the snapshot")},
+               {"logOpenOffset", FactKind::Number, CORE_TEXT("core", "Open transaction in the log")},
+               {"storedCoordinatorEpoch", FactKind::Number, CORE_TEXT("core", "Coordinator epoch in the snapshot")},
+               {"logCoordinatorEpoch", FactKind::Number, CORE_TEXT("core", "Coordinator epoch in the log")},
+               {"storedTimestamp", FactKind::Number, CORE_TEXT("core", "Timestamp in the snapshot")},
+               {"logTimestamp", FactKind::Number, CORE_TEXT("core", "Timestamp in the log")},
+               {"lastOffset", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT_N("core", "Producer snapshot {file} does not match the log for producer "
+                                              "{producerId} (%n producers affected)."),
+                          "Producer snapshot {file} does not match the log for producer {producerId}."},
+              .cause = CORE_TEXT("core", "Mixed files from two replicas, or a broker bug."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT(
+                  "core", "If the broker loads this snapshot, it can reject valid batches or accept duplicates."),
+              .fix = kPsnapRebuild},
+     .variants =
+         {{.variant = "not-in-snapshot",
+           .message =
+               {CORE_TEXT_N("core", "Producer snapshot {file} lacks producer {producerId}, which wrote up to offset "
+                                    "{lastOffset} (%n producers affected)."),
+                "Producer snapshot {file} lacks producer {producerId}, which wrote up to offset {lastOffset}."}},
+          {.variant = "not-in-log",
+           .message =
+               {CORE_TEXT_N("core", "Producer snapshot {file} lists producer {producerId}, which is not in the log up "
+                                    "to that offset (%n producers affected)."),
+                "Producer snapshot {file} lists producer {producerId}, which is not in the log up to that offset."}}}},
+    {.info = {"psnap-open-txn-stale", Depth::Walk, CORE_TEXT("core", "Stale open transaction in a producer snapshot"),
+              CORE_TEXT("core",
+                        "A snapshot lists a transaction as open, but it has ended or started below the log start "
+                        "offset. The broker trusts the snapshot, so the last stable offset does not advance."),
+              kSnapshotSection},
+     .facts = {{"markerOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the transaction marker")},
+               {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
+               kPsnapProducerId,
+               {"producerEpoch", FactKind::Number, CORE_TEXT("core", "Producer epoch")},
+               {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset of the transaction")},
+               {"entry", FactKind::Count, CORE_TEXT("core", "Snapshot entry")}},
+     .text =
+         {.message =
+              {CORE_TEXT_N("core",
+                           "Stale open transaction in {file}: producer {producerId} (epoch {producerEpoch}) started it "
+                           "at offset {firstOffset}, below log start offset {logStart} (%n producers affected)."),
+               "Stale open transaction in {file}: producer {producerId} (epoch {producerEpoch}) started it at offset "
+               "{firstOffset}, below log start offset {logStart}."},
+          .cause = CORE_TEXT(
+              "core", "A bug in an old Kafka version, or retention deleted the records of a hanging transaction."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "read_committed consumers and log compaction stop at the log start offset."),
+          .fix = kPsnapRebuild},
+     .variants =
+         {{.variant = "ended",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "Stale open transaction in {file}: producer {producerId} started it at offset {firstOffset}, but "
+                    "has a transaction marker at offset {markerOffset} (%n producers affected)."),
+                "Stale open transaction in {file}: producer {producerId} started it at offset {firstOffset}, but has a "
+                "transaction marker at offset {markerOffset}."},
+           .inService = CORE_TEXT(
+               "core",
+               "If the broker loads this snapshot, read_committed consumers can stop at offset {firstOffset}.")}}},
+    {.info =
+         {"psnap-bad-name", Depth::Glance, CORE_TEXT("core", "Invalid producer snapshot name"),
+          CORE_TEXT(
+              "core",
+              "The broker parses the name of every .snapshot file as an offset. Startup fails if it is not a number."),
+          kSnapshotSection},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{file} is not a valid producer snapshot name (expected OFFSET.snapshot).")},
+              .cause = CORE_TEXT("core", "A file was copied or renamed inside the partition directory."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Move the file out of the partition directory.")}}},
 };
 
 } // namespace

@@ -7,124 +7,267 @@ namespace core {
 namespace {
 
 constexpr const char* kTimeIndexSection = "health checks 2";
-constexpr const char* kTimeIndexRebuild =
-    CORE_TEXT("core", "Rebuild the index from the log, as the broker's recovery does.");
-constexpr const char* kRebuildBefore = CORE_TEXT("core", "Rebuild the index from the log before the broker starts.");
+
+constexpr FactSpec kTidxMaxTimestamp = {"maxTimestamp", FactKind::Time,
+                                        CORE_TEXT("core", "Largest timestamp of the segment")};
+constexpr FactSpec kTidxLogModified = {"logModified", FactKind::Time,
+                                       CORE_TEXT("core", "Modification time of the .log file")};
+constexpr FactSpec kTidxRetention = {"retention", FactKind::Duration};
+constexpr FactSpec kTidxEntries = {"entries", FactKind::Count, CORE_TEXT("core", "Entries")};
+constexpr FactSpec kTidxZeroEntries = {"zeroEntries", FactKind::Count, CORE_TEXT("core", "Trailing zero entries")};
+constexpr FactSpec kTidxEntry = {"entry", FactKind::Count, CORE_TEXT("core", "Index entry")};
+constexpr FactSpec kTidxEntryTimestamp = {"entryTimestamp", FactKind::Time,
+                                          CORE_TEXT("core", "Timestamp in the entry")};
+constexpr FactSpec kTidxEntryOffset = {"entryOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset in the entry")};
+
+constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true,
+                                  CORE_TEXT("core", "Rebuild the index from the log.")};
+constexpr FixSpec kTidxRebuildFirst = {RepairVerb::RebuildIndexes, true,
+                                       CORE_TEXT("core", "Rebuild the index from the log before the broker starts.")};
+constexpr const char* kTidxTrusted =
+    CORE_TEXT("core", "Timestamp lookups use the index without validating it and can return wrong offsets.");
+constexpr const char* kTidxUsesFileTime = CORE_TEXT(
+    "core",
+    "Retention and timestamp lookups use the modification time of the .log file as the segment's largest timestamp.");
+constexpr const char* kTidxRace = CORE_TEXT(
+    "core", "A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or mixed files from two replicas.");
+constexpr Sentence kTidxZeros = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the "
+                                                   "broker reads as 1970. Timestamp lookups can skip the segment.")};
+
+constexpr FindingText kTidxFileExpired = {
+    .variant = "expired",
+    .effect = BrokerEffect::MakesWorse,
+    .inService = CORE_TEXT(
+        "core", "The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the "
+                "segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
+constexpr FindingText kTidxFileExpiredByDefault = {
+    .variant = "expired-by-default",
+    .effect = BrokerEffect::MakesWorse,
+    .inService = CORE_TEXT(
+        "core", "The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention "
+                "deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
+constexpr FindingText kTidxZerosExpired = {
+    .variant = "expired",
+    .message = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the broker reads as 1970. "
+                                  "Retention can delete the segment at its next check.")},
+    .effect = BrokerEffect::MakesWorse,
+    .inService =
+        CORE_TEXT("core", "Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.")};
+constexpr FindingText kTidxDeletedEarly = {
+    .variant = "deleted-early",
+    .effect = BrokerEffect::MakesWorse,
+    .inService =
+        CORE_TEXT("core", "Retention counts the segment's age from {entryTimestamp} and can delete it too early.")};
+constexpr FindingText kTidxDeletedLate = {
+    .variant = "deleted-late",
+    .effect = BrokerEffect::LeavesIt,
+    .inService = CORE_TEXT("core", "Time-based retention counts the segment's age from {entryTimestamp}, so it can "
+                                   "keep this and all later segments too long.")};
+constexpr FindingText kTidxNoTimestamps = {
+    .variant = "no-timestamps",
+    .message = {CORE_TEXT(
+        "core",
+        "Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.")}};
 
 const CheckRow kTimeIndexRows[] = {
-    {{"tidx-missing", Depth::Walk, CORE_TEXT("core", "Missing time index"),
-      CORE_TEXT("core", "The broker creates a missing .timeindex as an empty file and does not rebuild it. Retention "
-                        "then goes by the modification time of the .log, which a copy changes, and looking up a time "
-                        "scans the segment."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "A partial copy, or index files deleted by hand."),
-     RepairVerb::RebuildIndexes,
-     true,
-     CORE_TEXT("core", "Rebuild the index from the log, and keep the modification time of the .log.")},
-    {{"tidx-empty-but-timestamps", Depth::Walk, CORE_TEXT("core", "Empty time index though records have times"),
-      CORE_TEXT("core",
-                "A rolled segment's time index ends with the largest timestamp of its records. Without it, "
-                "retention goes by the modification time of the .log, and looking up a time scans the segment."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "The .timeindex was missing once, and the broker made an empty one."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Time index of an odd size"),
-      CORE_TEXT("core", "A time index consists of entries of 12 bytes. Surplus bytes mean that a write was cut off, so "
-                        "the last entry, by which retention goes, may be missing."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "A short write on a full disk, or a copy that was cut off."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-zero-tail-active", Depth::Glance, CORE_TEXT("core", "Pre-allocated time index of the active segment"),
-      CORE_TEXT("core",
-                "While a segment is active its time index is pre-allocated and filled with zeros. After a crash "
-                "that is normal; with the clean-shutdown marker the broker reads the zeros as entries of 1970, "
-                "and time retention deletes the segment."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "The broker was killed, or is running. With the marker: the marker was made by hand."),
-     RepairVerb::RebuildIndexes,
-     true,
-     CORE_TEXT("core", "Rebuild the index and let the next start be an unclean one.")},
-    {{"tidx-zero-tail-inactive", Depth::Walk, CORE_TEXT("core", "Time index ends in zeros"),
-      CORE_TEXT("core", "The broker believes the last entry of a time index, whatever it is. Zeros mean 1970, so time "
-                        "retention deletes the segment at its next check, however new its records are."),
-      kTimeIndexSection},
-     CORE_TEXT("core",
-               "A marker made by hand, a swap without its index, or a crash when the recovery point had already "
-               "passed the segment."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kRebuildBefore},
-    {{"tidx-last-ts-below-first", Depth::Walk, CORE_TEXT("core", "Last time entry below the first"),
-      CORE_TEXT("core", "Timestamps in a time index only rise. Retention and searches believe the last entry, which is "
-                        "lower than the first one here."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "Damaged bytes in the index."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-ts-not-increasing", Depth::Walk, CORE_TEXT("core", "Timestamps of the index do not rise"),
-      CORE_TEXT("core", "The broker searches the time index by halving, which works only on rising timestamps. Looking "
-                        "up a time may give a wrong offset."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "A race that 4.0.1 and 4.1.0 fixed, or a mixture of two copies."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-offset-decreasing", Depth::Walk, CORE_TEXT("core", "Offsets of the time index fall"),
-      CORE_TEXT("core", "A later timestamp is reached at a later offset, so the offsets of a time index never fall. An "
-                        "active segment whose last entry is too high stops taking records."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "A race that 4.0.1 and 4.1.0 fixed, or a mixture of two copies."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-offset-below-base", Depth::Walk, CORE_TEXT("core", "Time entry below the base offset"),
-      CORE_TEXT("core", "No record of a segment has an offset below the segment's base offset. Looking up a time may "
-                        "give a wrong offset."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "Damaged bytes, or an index that belongs to another segment."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-offset-not-in-log", Depth::Walk, CORE_TEXT("core", "Time entry for an offset that no batch holds"),
-      CORE_TEXT("core",
-                "An entry says at which offset a timestamp was first reached. No batch of the segment holds this "
-                "offset, so the index belongs to another state of the log."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "An index left over from before a truncation or a compaction."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-timestamp-mismatch", Depth::Walk, CORE_TEXT("core", "Time entry disagrees with its batch"),
-      CORE_TEXT("core",
-                "An entry holds the largest timestamp so far and the batch that first reached it. Where log and "
-                "index disagree, looking up a time gives a wrong offset."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "An index left over from another state of the log, or a log that was patched."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
-    {{"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Last time entry too low"),
-      CORE_TEXT("core", "Time retention goes by the last entry of a rolled segment. It is lower than the largest "
-                        "timestamp of the records, so the segment is deleted too early."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "The final entry was lost in a crash, or the index belongs to an older state of the log."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kRebuildBefore},
-    {{"tidx-last-too-high", Depth::Walk, CORE_TEXT("core", "Last time entry too high"),
-      CORE_TEXT("core",
-                "Time retention goes by the last entry of a segment. It is higher than the largest timestamp of "
-                "the records, so the segment is kept too long, and every later one with it."),
-      kTimeIndexSection},
-     CORE_TEXT("core", "The log was truncated and the index kept, or damaged bytes."),
-     RepairVerb::RebuildIndexes,
-     true,
-     kTimeIndexRebuild},
+    {.info = {"tidx-missing", Depth::Walk, CORE_TEXT("core", "Missing time index"),
+              CORE_TEXT("core",
+                        "Outside log recovery the broker replaces a missing .timeindex with an empty file. Retention "
+                        "then uses the modification time of the .log file, which copying can change."),
+              kTimeIndexSection},
+     .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
+     .text = {.message = {CORE_TEXT("core", "Missing time index: segment {segment} has no .timeindex file, although it "
+                                            "has a record from {maxTimestamp}.")},
+              .cause = CORE_TEXT("core", "Index files were deleted or not copied."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxUsesFileTime,
+              .fix = {RepairVerb::RebuildIndexes, true,
+                      CORE_TEXT("core",
+                                "Rebuild the index from the log, preserving the modification time of the .log file.")}},
+     .variants =
+         {kTidxFileExpired,
+          kTidxFileExpiredByDefault,
+          {.variant = "empty-segment",
+           .message = {CORE_TEXT("core", "Normal: the empty active segment {segment} has no .timeindex file.")},
+           .cause = CORE_TEXT("core", "The broker has not created the file yet."),
+           .effect = BrokerEffect::Normal},
+          {.variant = "no-timestamps",
+           .message = {CORE_TEXT(
+               "core", "Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.")},
+           .cause = CORE_TEXT("core", "The segment predates Kafka 0.10.1, or its empty time index was not copied."),
+           .effect = BrokerEffect::Normal}}},
+    {.info = {"tidx-empty-but-timestamps", Depth::Walk, CORE_TEXT("core", "Empty time index"),
+              CORE_TEXT("core", "A rolled segment's time index ends with its largest timestamp. If the index is empty, "
+                                "retention uses the modification time of the .log file instead."),
+              kTimeIndexSection},
+     .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.")},
+              .cause = CORE_TEXT("core", "The broker recreated a missing .timeindex as an empty file."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxUsesFileTime,
+              .fix = kTidxRebuild},
+     .variants = {kTidxFileExpired, kTidxFileExpiredByDefault}},
+    {.info = {"tidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete time index"),
+              CORE_TEXT("core", "Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, "
+                                "so the last entry, which retention relies on, may be missing."),
+              kTimeIndexSection},
+     .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"surplusBytes", FactKind::Count, CORE_TEXT("core", "Trailing bytes")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.")},
+              .cause = CORE_TEXT("core", "A full disk or an interrupted copy."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
+              .fix = kTidxRebuild}},
+    {.info = {"tidx-zero-tail-active", Depth::Glance,
+              CORE_TEXT("core", "Preallocated time index of the active segment"),
+              CORE_TEXT("core", "The active segment's time index is preallocated with zeros and trimmed at a clean "
+                                "shutdown. If the clean shutdown file exists and the zeros remain, the broker dates "
+                                "the segment to 1970 and retention can delete it."),
+              kTimeIndexSection},
+     .facts = {kTidxEntries, kTidxZeroEntries, {"indexSize", FactKind::Size}},
+     .text = {.message = kTidxZeros,
+              .cause = CORE_TEXT(
+                  "core",
+                  "The clean shutdown file was created manually, or the index was copied from a running broker."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = {RepairVerb::RebuildIndexes, true,
+                      CORE_TEXT("core", "Rebuild the index and force log recovery at the next startup.")}},
+     .variants =
+         {kTidxZerosExpired,
+          {.variant = "preallocated",
+           .message = {CORE_TEXT(
+               "core",
+               "Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.")},
+           .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
+           .effect = BrokerEffect::Normal},
+          {.variant = "deleted-dir",
+           .cause =
+               CORE_TEXT("core", "The broker does not trim indexes in a directory that is marked for deletion.")}}},
+    {.info = {"tidx-zero-tail-inactive", Depth::Walk, CORE_TEXT("core", "Time index ends in zeros"),
+              CORE_TEXT("core",
+                        "The broker takes a segment's largest timestamp from its last time index entry. Zeros mean "
+                        "1970, so time-based retention treats the segment as expired, however new its records are."),
+              kTimeIndexSection},
+     .facts = {kTidxEntries, kTidxZeroEntries},
+     .text = {.message = kTidxZeros,
+              .cause = CORE_TEXT("core", "A manually created clean shutdown file, an interrupted segment swap, or a "
+                                         "crash after the recovery point had passed the segment."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuildFirst},
+     .variants = {kTidxZerosExpired}},
+    {.info = {"tidx-last-ts-below-first", Depth::Walk, CORE_TEXT("core", "Time index ends before its first timestamp"),
+              CORE_TEXT("core", "Timestamps in a time index must increase. Retention and timestamp lookups treat the "
+                                "last one as the segment's largest."),
+              kTimeIndexSection},
+     .facts =
+         {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp, {"firstTimestamp", FactKind::Time}},
+     .text = {.message = {CORE_TEXT("core", "Corrupt time index in segment {segment}: its last timestamp, "
+                                            "{entryTimestamp}, is earlier than its first, {firstTimestamp}.")},
+              .cause = CORE_TEXT("core", "Disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild},
+     .variants = {kTidxDeletedEarly, kTidxDeletedLate}},
+    {.info = {"tidx-ts-not-increasing", Depth::Walk, CORE_TEXT("core", "Timestamps out of order in the time index"),
+              CORE_TEXT("core", "Timestamp lookups use binary search, which needs increasing timestamps. Otherwise "
+                                "they can return wrong offsets."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
+     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: timestamp {entryTimestamp} is out of order (entry "
+                                              "{entry}; %n entries affected)."),
+                          "Corrupt time index: timestamp {entryTimestamp} is out of order (entry {entry})."},
+              .cause = kTidxRace,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild}},
+    {.info = {"tidx-offset-decreasing", Depth::Walk, CORE_TEXT("core", "Offsets out of order in the time index"),
+              CORE_TEXT("core", "Offsets in a time index must not decrease. Appends to the active segment can fail if "
+                                "the offset of its last entry is too high."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry,
+               kTidxEntryTimestamp,
+               kTidxEntryOffset,
+               {"offsetBefore", FactKind::LogOffset},
+               {"offsetAfter", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} "
+                                              "(entry {entry}; %n entries affected)."),
+                          "Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry})."},
+              .cause = kTidxRace,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild},
+     .variants = {{.variant = "blocks-appends",
+                   .inService = CORE_TEXT(
+                       "core", "The last entry is beyond the log end offset, so appends and replication can fail.")}}},
+    {.info = {"tidx-offset-below-base", Depth::Walk, CORE_TEXT("core", "Time index entry below the base offset"),
+              CORE_TEXT("core", "A segment has no offsets below its base offset. Timestamp lookups that use such an "
+                                "entry can return wrong offsets."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
+     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: offset {entryOffset} is below base offset {segment} "
+                                              "(entry {entry}; %n entries affected)."),
+                          "Corrupt time index: offset {entryOffset} is below base offset {segment} (entry {entry})."},
+              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild}},
+    {.info = {"tidx-offset-not-in-log", Depth::Walk, CORE_TEXT("core", "Time index refers to a missing offset"),
+              CORE_TEXT("core", "Each entry records the offset at which a timestamp was first reached. If no batch "
+                                "contains that offset, the index is from another version of the segment."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
+     .text = {.message = {CORE_TEXT_N("core", "Stale time index: offset {entryOffset} is not in segment {segment} "
+                                              "(entry {entry}; %n entries affected)."),
+                          "Stale time index: offset {entryOffset} is not in segment {segment} (entry {entry})."},
+              .cause = CORE_TEXT("core", "The index predates a truncation or log compaction."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild}},
+    {.info = {"tidx-timestamp-mismatch", Depth::Walk, CORE_TEXT("core", "Time index does not match the log"),
+              CORE_TEXT("core", "Each entry holds the largest timestamp so far and an offset in the batch that reached "
+                                "it. If the log disagrees, timestamp lookups can return wrong offsets."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, {"logTimestamp", FactKind::Time}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}; %n "
+                       "entries affected). The largest timestamp up to that batch is {logTimestamp}."),
+                   "Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}). The "
+                   "largest timestamp up to that batch is {logTimestamp}."},
+              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild}},
+    {.info = {"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Time index ends too early"),
+              CORE_TEXT("core", "Time-based retention uses a rolled segment's last time index entry. If that is older "
+                                "than the newest record, the segment can be deleted too early."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
+     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early: at {entryTimestamp}, "
+                                            "but the largest record timestamp is {maxTimestamp}.")},
+              .cause = CORE_TEXT("core", "The last entry was lost in a crash, or the index is older than the log."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuildFirst},
+     .variants = {kTidxNoTimestamps, kTidxDeletedEarly}},
+    {.info = {"tidx-last-too-high", Depth::Walk, CORE_TEXT("core", "Time index ends too late"),
+              CORE_TEXT("core", "Time-based retention uses a segment's last time index entry. If that is newer than "
+                                "every record, this and all later segments can be kept too long."),
+              kTimeIndexSection},
+     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
+     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too late: at {entryTimestamp}, "
+                                            "but the largest record timestamp is {maxTimestamp}.")},
+              .cause = CORE_TEXT("core", "The log was truncated without its index, or the index is corrupt."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = kTidxRebuild},
+     .variants = {kTidxNoTimestamps, kTidxDeletedLate}},
 };
 
 } // namespace

@@ -7,65 +7,220 @@ namespace core {
 namespace {
 
 constexpr const char* kTxnIndexSection = "health checks 3";
-constexpr const char* kTxnIndexRebuild =
-    CORE_TEXT("core", "Rebuild the transaction index from the log, as the broker's recovery does.");
 
-CheckRow row(const char* id, Depth depth, const char* title, const char* meaning, const char* cause)
-{
-    return {{id, depth, title, meaning, kTxnIndexSection}, cause, RepairVerb::RebuildTxnIndex, true, kTxnIndexRebuild};
-}
+constexpr FactSpec kXidxEntry = {"entry", FactKind::Count, CORE_TEXT("core", "Index entry")};
+constexpr FactSpec kXidxProducerId = {"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
+constexpr FactSpec kXidxFirstOffset = {"firstOffset", FactKind::LogOffset,
+                                       CORE_TEXT("core", "First offset of the transaction")};
+constexpr FactSpec kXidxLastOffset = {"lastOffset", FactKind::LogOffset,
+                                      CORE_TEXT("core", "Last offset of the transaction")};
+constexpr FactSpec kXidxLastStableOffset = {"lastStableOffset", FactKind::LogOffset,
+                                            CORE_TEXT("core", "Last stable offset")};
+
+constexpr FixSpec kXidxRebuild = {RepairVerb::RebuildTxnIndex, true,
+                                  CORE_TEXT("core", "Rebuild the transaction index from the log.")};
+constexpr const char* kXidxTrusted = CORE_TEXT("core", "The broker uses the index to tell read_committed consumers "
+                                                       "which records to skip, without comparing it with the log.");
 
 const CheckRow kTxnIndexRows[] = {
-    row("xidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Transaction index of an odd size"),
-        CORE_TEXT("core",
-                  "A transaction index consists of entries of 34 bytes. Surplus bytes mean that a write was cut "
-                  "off: the aborted transaction that it stood for is not known to readers, and the next entry "
-                  "is written behind it, where it is misread."),
-        CORE_TEXT("core", "A short write on a full disk, or a copy that was cut off.")),
-    row("xidx-bad-version", Depth::Glance, CORE_TEXT("core", "Transaction index entry of an unknown version"),
-        CORE_TEXT("core", "Every entry begins with the version 0. A broker reads all of them when it starts, and does "
-                          "not start over another version."),
-        CORE_TEXT("core", "Damaged bytes, or entries written behind surplus bytes.")),
-    row("xidx-last-below-base", Depth::Glance, CORE_TEXT("core", "Transaction index entry below its segment"),
-        CORE_TEXT("core",
-                  "An entry stands for an abort marker of its segment, so its last offset is not below the base "
-                  "offset. The broker recovers the whole segment over it, and drops all later producer "
-                  "snapshots."),
-        CORE_TEXT("core", "Zeros in the file, or an index that belongs to another segment.")),
-    row("xidx-last-not-increasing", Depth::Glance, CORE_TEXT("core", "Transaction index out of order"),
-        CORE_TEXT("core",
-                  "Entries follow each other by the offset of their abort marker. Where they don't, an entry is "
-                  "wrong or stands there twice."),
-        CORE_TEXT("core", "A recovery that was interrupted, or damaged bytes.")),
-    row("xidx-range-inverted", Depth::Glance, CORE_TEXT("core", "Transaction that ends before it begins"),
-        CORE_TEXT("core", "The first offset of an aborted transaction is not above that of its marker. Readers find "
-                          "nothing to leave out by such an entry."),
-        CORE_TEXT("core", "Damaged bytes.")),
-    row("xidx-no-marker", Depth::Walk, CORE_TEXT("core", "Transaction index entry without abort marker"),
-        CORE_TEXT("core",
-                  "Consumers that read only committed records leave out what a transaction index calls aborted. "
-                  "Here the log says otherwise, so committed records are left out."),
-        CORE_TEXT("core", "An index left over from before a truncation, or that belongs to another log.")),
-    row("xidx-missing-entry", Depth::Walk, CORE_TEXT("core", "Aborted transaction missing in the index"),
-        CORE_TEXT("core", "Consumers know of aborted transactions by the transaction index alone. One that is missing "
-                          "there is read as if it had been committed, and nobody notices."),
-        CORE_TEXT("core", "A .txnindex that was deleted or not copied, or one that compaction rewrote wrongly.")),
-    row("xidx-lso-wrong", Depth::Walk, CORE_TEXT("core", "Last stable offset of an entry is wrong"),
-        CORE_TEXT("core", "The last stable offset of an entry tells readers how far they have to look for aborted "
-                          "transactions. Too high a one makes them miss some; too low a one costs only time."),
-        CORE_TEXT("core", "A fault of older releases, or damaged bytes.")),
-    row("xidx-beyond-log", Depth::Glance, CORE_TEXT("core", "Transaction index entry beyond its segment"),
-        CORE_TEXT("core", "An entry stands for an abort marker of its segment, but this one lies behind its last "
-                          "record. The index belongs to another state of the log."),
-        CORE_TEXT("core", "An index left over from before a truncation.")),
-    {{"xidx-empty-file", Depth::Glance, CORE_TEXT("core", "Empty transaction index"),
-      CORE_TEXT("core",
-                "A segment without aborted transactions needs no transaction index. An empty one does no harm."),
-      kTxnIndexSection},
-     CORE_TEXT("core", "A recovery that found no aborted transaction."),
-     RepairVerb::None,
-     false,
-     CORE_TEXT("core", "Nothing to do.")},
+    {.info = {"xidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete transaction index"),
+              CORE_TEXT("core", "Transaction index entries are 34 bytes long. An incomplete entry hides an aborted "
+                                "transaction from consumers and misaligns any entries appended after it."),
+              kTxnIndexSection},
+     .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"surplusBytes", FactKind::Count, CORE_TEXT("core", "Trailing bytes")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "Incomplete transaction index in segment {segment}: its size, {fileSize}, is not a multiple of 34.")},
+              .cause = CORE_TEXT("core", "A full disk or an interrupted copy."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild},
+     .variants = {{.variant = "active",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT("core", "The broker appends the next aborted transaction after the trailing "
+                                                  "bytes, so all new entries are misread.")}}},
+    {.info = {"xidx-bad-version", Depth::Glance, CORE_TEXT("core", "Unknown transaction index version"),
+              CORE_TEXT("core", "Every entry must have version 0. The broker reads all entries at startup, and another "
+                                "version can make startup fail."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry,
+               kXidxProducerId,
+               kXidxFirstOffset,
+               kXidxLastOffset,
+               kXidxLastStableOffset,
+               {"version", FactKind::Number}},
+     .text = {.message =
+                  {CORE_TEXT_N("core", "Corrupt transaction index in segment {segment}: version {version} instead of 0 "
+                                       "(entry {entry}; %n entries affected)."),
+                   "Corrupt transaction index in segment {segment}: version {version} instead of 0 (entry {entry})."},
+              .cause = CORE_TEXT("core", "Disk corruption, or entries appended after an incomplete entry."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild},
+     .variants = {{.variant = "rejected", .effect = BrokerEffect::WillNotStart}}},
+    {.info = {"xidx-last-below-base", Depth::Glance, CORE_TEXT("core", "Transaction index entry below the base offset"),
+              CORE_TEXT("core",
+                        "Each entry refers to an ABORT marker in its own segment. An entry below the base offset "
+                        "triggers log recovery of the segment, which also deletes later producer snapshots."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
+     .text =
+         {.message =
+              {CORE_TEXT_N("core", "Corrupt transaction index: last offset {lastOffset} is below base offset {segment} "
+                                   "(entry {entry}; %n entries affected)."),
+               "Corrupt transaction index: last offset {lastOffset} is below base offset {segment} (entry {entry})."},
+          .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
+          .effect = BrokerEffect::Repairs,
+          .fix = kXidxRebuild},
+     .variants = {{.variant = "corrupt-log", .effect = BrokerEffect::MakesWorse}}},
+    {.info = {"xidx-last-not-increasing", Depth::Glance, CORE_TEXT("core", "Transaction index out of order"),
+              CORE_TEXT("core", "Entries are sorted by the offset of their ABORT marker. An entry that is out of order "
+                                "is wrong or duplicated."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry,
+               kXidxProducerId,
+               kXidxFirstOffset,
+               kXidxLastOffset,
+               kXidxLastStableOffset,
+               {"offsetBefore", FactKind::LogOffset},
+               {"offsetAfter", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt transaction index in segment {segment}: last offset {offsetAfter} "
+                                      "follows last offset {offsetBefore} (entry {entry}; %n entries affected)."),
+                          "Corrupt transaction index in segment {segment}: last offset {offsetAfter} follows last "
+                          "offset {offsetBefore} (entry {entry})."},
+              .cause = CORE_TEXT("core", "Interrupted log recovery, or disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild}},
+    {.info = {"xidx-range-inverted", Depth::Glance, CORE_TEXT("core", "Invalid offset range in the transaction index"),
+              CORE_TEXT("core", "A transaction cannot start after its ABORT marker. With such an entry, read_committed "
+                                "consumers can see aborted records."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt transaction index in segment {segment}: first offset {firstOffset} is "
+                                      "above last offset {lastOffset} (entry {entry}; %n entries affected)."),
+                          "Corrupt transaction index in segment {segment}: first offset {firstOffset} is above last "
+                          "offset {lastOffset} (entry {entry})."},
+              .cause = CORE_TEXT("core", "Disk corruption."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild}},
+    {.info = {"xidx-no-marker", Depth::Walk, CORE_TEXT("core", "Transaction index does not match the log"),
+              CORE_TEXT("core", "read_committed consumers skip the records that the transaction index lists as "
+                                "aborted. A wrong entry can make them skip committed records."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry,
+               kXidxProducerId,
+               kXidxFirstOffset,
+               kXidxLastOffset,
+               kXidxLastStableOffset,
+               {"expectedFirstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset according to the log")}},
+     .text =
+         {.message = {CORE_TEXT_N(
+                          "core",
+                          "Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} "
+                          "(entry {entry}; %n entries affected). read_committed consumers can skip committed records."),
+                      "Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} "
+                      "(entry {entry}). read_committed consumers can skip committed records."},
+          .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild},
+     .variants = {{.variant = "starts-early",
+                   .message =
+                       {CORE_TEXT_N("core", "Wrong transaction index: an aborted transaction starts at offset "
+                                            "{expectedFirstOffset}, not {firstOffset} (entry {entry}; %n entries "
+                                            "affected). read_committed consumers can skip committed records."),
+                        "Wrong transaction index: an aborted transaction starts at offset {expectedFirstOffset}, not "
+                        "{firstOffset} (entry {entry}). read_committed consumers can skip committed records."}}}},
+    {.info = {"xidx-missing-entry", Depth::Walk, CORE_TEXT("core", "Aborted transaction missing from the index"),
+              CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. They read "
+                                "a transaction that is missing there as committed, without any error."),
+              kTxnIndexSection},
+     .facts = {kXidxProducerId,
+               kXidxFirstOffset,
+               {"markerOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the transaction marker")},
+               {"indexedOffset", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "The transaction index of segment {segment} lacks %n aborted transactions "
+                                          "(first: producer {producerId}, offsets {firstOffset} to {markerOffset}). "
+                                          "read_committed consumers see aborted records."),
+                      "The transaction index of segment {segment} lacks 1 aborted transaction (producer {producerId}, "
+                      "offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records."},
+          .cause = CORE_TEXT("core",
+                             "The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild},
+     .variants =
+         {{.variant = "no-file",
+           .message =
+               {CORE_TEXT_N("core", "Missing transaction index: segment {segment} has %n aborted transactions (first: "
+                                    "producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed "
+                                    "consumers see aborted records."),
+                "Missing transaction index: segment {segment} has 1 aborted transaction (producer {producerId}, "
+                "offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records."}},
+          {.variant = "starts-late",
+           .message =
+               {CORE_TEXT_N("core",
+                            "Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not "
+                            "{indexedOffset} (%n entries affected). read_committed consumers see aborted records."),
+                "Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset}. "
+                "read_committed consumers see aborted records."}}}},
+    {.info = {"xidx-lso-wrong", Depth::Walk, CORE_TEXT("core", "Wrong last stable offset in the transaction index"),
+              CORE_TEXT(
+                  "core",
+                  "An entry's last stable offset tells the broker when to stop searching for aborted transactions. If "
+                  "it is too high, some can be missed; if it is too low, the search only takes longer."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry,
+               kXidxProducerId,
+               kXidxFirstOffset,
+               kXidxLastOffset,
+               kXidxLastStableOffset,
+               {"expectedLastStableOffset", FactKind::LogOffset,
+                CORE_TEXT("core", "Last stable offset according to the log")}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} "
+                                  "should be {expectedLastStableOffset} (entry {entry}; %n entries affected)."),
+                      "Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} should be "
+                      "{expectedLastStableOffset} (entry {entry})."},
+          .cause = CORE_TEXT("core", "A bug in an old Kafka version, or disk corruption."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild}},
+    {.info = {"xidx-beyond-log", Depth::Glance, CORE_TEXT("core", "Transaction index entry beyond the last offset"),
+              CORE_TEXT("core", "Each entry refers to an ABORT marker in its own segment. An entry beyond the last "
+                                "offset is from another version of the segment."),
+              kTxnIndexSection},
+     .facts = {kXidxEntry,
+               kXidxProducerId,
+               kXidxFirstOffset,
+               kXidxLastOffset,
+               kXidxLastStableOffset,
+               {"segmentLastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Stale transaction index: it refers to offset {lastOffset}, but segment {segment} "
+                                  "has no offset above {segmentLastOffset} (entry {entry}; %n entries affected)."),
+                      "Stale transaction index: it refers to offset {lastOffset}, but segment {segment} has no offset "
+                      "above {segmentLastOffset} (entry {entry})."},
+          .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild}},
+    {.info = {"xidx-empty-file", Depth::Glance, CORE_TEXT("core", "Empty transaction index"),
+              CORE_TEXT(
+                  "core",
+                  "A segment without aborted transactions needs no transaction index. An empty file is harmless."),
+              kTxnIndexSection},
+     .text = {.message = {CORE_TEXT("core", "Normal: the transaction index of segment {segment} is empty.")},
+              .cause = CORE_TEXT("core", "Log recovery found no aborted transactions."),
+              .effect = BrokerEffect::Normal}},
 };
 
 } // namespace

@@ -2,30 +2,29 @@
 
 namespace core {
 
-void tellBrokerAboutIndex(const CheckContext& context, const Segment& segment, OldStart oldStart, Finding& finding)
+void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraft finding, OldStart oldStart)
 {
-    if (context.startChecksIndexes() && oldStart == OldStart::Repairs) {
+    if ((oldStart == OldStart::Repairs && context.startChecksIndexes()) || context.recovers(segment) == Tri::Yes) {
         finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "Releases up to 2.2 look at this when they start, and rebuild the "
-                                                    "indexes of the segment."));
-        return;
+        finding.broker = {}; // the running broker never sees this index
     }
-    switch (context.recovers(segment)) {
-    case Tri::Yes:
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start recovers this segment and rebuilds its indexes."));
-        return;
-    case Tri::No:
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The next start does not look at it; reads use the index as it is."));
-        return;
-    case Tri::Unknown:
-        break;
+    context.report(std::move(finding));
+}
+
+void reportPreallocated(CheckContext& context, FindingDraft finding)
+{
+    finding.severity = Severity::Info;
+    finding.variant("preallocated");
+    if (context.isMarkedDelete()) {
+        finding.variant("deleted-dir");
     }
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "A clean start does not look at it. An unclean start rebuilds the "
-                                                "indexes of the segments from the recovery point on."));
+    context.report(std::move(finding));
+}
+
+void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint64_t trailingBytes)
+{
+    finding.places = {{fileBytes - trailingBytes, trailingBytes, {}}};
+    finding.fact("fileSize", fileBytes).fact("surplusBytes", trailingBytes);
 }
 
 void markNormal(Finding& finding, Text broker)
@@ -34,15 +33,6 @@ void markNormal(Finding& finding, Text broker)
     finding.effect = BrokerEffect::Normal;
     finding.broker = std::move(broker);
     finding.repair = {RepairVerb::None, false, sentence(CORE_TEXT("core", "Nothing to do.")), {}};
-}
-
-Text zeroTailReason(const CheckContext& context)
-{
-    if (context.isMarkedDelete()) {
-        return sentence(CORE_TEXT("core", "The broker deletes the directory, and never closes its log before."));
-    }
-    return sentence(CORE_TEXT("core", "The active segment's indexes are pre-allocated; a crash leaves them so, and an "
-                                      "unclean start rebuilds them."));
 }
 
 } // namespace core

@@ -1,5 +1,5 @@
 #pragma once
-// What findings about the offset index and the time index share.
+// What findings about the offset, time and transaction indexes share.
 
 #include "core/health/frame/check_context.h"
 
@@ -8,14 +8,18 @@ namespace core {
 /// Whether a start of 0.9 to 2.2 looks for this defect and rebuilds the index (indexes 1.3).
 enum class OldStart : std::uint8_t { Repairs, Ignores };
 
-/// Fills in what the broker does about a wrong index of `segment`.
-void tellBrokerAboutIndex(const CheckContext& context, const Segment& segment, OldStart oldStart, Finding& finding);
+/// Reports a wrong index of `segment`. The row's effect applies unless the next startup rebuilds the index.
+void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraft finding,
+                      OldStart oldStart = OldStart::Ignores);
+
+/// Reports trailing zeros as normal, for the active segment of a log that was not closed.
+void reportPreallocated(CheckContext& context, FindingDraft finding);
+
+/// Adds the place and the facts of an incomplete last entry.
+void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint64_t trailingBytes);
 
 /// The finding describes a healthy state.
 void markNormal(Finding& finding, Text broker);
-
-/// Why a zero tail of the last segment's indexes is normal.
-Text zeroTailReason(const CheckContext& context);
 
 /// Place of an index entry.
 template <class Entry>

@@ -2,64 +2,20 @@
 
 #include <set>
 
-#include "core/base/escape.h"
 #include "core/health/frame/index_findings.h"
 
 namespace core {
 
 namespace {
 
-Finding indexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
-{
-    return context.make(id, severity, &segment, segmentFileName(segment.base, ".index"));
-}
-
-void reportSize(CheckContext& context, const Segment& segment, const OffsetIndexView& view)
-{
-    Finding finding = indexFinding(context, "idx-size-not-multiple", Severity::Wrong, segment);
-    const auto size = static_cast<std::int64_t>(view.bytes().size());
-    const auto surplus = static_cast<std::int64_t>(view.surplusBytes());
-    finding.sentence = sentence(CORE_TEXT("core", "The offset index of segment %1 has %2 bytes, which is %3 more than "
-                                                  "whole entries of 8 bytes take."),
-                                {arg::offset(segment.base.value), arg::count(size), arg::count(surplus)});
-    finding.places = {{static_cast<std::uint64_t>(size - surplus), static_cast<std::uint64_t>(surplus), {}}};
-    addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize", arg::size(size));
-    addEvidence(finding, CORE_TEXT("core", "Surplus bytes"), "surplusBytes", arg::count(surplus));
-    tellBrokerAboutIndex(context, segment, OldStart::Repairs, finding);
-    if (finding.effect == BrokerEffect::DoesNotNotice && segment.isActive()) {
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker counts whole entries, resizes the file at a clean start "
-                                       "and keeps the surplus bytes in its first free entry."));
-    }
-    context.report(std::move(finding));
-}
-
 void reportFullEmpty(CheckContext& context, const Segment& segment, std::uint64_t indexBytes)
 {
-    const bool blocksRolls = context.rules().rollsEmptySegment;
-    Finding finding =
-        indexFinding(context, "idx-full-empty-segment", blocksRolls ? Severity::Degraded : Severity::Info, segment);
-    addEvidence(finding, CORE_TEXT("core", "Index size"), "fileSize", arg::size(static_cast<std::int64_t>(indexBytes)));
-    if (blocksRolls) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The index of the empty active segment %1 has no room for an entry: "
-                                       "this release tries to roll at every append, and fails."),
-                     {arg::offset(segment.base.value)});
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The partition takes no new records until the file is gone."));
-        finding.repair = {
-            RepairVerb::Propose,
-            false,
-            sentence(CORE_TEXT("core", "Delete the index files of the empty segment and let the next start "
-                                       "be an unclean one.")),
-            {}};
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Normal: the index of the empty active segment %1 has 0 bytes after "
-                                       "an orderly stop."),
-                     {arg::offset(segment.base.value)});
-        markNormal(finding,
-                   sentence(CORE_TEXT("core", "The broker gives it its full size when it loads the segment.")));
+    const bool blocksAppends = context.rules().rollsEmptySegment;
+    FindingDraft finding = offsetIndexFinding(context, "idx-full-empty-segment",
+                                              blocksAppends ? Severity::Degraded : Severity::Info, segment);
+    finding.fact("fileSize", indexBytes);
+    if (blocksAppends) {
+        finding.variant("blocks-appends");
     }
     context.report(std::move(finding));
 }
@@ -70,27 +26,15 @@ void reportLastEntry(CheckContext& context, const Segment& segment, const Offset
     const std::size_t slot = faults.entries() - 1;
     const OffsetEntry last = view.at(slot);
     const bool below = faults.lastBelowBase();
-    Finding finding = indexFinding(context, below ? "idx-last-offset-below-base" : "idx-last-offset-not-above-base",
-                                   below ? Severity::Wrong : Severity::Degraded, segment);
+    FindingDraft finding =
+        offsetIndexFinding(context, below ? "idx-last-offset-below-base" : "idx-last-offset-not-above-base",
+                           below ? Severity::Wrong : Severity::Degraded, segment);
     finding.places = {entryPlace(slot, last, kOffsetEntryBytes)};
-    if (below) {
-        finding.sentence = sentence(CORE_TEXT("core", "The last entry of the offset index names offset %1, below the "
-                                                      "base offset %2 of its segment."),
-                                    {arg::offset(last.offset.value), arg::offset(segment.base.value)});
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The last entry of the offset index names the base offset %1 at "
-                                       "byte %2: the data before that byte cannot be reached through it."),
-                     {arg::offset(segment.base.value), arg::byte(last.position)});
-    }
-    addEvidence(finding, CORE_TEXT("core", "Entry"), "entry", arg::count(static_cast<std::int64_t>(slot)));
-    addEvidence(finding, CORE_TEXT("core", "Offset of the entry"), "entryOffset", arg::offset(last.offset.value));
-    addEvidence(finding, CORE_TEXT("core", "Byte of the entry"), "entryPosition", arg::byte(last.position));
-    addEvidence(finding, CORE_TEXT("core", "Base offset"), "baseOffset", arg::offset(segment.base.value));
+    finding.fact("entry", slot).fact("entryOffset", last.offset).fact("entryPosition", last.position);
+    finding.fact("baseOffset", segment.base);
     // Since 2.0 the check of old releases takes an equal offset for good (KAFKA-7076).
     const bool seenByOld = below || !context.rules().lastEntryMayEqualBase;
-    tellBrokerAboutIndex(context, segment, seenByOld ? OldStart::Repairs : OldStart::Ignores, finding);
-    context.report(std::move(finding));
+    reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 
 void reportOrder(CheckContext& context, const Segment& segment, const OffsetIndexView& view,
@@ -115,35 +59,19 @@ void reportOrder(CheckContext& context, const Segment& segment, const OffsetInde
         });
     while (entries.next()) {
     }
-    const auto tell = [&](const char* id, Odd& odd, const Sentence& words, TextArg before, TextArg after) {
-        const auto entry = static_cast<std::int64_t>(odd.places.first.front().filePos / kOffsetEntryBytes);
-        Finding finding = indexFinding(context, id, Severity::Wrong, segment);
-        finding.sentence = {words,
-                            {arg::count(entry), std::move(before), std::move(after)},
-                            static_cast<std::int64_t>(odd.places.count)};
-        addEvidence(finding, CORE_TEXT("core", "First such entry"), "entry", arg::count(entry));
-        addEvidence(finding, CORE_TEXT("core", "Offset before"), "offsetBefore", arg::offset(odd.before.offset.value));
-        addEvidence(finding, CORE_TEXT("core", "Offset after"), "offsetAfter", arg::offset(odd.after.offset.value));
-        addEvidence(finding, CORE_TEXT("core", "Byte before"), "positionBefore", arg::byte(odd.before.position));
-        addEvidence(finding, CORE_TEXT("core", "Byte after"), "positionAfter", arg::byte(odd.after.position));
+    const auto report = [&](const char* id, Odd& odd) {
+        if (odd.places.empty()) {
+            return;
+        }
+        FindingDraft finding = offsetIndexFinding(context, id, Severity::Wrong, segment);
+        finding.fact("entry", odd.places.first.front().filePos / kOffsetEntryBytes);
+        finding.fact("offsetBefore", odd.before.offset).fact("offsetAfter", odd.after.offset);
+        finding.fact("positionBefore", odd.before.position).fact("positionAfter", odd.after.position);
         addPlaces(finding, std::move(odd.places));
-        tellBrokerAboutIndex(context, segment, OldStart::Ignores, finding);
-        context.report(std::move(finding));
+        reportIndexFault(context, segment, std::move(finding));
     };
-    if (!offsets.places.empty()) {
-        tell("idx-offsets-not-increasing", offsets,
-             {CORE_TEXT_N("core", "%n entries of the offset index are out of order, the first is entry %1: offset %3 "
-                                  "follows offset %2."),
-              "Entry %1 of the offset index is out of order: offset %3 follows offset %2."},
-             arg::offset(offsets.before.offset.value), arg::offset(offsets.after.offset.value));
-    }
-    if (!positions.places.empty()) {
-        tell("idx-positions-not-increasing", positions,
-             {CORE_TEXT_N("core", "%n entries of the offset index name bytes that are out of order, the first is entry "
-                                  "%1: byte %3 follows byte %2."),
-              "Entry %1 of the offset index names a byte that is out of order: byte %3 follows byte %2."},
-             arg::byte(positions.before.position), arg::byte(positions.after.position));
-    }
+    report("idx-offsets-not-increasing", offsets);
+    report("idx-positions-not-increasing", positions);
 }
 
 void reportLargerThanConfig(CheckContext& context, const Segment& segment, const char* suffix, std::uint64_t size,
@@ -154,24 +82,13 @@ void reportLargerThanConfig(CheckContext& context, const Segment& segment, const
     if (!segment.isActive() || !context.wasClosed() || counted <= most) {
         return;
     }
-    Finding finding =
-        context.make("idx-active-larger-than-config", Severity::Fatal, &segment, segmentFileName(segment.base, suffix));
-    finding.sentence = sentence(
-        context.isGiven({"segment.index.bytes", "log.index.size.max.bytes"})
-            ? CORE_TEXT("core", "%1 holds entries of %2, more than segment.index.bytes %3 allows: a clean start cannot "
-                                "resize it.")
-            : CORE_TEXT("core", "%1 holds entries of %2, more than segment.index.bytes %3 (default) allows: a clean "
-                                "start cannot resize it."),
-        {arg::name(finding.file), arg::size(static_cast<std::int64_t>(counted)),
-         arg::count(context.settings().segmentIndexBytes)});
+    FindingDraft finding = context.draft("idx-active-larger-than-config", Severity::Fatal, &segment,
+                                         segmentFileName(segment.base, suffix));
     finding.places = {{most, size - most, {}}};
-    addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize", arg::size(static_cast<std::int64_t>(size)));
-    addEvidence(finding, CORE_TEXT("core", "segment.index.bytes"), "segmentIndexBytes",
-                arg::count(context.settings().segmentIndexBytes));
-    finding.effect = BrokerEffect::WillNotStart;
-    finding.broker =
-        sentence(CORE_TEXT("core", "The broker cuts the file and refuses to start. The start after that is "
-                                   "unclean and rebuilds the index."));
+    finding.fact("fileSize", size).fact("segmentIndexBytes", context.settings().segmentIndexBytes);
+    if (!context.isGiven({"segment.index.bytes", "log.index.size.max.bytes"})) {
+        finding.variant("default-setting");
+    }
     context.report(std::move(finding));
 }
 
@@ -201,7 +118,9 @@ void glanceIndex(CheckContext& context, const Segment& segment)
     const OffsetIndexView view(content->bytes(), segment.base);
     const OffsetIndexFaults faults(view, segment.log.size);
     if (view.surplusBytes() != 0) {
-        reportSize(context, segment, view);
+        FindingDraft finding = offsetIndexFinding(context, "idx-size-not-multiple", Severity::Wrong, segment);
+        addTrailingBytes(finding, content->size(), view.surplusBytes());
+        reportIndexFault(context, segment, std::move(finding), OldStart::Repairs);
     }
     if (faults.zeroTail() > 0 && (faults.entries() > 0 || context.depth() == Depth::Glance)) {
         const bool due = segment.log.size > static_cast<std::uint64_t>(context.settings().indexIntervalBytes);
@@ -231,14 +150,9 @@ void glanceOrphans(CheckContext& context)
         if (!isIndex || file.name.state != FileState::Live || !file.name.base || logs.contains(*file.name.base)) {
             continue;
         }
-        Finding finding = context.make("idx-orphan", Severity::Info, nullptr, file.entry.name);
+        FindingDraft finding = context.draft("idx-orphan", Severity::Info, nullptr, file.entry.name);
         finding.segment = file.name.base;
-        finding.sentence = sentence(CORE_TEXT("core", "%1 has no .log: segment %2 is not there."),
-                                    {arg::name(escapeName(file.entry.name)), arg::offset(file.name.base->value)});
-        addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize",
-                    arg::size(static_cast<std::int64_t>(file.entry.size)));
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The broker deletes the file at its next start."));
+        finding.fact("fileSize", file.entry.size);
         context.report(std::move(finding));
     }
 }
@@ -278,6 +192,11 @@ void glanceOffsetIndexes(CheckContext& context)
     }
 }
 
+FindingDraft offsetIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
+{
+    return context.draft(id, severity, &segment, segmentFileName(segment.base, ".index"));
+}
+
 void reportMissingIndex(CheckContext& context, const Segment& segment, bool logDamaged)
 {
     const bool emptyActive = segment.log.size == 0 && segment.isActive();
@@ -285,44 +204,14 @@ void reportMissingIndex(CheckContext& context, const Segment& segment, bool logD
     const Severity severity = emptyActive              ? Severity::Info
                               : logDamaged && recovers ? Severity::Loss
                                                        : Severity::Degraded;
-    Finding finding = indexFinding(context, "idx-missing", severity, segment);
-    addEvidence(finding, CORE_TEXT("core", "Log size"), "logSize",
-                arg::size(static_cast<std::int64_t>(segment.log.size)));
+    FindingDraft finding = offsetIndexFinding(context, "idx-missing", severity, segment);
+    finding.fact("logSize", segment.log.size);
     if (emptyActive) {
-        finding.sentence = sentence(CORE_TEXT("core", "Normal: the empty active segment %1 has no .index."),
-                                    {arg::offset(segment.base.value)});
-        markNormal(finding, sentence(CORE_TEXT("core", "The broker creates it.")));
-        context.report(std::move(finding));
-        return;
-    }
-    if (!recovers) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Segment %1 has no .index. The broker makes one that holds only "
-                                       "zeros, and reads scan the segment (%2) from its first byte."),
-                     {arg::offset(segment.base.value), arg::size(static_cast<std::int64_t>(segment.log.size))});
-        finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Releases 1.1 to 2.2 create the file pre-allocated and say nothing."));
-        context.report(std::move(finding));
-        return;
-    }
-    finding.sentence =
-        sentence(CORE_TEXT("core", "Segment %1 has no .index. The broker will check the whole segment "
-                                   "(%2) at the next start."),
-                 {arg::offset(segment.base.value), arg::size(static_cast<std::int64_t>(segment.log.size))});
-    if (logDamaged) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker recovers the segment also after a clean stop: it cuts the "
-                                       "log at the first damage and goes on with the later segments, so "
-                                       "that offsets are missing in between."));
-        finding.repair = {
-            RepairVerb::Propose, false, sentence(CORE_TEXT("core", "Treat the damage of the log first.")), {}};
-    } else {
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker recovers the segment, also after a clean stop, writes its "
-                                       "indexes anew and deletes the producer snapshots above its base."));
+        finding.variant("empty-segment");
+    } else if (!recovers) {
+        finding.variant("not-recovered");
+    } else if (logDamaged) {
+        finding.variant("corrupt-log");
     }
     context.report(std::move(finding));
 }
@@ -330,68 +219,18 @@ void reportMissingIndex(CheckContext& context, const Segment& segment, bool logD
 void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetIndexView& view,
                     const OffsetIndexFaults& faults, bool entriesAreDue)
 {
-    const bool allZero = faults.entries() == 0;
-    const std::uint64_t from = faults.entries() * kOffsetEntryBytes;
-    const FindingPlace place{from, faults.zeroTail() * kOffsetEntryBytes, {}};
-    const auto addCounts = [&](Finding& finding) {
-        addEvidence(finding, CORE_TEXT("core", "Entries"), "entries",
-                    arg::count(static_cast<std::int64_t>(faults.entries())));
-        addEvidence(finding, CORE_TEXT("core", "Zero entries at the end"), "zeroEntries",
-                    arg::count(static_cast<std::int64_t>(faults.zeroTail())));
-        finding.places = {place};
-    };
-    const auto zeros = static_cast<std::int64_t>(faults.zeroTail());
-    const auto slots = static_cast<std::int64_t>(view.slots());
-    if (allZero && entriesAreDue) {
-        Finding finding = indexFinding(context, "idx-all-zero", Severity::Degraded, segment);
-        finding.sentence = sentence(CORE_TEXT("core", "The offset index of segment %1 holds %2 entries of zeros and no "
-                                                      "other, beside a log of %3."),
-                                    {arg::offset(segment.base.value), arg::count(zeros),
-                                     arg::size(static_cast<std::int64_t>(segment.log.size))});
-        addCounts(finding);
-        tellBrokerAboutIndex(context, segment, OldStart::Ignores, finding);
-        context.report(std::move(finding));
+    const bool allZero = faults.entries() == 0 && entriesAreDue;
+    const char* const tailId = segment.isActive() ? "idx-zero-tail-active" : "idx-zero-tail-inactive";
+    FindingDraft finding = offsetIndexFinding(context, allZero ? "idx-all-zero" : tailId, Severity::Degraded, segment);
+    finding.places = {{faults.entries() * kOffsetEntryBytes, faults.zeroTail() * kOffsetEntryBytes, {}}};
+    finding.fact("entries", faults.entries()).fact("zeroEntries", faults.zeroTail());
+    finding.fact("indexSize", view.bytes().size());
+    if (!allZero && segment.isActive() && !context.wasClosed()) {
+        reportPreallocated(context, std::move(finding));
         return;
     }
-    const OldStart oldStart = !context.rules().lastEntryMayEqualBase ? OldStart::Repairs : OldStart::Ignores;
-    if (!segment.isActive()) {
-        Finding finding = indexFinding(context, "idx-zero-tail-inactive", Severity::Degraded, segment);
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The offset index of segment %1 ends in zeros: %2 of its %3 entries."),
-                     {arg::offset(segment.base.value), arg::count(zeros), arg::count(slots)});
-        addCounts(finding);
-        tellBrokerAboutIndex(context, segment, oldStart, finding);
-        context.report(std::move(finding));
-        return;
-    }
-    if (!context.wasClosed()) {
-        Finding finding = indexFinding(context, "idx-zero-tail-active", Severity::Info, segment);
-        finding.sentence = sentence(
-            context.isMarkedDelete()
-                ? CORE_TEXT("core", "Normal: the index of the last segment is %1 with a zero tail, as in every "
-                                    "directory that waits for its deletion.")
-                : CORE_TEXT("core", "Normal: the index of the active segment is %1 with a zero tail. The broker "
-                                    "rebuilds it at an unclean start."),
-            {arg::size(static_cast<std::int64_t>(view.bytes().size()))});
-        addCounts(finding);
-        markNormal(finding, zeroTailReason(context));
-        context.report(std::move(finding));
-        return;
-    }
-    Finding finding = indexFinding(context, "idx-zero-tail-active", Severity::Degraded, segment);
-    finding.sentence =
-        sentence(CORE_TEXT("core", "The index of the active segment %1 ends in zeros (%2 of %3 entries), "
-                                   "though the clean-shutdown marker says that it was closed."),
-                 {arg::offset(segment.base.value), arg::count(zeros), arg::count(slots)});
-    addCounts(finding);
-    tellBrokerAboutIndex(context, segment, oldStart, finding);
-    if (finding.effect == BrokerEffect::DoesNotNotice) {
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker takes the index for full and rolls a new segment at once; "
-                                       "the zeros stay, and reads scan this segment from its first byte."));
-    }
-    context.report(std::move(finding));
+    const bool seenByOld = !allZero && !context.rules().lastEntryMayEqualBase;
+    reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 
 PlaceList placesBeyondLog(const OffsetIndexView& view, const OffsetIndexFaults& faults)
@@ -412,31 +251,16 @@ void reportBeyondLog(CheckContext& context, const Segment& segment, PlaceList pl
         return;
     }
     const bool losesLogEnd = segment.isActive() && context.wasClosed();
-    Finding finding =
-        indexFinding(context, "idx-position-beyond-log", losesLogEnd ? Severity::Loss : Severity::Wrong, segment);
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n entries of the offset index of segment %1 point past the last whole batch "
-                             "of its log, which has %2 bytes."),
-         "An entry of the offset index of segment %1 points past the last whole batch of its log, which "
-         "has %2 bytes."},
-        {arg::offset(segment.base.value), arg::count(static_cast<std::int64_t>(logBytes))},
-        static_cast<std::int64_t>(places.count)};
-    addEvidence(finding, CORE_TEXT("core", "First such entry"), "entry",
-                arg::count(static_cast<std::int64_t>(places.first.front().filePos / kOffsetEntryBytes)));
-    addEvidence(finding, CORE_TEXT("core", "Log size"), "logSize", arg::size(static_cast<std::int64_t>(logBytes)));
+    FindingDraft finding =
+        offsetIndexFinding(context, "idx-position-beyond-log", losesLogEnd ? Severity::Loss : Severity::Wrong, segment);
+    finding.fact("entry", places.first.front().filePos / kOffsetEntryBytes).fact("logSize", logBytes);
     addPlaces(finding, std::move(places));
-    tellBrokerAboutIndex(context, segment, OldStart::Ignores, finding);
-    if (losesLogEnd && finding.effect == BrokerEffect::DoesNotNotice) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker takes base offset %1 for the log end and gives the offsets "
-                                       "of this segment to new records."),
-                     {arg::offset(segment.base.value)});
-    } else if (finding.effect == BrokerEffect::DoesNotNotice && !segment.isActive()) {
-        finding.broker = sentence(CORE_TEXT("core", "Reads that land there go on with the next segment; the records in "
-                                                    "between stay invisible."));
+    if (losesLogEnd) {
+        finding.variant("loses-log-end");
+    } else if (!segment.isActive()) {
+        finding.variant("rolled");
     }
-    context.report(std::move(finding));
+    reportIndexFault(context, segment, std::move(finding));
 }
 
 } // namespace core

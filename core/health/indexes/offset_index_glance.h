@@ -33,6 +33,8 @@ private:
 
 void glanceOffsetIndexes(CheckContext& context);
 
+FindingDraft offsetIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment);
+
 // Findings that the glance makes alone, or the walk with more to say.
 void reportMissingIndex(CheckContext& context, const Segment& segment, bool logDamaged);
 void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetIndexView& view,

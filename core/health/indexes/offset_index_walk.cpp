@@ -113,12 +113,7 @@ private:
     void reportDensity();
     void reportEmpty();
     void reportUnindexable();
-    Finding entryFinding(const char* id, Severity severity, EntryFault& fault, const Sentence& words,
-                         std::vector<TextArg> args);
-    Finding make(const char* id, Severity severity) const
-    {
-        return context_.make(id, severity, at_.segment, segmentFileName(at_.segment->base, ".index"));
-    }
+    FindingDraft entryFinding(const char* id, Severity severity, EntryFault& fault);
 
     CheckContext& context_;
     std::uint64_t interval_;
@@ -277,23 +272,17 @@ void OffsetIndexCheck::unreadable(const Segment& segment)
     }
 }
 
-Finding OffsetIndexCheck::entryFinding(const char* id, Severity severity, EntryFault& fault, const Sentence& words,
-                                       std::vector<TextArg> args)
+FindingDraft OffsetIndexCheck::entryFinding(const char* id, Severity severity, EntryFault& fault)
 {
-    Finding finding = make(id, severity);
-    finding.sentence = {words, std::move(args), static_cast<std::int64_t>(fault.places.count)};
-    addEvidence(finding, CORE_TEXT("core", "First such entry"), "entry",
-                arg::count(static_cast<std::int64_t>(fault.slot.slot)));
-    addEvidence(finding, CORE_TEXT("core", "Offset of the entry"), "entryOffset",
-                arg::offset(fault.slot.entry.offset.value));
-    addEvidence(finding, CORE_TEXT("core", "Byte of the entry"), "entryPosition", arg::byte(fault.slot.entry.position));
+    FindingDraft finding = offsetIndexFinding(context_, id, severity, *at_.segment);
+    const OffsetEntry& entry = fault.slot.entry;
+    finding.fact("entry", fault.slot.slot).fact("entryOffset", entry.offset).fact("entryPosition", entry.position);
     addPlaces(finding, std::move(fault.places));
     return finding;
 }
 
 void OffsetIndexCheck::reportEntries(const WalkSummary& summary)
 {
-    const std::int64_t base = at_.segment->base.value;
     PlaceList beyond = placesBeyondLog(at_.view, *at_.faults);
     for (const FindingPlace& place : at_.beyondLog.places.first) {
         if (beyond.first.size() < kMostPlaces) {
@@ -305,49 +294,17 @@ void OffsetIndexCheck::reportEntries(const WalkSummary& summary)
     reportBeyondLog(context_, *at_.segment, std::move(beyond), summary.bytes);
 
     if (!at_.notStart.places.empty()) {
-        const auto entry = static_cast<std::int64_t>(at_.notStart.slot.slot);
-        const TextArg byte = arg::byte(at_.notStart.slot.entry.position);
-        const std::int64_t batchStart = at_.notStart.other;
-        Finding finding = entryFinding(
-            "idx-position-not-batch-start", Severity::Wrong, at_.notStart,
-            {CORE_TEXT_N("core",
-                         "%n entries of the offset index point to bytes of segment %3 where no batch starts, the "
-                         "first is entry %1 with byte %2."),
-             "Entry %1 of the offset index points to byte %2 of segment %3, where no batch starts."},
-            {arg::count(entry), byte, arg::offset(base)});
-        addEvidence(finding, CORE_TEXT("core", "The batch there starts at byte"), "batchPosition",
-                    arg::byte(batchStart));
-        tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-        context_.report(std::move(finding));
+        FindingDraft finding = entryFinding("idx-position-not-batch-start", Severity::Wrong, at_.notStart);
+        finding.fact("batchPosition", at_.notStart.other);
+        reportIndexFault(context_, *at_.segment, std::move(finding));
     }
     if (!at_.skips.places.empty()) {
-        const Slot slot = at_.skips.slot;
-        const std::int64_t reached = at_.skips.other;
-        Finding finding = entryFinding(
-            "idx-entry-skips-data", Severity::Wrong, at_.skips,
-            {CORE_TEXT_N("core",
-                         "%n entries of the offset index skip data: entry %1 lets reads of offset %2 start at byte "
-                         "%3, and the batch before that byte reaches offset %4."),
-             "Entry %1 of the offset index lets reads of offset %2 start at byte %3, and the batch before that byte "
-             "reaches offset %4."},
-            {arg::count(static_cast<std::int64_t>(slot.slot)), arg::offset(slot.entry.offset.value),
-             arg::byte(slot.entry.position), arg::offset(reached)});
-        addEvidence(finding, CORE_TEXT("core", "Last offset before that byte"), "lastOffsetBefore",
-                    arg::offset(reached));
-        tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-        context_.report(std::move(finding));
+        FindingDraft finding = entryFinding("idx-entry-skips-data", Severity::Wrong, at_.skips);
+        finding.fact("lastOffsetBefore", at_.skips.other);
+        reportIndexFault(context_, *at_.segment, std::move(finding));
     }
     if (!at_.mismatch.places.empty()) {
-        Finding finding = entryFinding(
-            "idx-offset-mismatch", Severity::Info, at_.mismatch,
-            {CORE_TEXT_N("core",
-                         "Normal: %n entries of the offset index of segment %1 hold another offset than the last "
-                         "one of their batch; searches find the same records."),
-             "Normal: an entry of the offset index of segment %1 holds another offset than the last one of its batch; "
-             "searches find the same records."},
-            {arg::offset(base)});
-        markNormal(finding, sentence(CORE_TEXT("core", "The broker's search works with both forms.")));
-        context_.report(std::move(finding));
+        context_.report(entryFinding("idx-offset-mismatch", Severity::Info, at_.mismatch));
     }
 }
 
@@ -362,76 +319,43 @@ void OffsetIndexCheck::reportBeyondSegment()
         return;
     }
     const bool losesLogEnd = at_.segment->isActive() && context_.wasClosed();
-    const std::int64_t last = at_.lastOffset->value;
-    const Slot slot = at_.beyondSegment.slot;
-    Finding finding = entryFinding(
-        "idx-offset-beyond-segment", losesLogEnd ? Severity::Loss : Severity::Wrong, at_.beyondSegment,
-        {CORE_TEXT_N("core",
-                     "%n entries of the offset index name offsets beyond the last one of segment %1, which is %2; "
-                     "the first is offset %3."),
-         "An entry of the offset index names offset %3, beyond the last one of segment %1, which is %2."},
-        {arg::offset(at_.segment->base.value), arg::offset(last), arg::offset(slot.entry.offset.value)});
-    addEvidence(finding, CORE_TEXT("core", "Last offset of the segment"), "lastOffset", arg::offset(last));
-    tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-    if (losesLogEnd && finding.effect == BrokerEffect::DoesNotNotice) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "The broker takes base offset %1 for the log end and gives the offsets "
-                                       "of this segment to new records."),
-                     {arg::offset(at_.segment->base.value)});
+    FindingDraft finding =
+        entryFinding("idx-offset-beyond-segment", losesLogEnd ? Severity::Loss : Severity::Wrong, at_.beyondSegment);
+    finding.fact("lastOffset", *at_.lastOffset);
+    if (losesLogEnd) {
+        finding.variant("loses-log-end");
     }
-    context_.report(std::move(finding));
+    reportIndexFault(context_, *at_.segment, std::move(finding));
 }
 
 void OffsetIndexCheck::reportDensity()
 {
-    const bool given = context_.isGiven({"index.interval.bytes", "log.index.interval.bytes"});
-    const TextArg interval = arg::count(static_cast<std::int64_t>(interval_));
+    const auto report = [&](FindingDraft finding) {
+        finding.fact("interval", interval_);
+        if (!context_.isGiven({"index.interval.bytes", "log.index.interval.bytes"})) {
+            finding.variant("default-setting");
+        }
+        context_.report(std::move(finding));
+    };
     if (at_.faults->entries() > 0 && at_.due && at_.indexed &&
         at_.end - *at_.due + interval_ > kSparseIntervals * interval_) {
         at_.sparse.add(*at_.indexed, static_cast<std::int64_t>(at_.end - at_.indexedPos));
     }
     if (!at_.sparse.places.empty()) {
-        const std::int64_t stretch = at_.sparse.other;
-        Finding finding = entryFinding(
-            "idx-too-sparse", Severity::Degraded, at_.sparse,
-            {given ? CORE_TEXT_N("core", "%n stretches of segment %1 have no index entry for more than 64 times "
-                                         "index.interval.bytes %2; the first one has %3.")
-                   : CORE_TEXT_N("core", "%n stretches of segment %1 have no index entry for more than 64 times "
-                                         "index.interval.bytes %2 (default); the first one has %3."),
-             given ? "A stretch of segment %1 has no index entry for %3, more than 64 times index.interval.bytes %2."
-                   : "A stretch of segment %1 has no index entry for %3, more than 64 times index.interval.bytes %2 "
-                     "(default)."},
-            {arg::offset(at_.segment->base.value), interval, arg::size(stretch)});
-        addEvidence(finding, CORE_TEXT("core", "Bytes without an entry"), "stretchBytes", arg::size(stretch));
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "Reads inside the stretch scan it; the answers are right."));
-        context_.report(std::move(finding));
+        FindingDraft finding = entryFinding("idx-too-sparse", Severity::Degraded, at_.sparse);
+        finding.fact("stretchBytes", at_.sparse.other);
+        report(std::move(finding));
     }
     if (!at_.dense.places.empty()) {
         const auto slots =
             static_cast<std::size_t>(std::max(0, context_.settings().segmentIndexBytes)) / kOffsetEntryBytes;
         const bool full = at_.segment->isActive() && at_.faults->entries() >= slots;
-        const std::int64_t distance = at_.dense.other;
-        Finding finding = entryFinding(
-            "idx-too-dense", full ? Severity::Degraded : Severity::Info, at_.dense,
-            {given ? CORE_TEXT_N("core", "%n entries of the offset index of segment %1 stand closer than "
-                                         "index.interval.bytes %2; that is normal.")
-                   : CORE_TEXT_N("core", "%n entries of the offset index of segment %1 stand closer than "
-                                         "index.interval.bytes %2 (default); that is normal."),
-             given ? "An entry of the offset index of segment %1 stands closer than index.interval.bytes %2; that is "
-                     "normal."
-                   : "An entry of the offset index of segment %1 stands closer than index.interval.bytes %2 (default); "
-                     "that is normal."},
-            {arg::offset(at_.segment->base.value), interval});
-        addEvidence(finding, CORE_TEXT("core", "Distance of the first one"), "distanceBytes", arg::size(distance));
+        FindingDraft finding = entryFinding("idx-too-dense", full ? Severity::Degraded : Severity::Info, at_.dense);
+        finding.fact("distanceBytes", at_.dense.other);
         if (full) {
-            finding.effect = BrokerEffect::LeavesIt;
-            finding.broker = sentence(CORE_TEXT("core", "The index is full, so the broker rolls the segment early."));
-        } else {
-            markNormal(finding, sentence(CORE_TEXT("core", "The broker does not care how close entries stand.")));
+            finding.variant("full");
         }
-        context_.report(std::move(finding));
+        report(std::move(finding));
     }
 }
 
@@ -441,15 +365,9 @@ void OffsetIndexCheck::reportEmpty()
         return;
     }
     const bool slow = at_.segment->log.size > kSparseIntervals * interval_;
-    Finding finding = make("idx-empty-large-log", slow ? Severity::Degraded : Severity::Info);
-    const auto logSize = static_cast<std::int64_t>(at_.segment->log.size);
-    finding.sentence = sentence(CORE_TEXT("core", "The offset index of segment %1 is empty beside a log of %2."),
-                                {arg::offset(at_.segment->base.value), arg::size(logSize)});
-    addEvidence(finding, CORE_TEXT("core", "Log size"), "logSize", arg::size(logSize));
-    addEvidence(finding, CORE_TEXT("core", "Entries that recovery would write"), "entriesNeeded",
-                arg::count(static_cast<std::int64_t>(at_.needed.offsetEntries)));
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "Reads scan the segment from its first byte; the answers are right."));
+    FindingDraft finding =
+        offsetIndexFinding(context_, "idx-empty-large-log", slow ? Severity::Degraded : Severity::Info, *at_.segment);
+    finding.fact("logSize", at_.segment->log.size).fact("entriesNeeded", at_.needed.offsetEntries);
     context_.report(std::move(finding));
 }
 
@@ -459,31 +377,22 @@ void OffsetIndexCheck::reportUnindexable()
     const std::uint64_t offsetSlots = limit / kOffsetEntryBytes;
     const std::uint64_t timeSlots = limit / kTimeEntryBytes;
     const bool offsetFull = at_.needed.offsetEntries > offsetSlots;
-    const bool timeFull = at_.needed.timeEntries > (timeSlots == 0 ? 0 : timeSlots - 1);
+    const std::uint64_t usableTimeSlots = timeSlots == 0 ? 0 : timeSlots - 1; // one is reserved for the final entry
+    const bool timeFull = at_.needed.timeEntries > usableTimeSlots;
     if (!offsetFull && !timeFull) {
         return;
     }
     const auto needed = static_cast<std::int64_t>(offsetFull ? at_.needed.offsetEntries : at_.needed.timeEntries);
-    const auto room = static_cast<std::int64_t>(offsetFull ? offsetSlots : timeSlots);
-    Finding finding = context_.make("idx-unindexable", Severity::Fatal, at_.segment,
-                                    segmentFileName(at_.segment->base, offsetFull ? ".index" : ".timeindex"));
-    const bool given = context_.isGiven({"segment.index.bytes", "log.index.size.max.bytes"});
-    finding.sentence = sentence(
-        given ? CORE_TEXT("core",
-                          "Recovery of segment %1 needs %2 index entries, and segment.index.bytes %4 has room for "
-                          "%3.")
-              : CORE_TEXT("core", "Recovery of segment %1 needs %2 index entries, and segment.index.bytes %4 (default) "
-                                  "has room for %3."),
-        {arg::offset(at_.segment->base.value), arg::count(needed), arg::count(room),
-         arg::count(context_.settings().segmentIndexBytes)});
-    addEvidence(finding, CORE_TEXT("core", "Entries needed"), "entriesNeeded", arg::count(needed));
-    addEvidence(finding, CORE_TEXT("core", "Room for entries"), "slots", arg::count(room));
-    const Tri recovers = context_.recovers(*at_.segment);
-    finding.effect = recovers == Tri::Yes ? BrokerEffect::WillNotStart : BrokerEffect::DoesNotNotice;
-    finding.broker =
-        recovers == Tri::Yes
-            ? sentence(CORE_TEXT("core", "The next start recovers this segment and fails on the full index."))
-            : sentence(CORE_TEXT("core", "A start that recovers this segment fails on the full index."));
+    FindingDraft finding = context_.draft("idx-unindexable", Severity::Fatal, at_.segment,
+                                          segmentFileName(at_.segment->base, offsetFull ? ".index" : ".timeindex"));
+    finding.plural(needed).fact("entriesNeeded", needed).fact("slots", offsetFull ? offsetSlots : timeSlots);
+    finding.fact("usable", offsetFull ? offsetSlots : usableTimeSlots).fact("limit", limit);
+    if (!context_.isGiven({"segment.index.bytes", "log.index.size.max.bytes"})) {
+        finding.variant("default-setting");
+    }
+    if (context_.recovers(*at_.segment) == Tri::Yes) {
+        finding.variant("recovered");
+    }
     context_.report(std::move(finding));
 }
 

@@ -6,11 +6,6 @@ namespace core {
 
 namespace {
 
-Finding timeIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
-{
-    return context.make(id, severity, &segment, segmentFileName(segment.base, ".timeindex"));
-}
-
 /// Retention believes the modification time of the .log, and that is old enough while the records are not.
 bool isDeletedByFileTime(const CheckContext& context, const Segment& segment, TimestampMs largest)
 {
@@ -20,50 +15,17 @@ bool isDeletedByFileTime(const CheckContext& context, const Segment& segment, Ti
            context.now() - largest <= retention;
 }
 
-/// Severity, broker's part and evidence of a segment whose age is the modification time of its .log.
-void tellFileTime(CheckContext& context, const Segment& segment, TimestampMs largest, Finding& finding)
+/// Reports a segment whose age the broker takes from the modification time of its .log.
+void reportAgeByFileTime(CheckContext& context, const char* id, const Segment& segment, TimestampMs largest)
 {
-    addEvidence(finding, CORE_TEXT("core", "Largest timestamp of the segment"), "maxTimestamp",
-                arg::time(largest.value));
-    addEvidence(finding, CORE_TEXT("core", "Modification time of the .log"), "logModified",
-                arg::time(segment.log.mtimeMs));
-    if (context.recovers(segment) == Tri::Yes) {
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start recovers this segment and rebuilds its indexes."));
-        return;
-    }
-    if (isDeletedByFileTime(context, segment, largest)) {
+    FindingDraft finding = timeIndexFinding(context, id, Severity::Degraded, segment);
+    finding.fact("maxTimestamp", largest).fact("logModified", segment.log.mtimeMs);
+    if (context.recovers(segment) != Tri::Yes && isDeletedByFileTime(context, segment, largest)) {
         finding.severity = Severity::Loss;
-        finding.effect = BrokerEffect::MakesWorse;
-        const bool given = context.isRetentionGiven();
-        finding.broker = sentence(
-            given ? CORE_TEXT("core", "The .log was modified at %1: with retention.ms %2 the broker deletes the "
-                                      "segment at its next check, though its newest record is of %3.")
-                  : CORE_TEXT("core", "The .log was modified at %1: with retention.ms %2 (default) the broker "
-                                      "deletes the segment at its next check, though its newest record is of %3."),
-            {arg::time(segment.log.mtimeMs), arg::duration(context.settings().retentionMs), arg::time(largest.value)});
-        return;
+        finding.variant(context.isRetentionGiven() ? "expired" : "expired-by-default");
+        finding.fact("retention", context.settings().retentionMs);
     }
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker =
-        sentence(CORE_TEXT("core", "The broker leaves the time index empty, takes the modification time of "
-                                   "the .log for the age of the segment, and scans it for times."));
-}
-
-void reportSize(CheckContext& context, const Segment& segment, const TimeIndexView& view)
-{
-    Finding finding = timeIndexFinding(context, "tidx-size-not-multiple", Severity::Wrong, segment);
-    const auto size = static_cast<std::int64_t>(view.bytes().size());
-    const auto surplus = static_cast<std::int64_t>(view.surplusBytes());
-    finding.sentence =
-        sentence(CORE_TEXT("core", "The time index of segment %1 has %2 bytes, which is %3 more than whole "
-                                   "entries of 12 bytes take."),
-                 {arg::offset(segment.base.value), arg::count(size), arg::count(surplus)});
-    finding.places = {{static_cast<std::uint64_t>(size - surplus), static_cast<std::uint64_t>(surplus), {}}};
-    addEvidence(finding, CORE_TEXT("core", "File size"), "fileSize", arg::size(size));
-    addEvidence(finding, CORE_TEXT("core", "Surplus bytes"), "surplusBytes", arg::count(surplus));
-    tellBrokerAboutIndex(context, segment, OldStart::Repairs, finding);
-    context.report(std::move(finding));
+    reportIndexFault(context, segment, std::move(finding));
 }
 
 void glanceTimeIndex(CheckContext& context, const Segment& segment)
@@ -84,7 +46,9 @@ void glanceTimeIndex(CheckContext& context, const Segment& segment)
     }
     const TimeIndexView view(content->bytes(), segment.base);
     if (view.surplusBytes() != 0) {
-        reportSize(context, segment, view);
+        FindingDraft finding = timeIndexFinding(context, "tidx-size-not-multiple", Severity::Wrong, segment);
+        addTrailingBytes(finding, content->size(), view.surplusBytes());
+        reportIndexFault(context, segment, std::move(finding), OldStart::Repairs);
     }
     const std::size_t entries = view.entries();
     const bool endsInZeros = view.slots() > entries;
@@ -113,92 +77,47 @@ void glanceTimeIndexes(CheckContext& context)
     }
 }
 
+FindingDraft timeIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)
+{
+    return context.draft(id, severity, &segment, segmentFileName(segment.base, ".timeindex"));
+}
+
 void reportMissingTimeIndex(CheckContext& context, const Segment& segment, TimestampMs largest)
 {
     const bool emptyActive = segment.log.size == 0 && segment.isActive();
-    const bool nothingToIndex = emptyActive || largest < TimestampMs{0};
-    Finding finding =
-        timeIndexFinding(context, "tidx-missing", nothingToIndex ? Severity::Info : Severity::Degraded, segment);
-    if (nothingToIndex) {
-        finding.sentence =
-            sentence(emptyActive ? CORE_TEXT("core", "Normal: the empty active segment %1 has no .timeindex.")
-                                 : CORE_TEXT("core", "Normal: segment %1 has no .timeindex, and its records have "
-                                                     "no timestamps."),
-                     {arg::offset(segment.base.value)});
-        markNormal(finding, sentence(CORE_TEXT("core", "The broker creates it.")));
-    } else {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "Segment %1 has no .timeindex, though its records have timestamps "
-                                       "up to %2."),
-                     {arg::offset(segment.base.value), arg::time(largest.value)});
-        tellFileTime(context, segment, largest, finding);
+    if (!emptyActive && largest >= TimestampMs{0}) {
+        reportAgeByFileTime(context, "tidx-missing", segment, largest);
+        return;
     }
+    FindingDraft finding = timeIndexFinding(context, "tidx-missing", Severity::Info, segment);
+    finding.variant(emptyActive ? "empty-segment" : "no-timestamps");
     context.report(std::move(finding));
 }
 
 void reportEmptyTimeIndex(CheckContext& context, const Segment& segment, TimestampMs largest)
 {
-    Finding finding = timeIndexFinding(context, "tidx-empty-but-timestamps", Severity::Degraded, segment);
-    finding.sentence = sentence(CORE_TEXT("core", "The time index of segment %1 is empty, though its records have "
-                                                  "timestamps up to %2."),
-                                {arg::offset(segment.base.value), arg::time(largest.value)});
-    tellFileTime(context, segment, largest, finding);
-    context.report(std::move(finding));
+    reportAgeByFileTime(context, "tidx-empty-but-timestamps", segment, largest);
 }
 
 void reportTimeZeroTail(CheckContext& context, const Segment& segment, const TimeIndexView& view, std::size_t entries)
 {
     const bool active = segment.isActive();
-    const bool normal = active && !context.wasClosed();
-    const Severity wrong = context.timeRetentionApplies() ? Severity::Loss : Severity::Wrong;
-    Finding finding = timeIndexFinding(context, active ? "tidx-zero-tail-active" : "tidx-zero-tail-inactive",
-                                       normal ? Severity::Info : wrong, segment);
+    FindingDraft finding = timeIndexFinding(context, active ? "tidx-zero-tail-active" : "tidx-zero-tail-inactive",
+                                            Severity::Wrong, segment);
     // The last slot alone may hold the timestamp 0 with an offset; then it is the place.
     const std::size_t firstZero = entries == view.slots() ? entries - 1 : entries;
     finding.places = {{firstZero * kTimeEntryBytes, (view.slots() - firstZero) * kTimeEntryBytes, {}}};
-    addEvidence(finding, CORE_TEXT("core", "Entries"), "entries", arg::count(static_cast<std::int64_t>(entries)));
-    addEvidence(finding, CORE_TEXT("core", "Zero entries at the end"), "zeroEntries",
-                arg::count(static_cast<std::int64_t>(view.slots() - firstZero)));
-    if (normal) {
-        finding.sentence =
-            sentence(context.isMarkedDelete()
-                         ? CORE_TEXT("core", "Normal: the time index of the last segment is %1 with a zero tail, as in "
-                                             "every directory that waits for its deletion.")
-                         : CORE_TEXT("core", "Normal: the time index of the active segment is %1 with a zero tail. The "
-                                             "broker rebuilds it at an unclean start."),
-                     {arg::size(static_cast<std::int64_t>(view.bytes().size()))});
-        markNormal(finding, zeroTailReason(context));
-        context.report(std::move(finding));
+    finding.fact("entries", entries).fact("zeroEntries", view.slots() - firstZero);
+    if (active && !context.wasClosed()) {
+        finding.fact("indexSize", view.bytes().size());
+        reportPreallocated(context, std::move(finding));
         return;
     }
-    const std::vector<TextArg> base{arg::offset(segment.base.value)};
     if (context.timeRetentionApplies()) {
-        finding.sentence = sentence(
-            active
-                ? CORE_TEXT("core", "The time index of the active segment %1 ends in zeros, though the clean-shutdown "
-                                    "marker is there; the broker reads that as 1970 and deletes the segment at its "
-                                    "next retention check.")
-                : CORE_TEXT("core", "The time index of segment %1 ends in zeros; the broker reads that as 1970 and "
-                                    "deletes the segment at its next retention check."),
-            base);
-    } else {
-        finding.sentence = sentence(
-            active
-                ? CORE_TEXT("core", "The time index of the active segment %1 ends in zeros, though the clean-shutdown "
-                                    "marker is there; the broker reads that as 1970 and misses the segment in "
-                                    "searches for a time.")
-                : CORE_TEXT("core", "The time index of segment %1 ends in zeros; the broker reads that as 1970 and "
-                                    "misses the segment in searches for a time."),
-            base);
+        finding.severity = Severity::Loss;
+        finding.variant("expired");
     }
-    tellBrokerAboutIndex(context, segment, OldStart::Repairs, finding);
-    if (finding.effect == BrokerEffect::DoesNotNotice && context.timeRetentionApplies()) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "A start that does not recover the segment believes the zeros: time retention "
-                                       "deletes it at its next check."));
-    }
-    context.report(std::move(finding));
+    reportIndexFault(context, segment, std::move(finding), OldStart::Repairs);
 }
 
 } // namespace core

@@ -11,6 +11,8 @@ bool knowsTimeIndex(const CheckContext& context);
 
 void glanceTimeIndexes(CheckContext& context);
 
+FindingDraft timeIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment);
+
 // Findings that the glance makes alone, or the walk with more to say.
 
 /// `largest`: over the batches of the segment, where they were read. Deletion is threatened when the broker's idea of

@@ -61,6 +61,7 @@ private:
         bool firstIsOdd = false;       // the first entry is the one that is out of order
         FaultList belowBase;
         FaultList decreasing;
+        Offset decreasedTo = {}; // at its first place
         FaultList notIncreasing;
         FaultList notInLog;
         FaultList mismatch;
@@ -80,12 +81,8 @@ private:
     bool reportLast();
     void addLastFault();
     void reportLists();
-    Finding make(const char* id, Severity severity) const
-    {
-        return context_.make(id, severity, at_.segment, segmentFileName(at_.segment->base, ".timeindex"));
-    }
-    void tellEntry(const char* id, Severity severity, FaultList& list, const Sentence& words,
-                   std::vector<TextArg> args);
+    FindingDraft entryFinding(const char* id, Severity severity, const TimeSlot& slot) const;
+    void reportList(FindingDraft finding, FaultList& list);
 
     CheckContext& context_;
     State at_;
@@ -130,6 +127,9 @@ void TimeIndexCheck::note(Fault fault, FaultList& list, const TimeSlot& slot, st
 void TimeIndexCheck::odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after)
 {
     if (after.offset < before.offset) {
+        if (at_.decreasing.places.empty()) {
+            at_.decreasedTo = after.offset;
+        }
         note(Fault::OffsetDecreasing, at_.decreasing, slot, before.offset.value);
     } else {
         note(Fault::NotIncreasing, at_.notIncreasing, slot, before.timestamp.value);
@@ -252,70 +252,35 @@ bool TimeIndexCheck::reportLast()
     const bool early = tooLow && context_.timeRetentionApplies();
     const char* id = belowFirst ? "tidx-last-ts-below-first" : tooLow ? "tidx-last-too-low" : "tidx-last-too-high";
     const Severity severity = early ? Severity::Loss : belowFirst || tooLow ? Severity::Wrong : Severity::Degraded;
-    Finding finding = make(id, severity);
+    FindingDraft finding = entryFinding(id, severity, last);
     finding.places = {entryPlace(last.slot, last.entry, kTimeEntryBytes)};
-    const TextArg base = arg::offset(segment.base.value);
-    const TextArg stored = arg::time(last.entry.timestamp.value);
+    finding.fact("maxTimestamp", at_.largest);
     if (belowFirst) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The last entry of the time index of segment %1 is of %2, before its "
-                                       "first entry of %3."),
-                     {base, stored, arg::time(first.value)});
+        finding.fact("firstTimestamp", first);
     } else if (at_.largest < TimestampMs{0}) {
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The time index of segment %1 ends with %2, though its records have "
-                                       "no timestamps."),
-                     {base, stored});
-    } else {
-        finding.sentence = sentence(
-            tooLow ? CORE_TEXT("core", "The time index of segment %1 ends with %2, before the largest timestamp "
-                                       "of its records, %3.")
-                   : CORE_TEXT("core", "The time index of segment %1 ends with %2, after the largest timestamp "
-                                       "of its records, %3."),
-            {base, stored, arg::time(at_.largest.value)});
+        finding.variant("no-timestamps");
     }
-    addEvidence(finding, CORE_TEXT("core", "Last entry"), "entry", arg::count(static_cast<std::int64_t>(last.slot)));
-    addEvidence(finding, CORE_TEXT("core", "Timestamp of the entry"), "entryTimestamp", stored);
-    addEvidence(finding, CORE_TEXT("core", "Offset of the entry"), "entryOffset", arg::offset(last.entry.offset.value));
-    addEvidence(finding, CORE_TEXT("core", "Largest timestamp of the segment"), "maxTimestamp",
-                arg::time(at_.largest.value));
-    tellBrokerAboutIndex(context_, segment, belowFirst ? OldStart::Repairs : OldStart::Ignores, finding);
-    if (finding.effect == BrokerEffect::DoesNotNotice && early) {
-        finding.effect = BrokerEffect::MakesWorse;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Time retention takes %1 for the age of the segment and deletes it too "
-                                       "early."),
-                     {stored});
-    } else if (finding.effect == BrokerEffect::DoesNotNotice && tooHigh) {
-        finding.effect = BrokerEffect::LeavesIt;
-        finding.broker =
-            sentence(CORE_TEXT("core", "Time retention keeps the segment until %1 is old enough, and every "
-                                       "later segment with it."),
-                     {stored});
+    if (early || tooHigh) {
+        finding.variant(early ? "deleted-early" : "deleted-late");
     }
-    context_.report(std::move(finding));
+    reportIndexFault(context_, segment, std::move(finding), belowFirst ? OldStart::Repairs : OldStart::Ignores);
     return true;
 }
 
-void TimeIndexCheck::tellEntry(const char* id, Severity severity, FaultList& list, const Sentence& words,
-                               std::vector<TextArg> args)
+FindingDraft TimeIndexCheck::entryFinding(const char* id, Severity severity, const TimeSlot& slot) const
 {
-    if (list.places.empty()) {
-        return;
-    }
-    Finding finding = make(id, severity);
-    finding.sentence = {words, std::move(args), static_cast<std::int64_t>(list.places.count)};
-    addEvidence(finding, CORE_TEXT("core", "First such entry"), "entry",
-                arg::count(static_cast<std::int64_t>(list.slot.slot)));
-    addEvidence(finding, CORE_TEXT("core", "Timestamp of the entry"), "entryTimestamp",
-                arg::time(list.slot.entry.timestamp.value));
-    addEvidence(finding, CORE_TEXT("core", "Offset of the entry"), "entryOffset",
-                arg::offset(list.slot.entry.offset.value));
-    const bool seenByOldStart =
+    FindingDraft finding = timeIndexFinding(context_, id, severity, *at_.segment);
+    finding.fact("entry", slot.slot);
+    finding.fact("entryTimestamp", slot.entry.timestamp).fact("entryOffset", slot.entry.offset);
+    return finding;
+}
+
+void TimeIndexCheck::reportList(FindingDraft finding, FaultList& list)
+{
+    const bool seenByOld =
         list.slot.entry.relative < 0 || at_.view.at(at_.count - 1).timestamp < at_.view.at(0).timestamp;
     addPlaces(finding, std::move(list.places));
-    tellBrokerAboutIndex(context_, *at_.segment, seenByOldStart ? OldStart::Repairs : OldStart::Ignores, finding);
-    context_.report(std::move(finding));
+    reportIndexFault(context_, *at_.segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 
 /// The last entry was put on a list while it passed; it leaves the list when it is told of as the last one, or when it
@@ -348,42 +313,29 @@ void TimeIndexCheck::reportLists()
     if (at_.count > 0) {
         addLastFault();
     }
-    const TextArg base = arg::offset(at_.segment->base.value);
-    const auto slotArg = [](const FaultList& list) { return arg::count(static_cast<std::int64_t>(list.slot.slot)); };
-    tellEntry(
-        "tidx-offset-below-base", Severity::Wrong, at_.belowBase,
-        {CORE_TEXT_N("core", "%n entries of the time index name offsets below the base offset %1 of their segment, "
-                             "the first is entry %2 with offset %3."),
-         "Entry %2 of the time index names offset %3, below the base offset %1 of its segment."},
-        {base, slotArg(at_.belowBase), arg::offset(at_.belowBase.slot.entry.offset.value)});
-    const bool blocksAppends = at_.segment->isActive() && context_.wasClosed() && at_.lastOffset && at_.count > 0 &&
-                               at_.view.at(at_.count - 1).offset > *at_.lastOffset;
-    tellEntry(
-        "tidx-offset-decreasing", blocksAppends ? Severity::Fatal : Severity::Wrong, at_.decreasing,
-        {CORE_TEXT_N("core", "%n entries of the time index are out of order, the first is entry %1 with offset %2; "
-                             "the entry before has %3."),
-         "Entry %1 of the time index is out of order: its offset is %2, after an entry for offset %3."},
-        {slotArg(at_.decreasing), arg::offset(at_.decreasing.slot.entry.offset.value),
-         arg::offset(at_.decreasing.expected)});
-    tellEntry(
-        "tidx-ts-not-increasing", Severity::Wrong, at_.notIncreasing,
-        {CORE_TEXT_N("core", "%n entries of the time index are out of order, the first is entry %1 with timestamp "
-                             "%2."),
-         "Entry %1 of the time index is out of order: its timestamp %2 does not go with its neighbours."},
-        {slotArg(at_.notIncreasing), arg::time(at_.notIncreasing.slot.entry.timestamp.value)});
-    tellEntry(
-        "tidx-offset-not-in-log", Severity::Wrong, at_.notInLog,
-        {CORE_TEXT_N("core", "%n entries of the time index name offsets that no batch of segment %1 holds, the first "
-                             "is entry %2 with offset %3."),
-         "Entry %2 of the time index names offset %3, which no batch of segment %1 holds."},
-        {base, slotArg(at_.notInLog), arg::offset(at_.notInLog.slot.entry.offset.value)});
-    tellEntry(
-        "tidx-timestamp-mismatch", Severity::Wrong, at_.mismatch,
-        {CORE_TEXT_N("core", "%n entries of the time index disagree with their batches: entry %1 says %2 for offset "
-                             "%3, the log reached %4 there."),
-         "Entry %1 of the time index says %2 for offset %3, and the log reached %4 there."},
-        {slotArg(at_.mismatch), arg::time(at_.mismatch.slot.entry.timestamp.value),
-         arg::offset(at_.mismatch.slot.entry.offset.value), arg::time(at_.mismatch.expected)});
+    const auto reportAny = [&](const char* id, FaultList& list) {
+        if (!list.places.empty()) {
+            reportList(entryFinding(id, Severity::Wrong, list.slot), list);
+        }
+    };
+    reportAny("tidx-offset-below-base", at_.belowBase);
+    if (!at_.decreasing.places.empty()) {
+        FindingDraft finding = entryFinding("tidx-offset-decreasing", Severity::Wrong, at_.decreasing.slot);
+        finding.fact("offsetBefore", at_.decreasing.expected).fact("offsetAfter", at_.decreasedTo);
+        if (at_.segment->isActive() && context_.wasClosed() && at_.lastOffset &&
+            at_.view.at(at_.count - 1).offset > *at_.lastOffset) {
+            finding.severity = Severity::Fatal;
+            finding.variant("blocks-appends");
+        }
+        reportList(std::move(finding), at_.decreasing);
+    }
+    reportAny("tidx-ts-not-increasing", at_.notIncreasing);
+    reportAny("tidx-offset-not-in-log", at_.notInLog);
+    if (!at_.mismatch.places.empty()) {
+        FindingDraft finding = entryFinding("tidx-timestamp-mismatch", Severity::Wrong, at_.mismatch.slot);
+        finding.fact("logTimestamp", at_.mismatch.expected);
+        reportList(std::move(finding), at_.mismatch);
+    }
 }
 
 void TimeIndexCheck::endPartition()

@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "core/base/escape.h"
-#include "core/health/frame/index_findings.h"
 #include "core/payload/transaction_log.h"
 
 namespace core {
@@ -31,69 +30,49 @@ std::int64_t longestTransaction(const CheckContext& context)
     return most + kCoordinatorMs;
 }
 
-Finding describeOpen(const CheckContext& context, const ProducerReplay& replay, const Segment& segment,
-                     const std::vector<std::int64_t>& producerIds, std::optional<Offset> end)
+FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& replay, const Segment& segment,
+                          const std::vector<std::int64_t>& producerIds, std::optional<Offset> end)
 {
     const Offset stable = replay.state().openTransactions().begin()->first;
     const ProducerState::Producer& producer = *replay.state().find(producerIds.front());
     const ProducerEntry& entry = producer.entry;
     const ProducerTrace& trace = replay.trace(producer);
     const TimestampMs since = trace.openTimestamp.value >= 0 ? trace.openTimestamp : entry.timestamp;
-    const TextArg first = arg::offset(entry.currentTxnFirstOffset.value);
-    Finding finding = context.make("txn-open-hanging", Severity::Degraded, &segment, segment.log.name);
+    FindingDraft finding = context.draft("txn-open-hanging", Severity::Degraded, &segment, segment.log.name);
     PlaceList places;
     for (const std::int64_t producerId : producerIds) {
         const ProducerState::Producer& other = *replay.state().find(producerId);
         const ProducerTrace& at = replay.trace(other);
         places.add({at.openBytes == 0 ? 0 : at.openPos, at.openBytes, other.entry.currentTxnFirstOffset});
     }
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n producers left transactions open, the first is producer %1 (epoch %2), for %3; "
-                             "read_committed consumers stop at offset %4."),
-         "Producer %1 (epoch %2) left a transaction open for %3; read_committed consumers stop at offset %4."},
-        {arg::number(entry.producerId), arg::number(entry.producerEpoch), arg::duration(context.now() - since),
-         arg::offset(stable.value)},
-        static_cast<std::int64_t>(places.count)};
     addPlaces(finding, std::move(places));
-    addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", arg::number(entry.producerId));
-    addEvidence(finding, CORE_TEXT("core", "Producer epoch"), "producerEpoch", arg::number(entry.producerEpoch));
-    addEvidence(finding, CORE_TEXT("core", "First offset of the transaction"), "firstOffset", first);
-    addEvidence(finding, CORE_TEXT("core", "Last offset of the transaction"), "lastOffset",
-                arg::offset(entry.lastOffset.value));
-    addEvidence(finding, CORE_TEXT("core", "Begun at"), "begun", arg::time(since.value));
-    addEvidence(finding, CORE_TEXT("core", "Last batch at"), "lastBatch", arg::time(entry.timestamp.value));
-    addEvidence(finding, CORE_TEXT("core", "Reference time"), "now", arg::time(context.now().value));
-    addEvidence(finding, CORE_TEXT("core", "Last stable offset"), "lastStableOffset", arg::offset(stable.value));
+    finding.fact("producerId", entry.producerId).fact("producerEpoch", entry.producerEpoch);
+    finding.fact("firstOffset", entry.currentTxnFirstOffset).fact("lastOffset", entry.lastOffset);
+    finding.fact("begun", since).fact("lastBatch", entry.timestamp).fact("now", context.now());
+    finding.fact("age", context.now() - since).fact("lastStableOffset", stable);
     if (end) {
-        addEvidence(finding, CORE_TEXT("core", "Offsets that wait behind it"), "waitingOffsets",
-                    arg::count(*end - stable));
+        finding.fact("waitingOffsets", *end - stable);
     }
     return finding;
 }
 
-const char* coordinatorAction(TransactionFate fate)
+const char* variantOf(TransactionFate fate)
 {
     switch (fate) {
     case TransactionFate::TimesOut:
-        return CORE_TEXT("core", "The transaction is Ongoing in __transaction_state. A running coordinator aborts it "
-                                 "by itself once it has timed out, also after a restart.");
+        return "times-out";
     case TransactionFate::TwoPhase:
-        return CORE_TEXT("core", "This is a two-phase commit, which never times out. Its external transaction manager "
-                                 "commits or aborts it; do not abort it by hand.");
+        return "two-phase";
     case TransactionFate::Commits:
-        return CORE_TEXT("core", "The transaction is PrepareCommit in __transaction_state. The coordinator writes the "
-                                 "COMMIT marker once the partition is online; do not abort it.");
+        return "commits";
     case TransactionFate::Aborts:
-        return CORE_TEXT("core", "The transaction is PrepareAbort in __transaction_state. The coordinator writes the "
-                                 "ABORT marker once the partition is online.");
+        return "aborts";
     case TransactionFate::Untracked:
-        return CORE_TEXT("core", "__transaction_state on this broker has no open transaction of this producer for this "
-                                 "partition, so the coordinator will not send a marker.");
+        return "untracked";
     case TransactionFate::Unknown:
         break;
     }
-    return CORE_TEXT("core", "It is not known whether the coordinator will end this transaction: its current state "
-                             "could not be read from __transaction_state here.");
+    return "unknown";
 }
 
 std::string abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release)
@@ -109,33 +88,13 @@ std::string abortCommand(const PartitionDirName& name, const ProducerEntry& prod
            std::to_string(std::max(producer.coordinatorEpoch, 0));
 }
 
-void adviseAbort(const CheckContext& context, const ProducerEntry& producer, Finding& finding)
+void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
 {
     if (context.release() < kDescribeProducersSince) {
-        finding.repair.how =
-            sentence(CORE_TEXT("core", "Abort it only if it is also open on the running leader and __transaction_state "
-                                       "no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. "
-                                       "Aborting discards its records, even if the producer committed them."));
+        finding.variant("no-find-hanging");
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {
-        addEvidence(finding, CORE_TEXT("core", "Command"), "command",
-                    arg::words(abortCommand(*name, producer, context.release())));
-    }
-}
-
-void adviseWaiting(TransactionFate fate, Finding& finding)
-{
-    finding.severity = Severity::Info;
-    finding.cause =
-        sentence(CORE_TEXT("core", "The transaction was in progress when the broker stopped or the files were read."));
-    if (fate == TransactionFate::Unknown) {
-        finding.repair = {RepairVerb::None,
-                          false,
-                          sentence(CORE_TEXT("core", "Do not abort it yet: nothing shows that a broker ran past its "
-                                                     "timeout. Check again with the cluster running.")),
-                          {}};
-    } else {
-        markNormal(finding, finding.broker);
+        finding.fact("command", abortCommand(*name, producer, context.release()));
     }
 }
 
@@ -170,18 +129,14 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
     }
     for (const auto& [key, producerIds] : groups) {
         const auto& [segment, fate, hangs] = key;
-        Finding finding = describeOpen(context, replay, *segment, producerIds, end);
-        finding.broker = sentence(coordinatorAction(fate));
-        const ProducerEntry& first = replay.state().find(producerIds.front())->entry;
+        FindingDraft finding = describeOpen(context, replay, *segment, producerIds, end);
         if (hangs) {
-            adviseAbort(context, first, finding);
+            adviseAbort(context, replay.state().find(producerIds.front())->entry, finding);
         } else {
-            finding.sentence = sentence(CORE_TEXT("core", "Producer %1 (epoch %2) has an open transaction from offset "
-                                                          "%3; read_committed consumers wait until it ends."),
-                                        {arg::number(first.producerId), arg::number(first.producerEpoch),
-                                         arg::offset(first.currentTxnFirstOffset.value)});
-            adviseWaiting(fate, finding);
+            finding.severity = Severity::Info;
+            finding.variant("in-progress");
         }
+        finding.variant(variantOf(fate));
         context.report(std::move(finding));
     }
 }

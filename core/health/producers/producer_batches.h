@@ -45,7 +45,6 @@ private:
         BatchHeader first;
         std::int64_t was = -1; // of the first: what stood there before
         bool graver = false;   // of any
-        bool unknownType = false;
     };
 
     void noteOverLimit(const BatchHeader& header)
@@ -55,13 +54,10 @@ private:
         }
     }
     void add(Kind kind, const BatchHeader& header, std::int64_t was = -1, bool graver = false);
-    Finding make(const char* id, Severity severity, Kind kind, const Sentence& words, std::vector<TextArg> args);
-    void reportSequences();
-    void reportEpochs();
-    void reportPlain();
-    void reportInside();
-    void reportMarkers();
-    void reportShapes();
+    FindingDraft draft(const char* id, Severity severity, Fault& fault);
+    void failIfRecovered(FindingDraft& finding) const;
+    void reportProducers();
+    void reportTransactions();
     void reportOverLimit();
 
     CheckContext& context_;

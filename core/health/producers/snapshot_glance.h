@@ -21,8 +21,7 @@ std::optional<ProducerSnapshot> readSnapshot(CheckContext& context, const Snapsh
 
 void glanceSnapshots(CheckContext& context);
 
-/// The segment that starts at the snapshot's offset, or that holds it.
-const Segment* segmentOf(const CheckContext& context, Offset snapshot);
+FindingDraft snapshotFinding(const CheckContext& context, const char* id, Severity severity, const SnapshotFile& file);
 /// Byte of an entry in the file.
 FindingPlace snapshotPlace(std::size_t entry, Offset offset);
 

@@ -4,9 +4,6 @@
 #include <charconv>
 #include <unordered_set>
 
-#include "core/base/escape.h"
-#include "core/health/frame/index_findings.h"
-
 namespace core {
 
 namespace {
@@ -203,105 +200,46 @@ void SnapshotWalk::lookForMissing(const SnapshotFile& file, const ProducerSnapsh
 
 void SnapshotWalk::reportMismatch(const SnapshotFile& file, const Difference& first, PlaceList places)
 {
-    Finding finding =
-        context_.make("psnap-content-mismatch", Severity::Wrong, segmentOf(context_, file.offset), file.name);
-    const TextArg name = arg::name(escapeName(file.name));
-    const auto count = static_cast<std::int64_t>(places.count);
-    const std::int64_t producerId = first.missing ? first.replayed.producerId : first.stored.producerId;
-    const TextArg producer = arg::number(producerId);
-    addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", producer);
-    const auto tell = [&](const char* label, const char* key, std::int64_t stored, std::int64_t replayed,
-                          const char* logLabel, const char* logKey) {
-        if (stored != replayed && !first.missing) {
-            addEvidence(finding, label, key, arg::number(stored));
+    FindingDraft finding = snapshotFinding(context_, "psnap-content-mismatch", Severity::Wrong, file);
+    finding.fact("producerId", first.missing ? first.replayed.producerId : first.stored.producerId);
+    const auto addIfDifferent = [&](auto field, const char* storedKey, const char* logKey) {
+        if (first.stored.*field == first.replayed.*field) {
+            return;
         }
-        if (stored != replayed && !first.unknown) {
-            addEvidence(finding, logLabel, logKey, arg::number(replayed));
+        if (!first.missing) {
+            finding.fact(storedKey, first.stored.*field);
+        }
+        if (!first.unknown) {
+            finding.fact(logKey, first.replayed.*field);
         }
     };
-    tell(CORE_TEXT("core", "Producer epoch in the snapshot"), "storedEpoch", first.stored.producerEpoch,
-         first.replayed.producerEpoch, CORE_TEXT("core", "Producer epoch by the log"), "logEpoch");
-    tell(CORE_TEXT("core", "Last sequence number in the snapshot"), "storedSequence", first.stored.lastSequence,
-         first.replayed.lastSequence, CORE_TEXT("core", "Last sequence number by the log"), "logSequence");
-    tell(CORE_TEXT("core", "Last offset in the snapshot"), "storedLastOffset", first.stored.lastOffset.value,
-         first.replayed.lastOffset.value, CORE_TEXT("core", "Last offset by the log"), "logLastOffset");
-    tell(CORE_TEXT("core", "Open transaction in the snapshot"), "storedOpenOffset",
-         first.stored.currentTxnFirstOffset.value, first.replayed.currentTxnFirstOffset.value,
-         CORE_TEXT("core", "Open transaction by the log"), "logOpenOffset");
-    tell(CORE_TEXT("core", "Coordinator epoch in the snapshot"), "storedCoordinatorEpoch",
-         first.stored.coordinatorEpoch, first.replayed.coordinatorEpoch,
-         CORE_TEXT("core", "Coordinator epoch by the log"), "logCoordinatorEpoch");
-    tell(CORE_TEXT("core", "Timestamp in the snapshot"), "storedTimestamp", first.stored.timestamp.value,
-         first.replayed.timestamp.value, CORE_TEXT("core", "Timestamp by the log"), "logTimestamp");
+    addIfDifferent(&ProducerEntry::producerEpoch, "storedEpoch", "logEpoch");
+    addIfDifferent(&ProducerEntry::lastSequence, "storedSequence", "logSequence");
+    addIfDifferent(&ProducerEntry::lastOffset, "storedLastOffset", "logLastOffset");
+    addIfDifferent(&ProducerEntry::currentTxnFirstOffset, "storedOpenOffset", "logOpenOffset");
+    addIfDifferent(&ProducerEntry::coordinatorEpoch, "storedCoordinatorEpoch", "logCoordinatorEpoch");
+    addIfDifferent(&ProducerEntry::timestamp, "storedTimestamp", "logTimestamp");
     if (first.missing) {
-        finding.sentence = {{CORE_TEXT_N("core", "The producer snapshot %1 disagrees with the log on %n producers: it "
-                                                 "does not know producer %2, which wrote up to offset %3."),
-                             "The producer snapshot %1 does not know producer %2, which wrote up to offset %3."},
-                            {name, producer, arg::offset(first.replayed.lastOffset.value)},
-                            count};
+        finding.variant("not-in-snapshot").fact("lastOffset", first.replayed.lastOffset);
     } else if (first.unknown) {
-        finding.sentence = {{CORE_TEXT_N("core", "The producer snapshot %1 disagrees with the log on %n producers: of "
-                                                 "producer %2 the log has nothing."),
-                             "The producer snapshot %1 tells of producer %2, of which the log has nothing."},
-                            {name, producer},
-                            count};
-    } else {
-        finding.sentence = {{CORE_TEXT_N("core", "The producer snapshot %1 disagrees with the log on %n producers, the "
-                                                 "first is producer %2."),
-                             "The producer snapshot %1 disagrees with the log on producer %2."},
-                            {name, producer},
-                            count};
+        finding.variant("not-in-log");
     }
     addPlaces(finding, std::move(places));
-    finding.effect = BrokerEffect::DoesNotNotice;
-    finding.broker = sentence(CORE_TEXT("core", "A start that uses the snapshot believes it."));
     context_.report(std::move(finding));
 }
 
 void SnapshotWalk::reportStale(const SnapshotFile& file, std::size_t entry, const ProducerEntry& stored,
                                PlaceList places, std::optional<Offset> marker)
 {
-    Finding finding =
-        context_.make("psnap-open-txn-stale", Severity::Degraded, segmentOf(context_, file.offset), file.name);
-    const std::vector<TextArg> args{
-        arg::name(escapeName(file.name)), arg::number(stored.producerId),
-        arg::offset(stored.currentTxnFirstOffset.value),
-        arg::offset(marker ? marker->value : context_.partition().logStart().value_or(Offset{0}).value),
-        arg::number(stored.producerEpoch)};
-    const auto count = static_cast<std::int64_t>(places.count);
+    FindingDraft finding = snapshotFinding(context_, "psnap-open-txn-stale", Severity::Degraded, file);
     if (marker) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "The producer snapshot %1 says that %n transactions are open which the log ends: that "
-                                 "of producer %2 from offset %3 has its end marker at offset %4."),
-             "The producer snapshot %1 says that the transaction of producer %2 from offset %3 is open, but its end "
-             "marker stands at offset %4."},
-            args,
-            count};
-        addEvidence(finding, CORE_TEXT("core", "Offset of the end marker"), "markerOffset", args[3]);
+        finding.variant("ended").fact("markerOffset", *marker);
     } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n transactions are open in the producer snapshot %1 alone: that of producer %2 (epoch "
-                         "%5) began at offset %3, below the log start %4, so its records are gone."),
-             "The transaction of producer %2 (epoch %5) is open in the producer snapshot %1 alone: it began at offset "
-             "%3, below the log start %4, so its records are gone."},
-            args,
-            count};
-        addEvidence(finding, CORE_TEXT("core", "Log start"), "logStart", args[3]);
+        finding.fact("logStart", context_.partition().logStart().value_or(Offset{0}));
     }
-    addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", args[1]);
-    addEvidence(finding, CORE_TEXT("core", "Producer epoch"), "producerEpoch", args[4]);
-    addEvidence(finding, CORE_TEXT("core", "First offset of the transaction"), "firstOffset", args[2]);
-    addEvidence(finding, CORE_TEXT("core", "Entry"), "entry", arg::count(static_cast<std::int64_t>(entry)));
+    finding.fact("producerId", stored.producerId).fact("producerEpoch", stored.producerEpoch);
+    finding.fact("firstOffset", stored.currentTxnFirstOffset).fact("entry", entry);
     addPlaces(finding, std::move(places));
-    finding.effect = BrokerEffect::LeavesIt;
-    finding.broker = sentence(CORE_TEXT("core", "The broker takes the transaction over from the snapshot: "
-                                                "read_committed consumers stop at the log start, and compaction with "
-                                                "them."));
-    if (marker) {
-        finding.broker = sentence(CORE_TEXT("core", "A start that uses the snapshot believes it: read_committed "
-                                                    "consumers stop at the transaction."));
-    }
     context_.report(std::move(finding));
 }
 
@@ -321,14 +259,8 @@ void SnapshotWalk::reportAhead(Offset end)
         if (file.offset <= end) {
             continue;
         }
-        Finding finding =
-            context_.make("psnap-ahead-of-leo", Severity::Info, segmentOf(context_, file.offset), file.name);
-        finding.sentence =
-            sentence(CORE_TEXT("core", "The producer snapshot %1 is beyond the log end %2: the log was longer once."),
-                     {arg::name(escapeName(file.name)), arg::offset(end.value)});
-        addEvidence(finding, CORE_TEXT("core", "Log end"), "logEnd", arg::offset(end.value));
-        finding.effect = BrokerEffect::Repairs;
-        finding.broker = sentence(CORE_TEXT("core", "The next start deletes it."));
+        FindingDraft finding = snapshotFinding(context_, "psnap-ahead-of-leo", Severity::Info, file);
+        finding.fact("logEnd", end);
         context_.report(std::move(finding));
     }
 }
@@ -350,17 +282,9 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
         return;
     }
     const std::string file = segmentFileName(end.value_or(segments.back().base), ".snapshot");
-    Finding finding = context_.make("psnap-none-clean", Severity::Wrong, &segments.back(), file);
-    const std::vector<TextArg> args{arg::count(static_cast<std::int64_t>(replay_.state().size())),
-                                    arg::count(static_cast<std::int64_t>(replay_.state().openTransactions().size()))};
-    finding.sentence = sentence(CORE_TEXT("core", "No producer snapshot is left, though the clean-shutdown marker is "
-                                                  "there and the log has producers."));
-    addEvidence(finding, CORE_TEXT("core", "Producers"), "producers", args[0]);
-    addEvidence(finding, CORE_TEXT("core", "Open transactions"), "openTransactions", args[1]);
-    finding.effect = BrokerEffect::MakesWorse;
-    finding.broker = sentence(CORE_TEXT("core", "A clean start does not read the log for them: it forgets %1 producers "
-                                                "and %2 open transactions."),
-                              args);
+    FindingDraft finding = context_.draft("psnap-none-clean", Severity::Wrong, &segments.back(), file);
+    finding.fact("producers", replay_.state().size());
+    finding.fact("openTransactions", replay_.state().openTransactions().size());
     context_.report(std::move(finding));
 }
 

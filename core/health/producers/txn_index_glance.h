@@ -1,5 +1,5 @@
 #pragma once
-// What a transaction index tells by itself (health checks 3), and the words that its findings share.
+// What a transaction index tells by itself (health checks 3), and the facts that its findings share.
 
 #include "core/health/frame/check_context.h"
 #include "core/health/frame/ordered_entries.h"
@@ -15,9 +15,7 @@ bool knowsProducers(const CheckContext& context);
 
 void glanceTxnIndexes(CheckContext& context);
 
-Finding txnIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment);
-/// Numbers of one entry.
-void addEntryEvidence(Finding& finding, std::size_t slot, const TxnEntry& entry);
+FindingDraft txnIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment);
 
 /// An entry and how many there are like it.
 struct TxnEntryList {
@@ -25,6 +23,9 @@ struct TxnEntryList {
     IndexSlot<TxnEntry> first;
     void add(const IndexSlot<TxnEntry>& slot);
 };
+
+/// Adds the places of all entries and the fields of the first.
+void addTxnEntries(FindingDraft& finding, TxnEntryList list);
 
 // The glance reports these where nothing deeper follows, else the walk does, with more to say.
 void reportBelowBase(CheckContext& context, const Segment& segment, TxnEntryList list, bool logDamaged);

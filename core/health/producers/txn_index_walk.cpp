@@ -10,11 +10,6 @@ namespace {
 
 constexpr std::size_t kMostPending = 1000;
 
-TextArg slotArg(std::size_t slot)
-{
-    return arg::count(static_cast<std::int64_t>(slot));
-}
-
 } // namespace
 
 void TxnIndexWalk::start(const Segment& segment)
@@ -206,36 +201,12 @@ void TxnIndexWalk::reportNoMarker()
     if (list.entries.places.empty()) {
         return;
     }
-    const Slot slot = list.entries.first;
-    Finding finding = txnIndexFinding(context_, "xidx-no-marker", Severity::Wrong, *at_.segment);
-    const auto count = static_cast<std::int64_t>(list.entries.places.count);
-    if (bare) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%n entries of the transaction index of segment %1 have no abort marker in the log: "
-                                 "entry %2 says that producer %3 aborted at offset %4."),
-             "Entry %2 of the transaction index of segment %1 says that producer %3 aborted at offset %4, but no abort "
-             "marker of it stands there."},
-            {base(), slotArg(slot.slot), arg::number(slot.entry.producerId), arg::offset(slot.entry.lastOffset.value)},
-            count};
-    } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n entries of the transaction index of segment %1 begin too early: entry %2 begins at "
-                         "offset %3, the aborted transaction at offset %4."),
-             "Entry %2 of the transaction index of segment %1 begins at offset %3, but the aborted transaction begins "
-             "at offset %4."},
-            {base(), slotArg(slot.slot), arg::offset(slot.entry.firstOffset.value),
-             arg::offset(list.firstOffset->value)},
-            count};
+    FindingDraft finding = txnIndexFinding(context_, "xidx-no-marker", Severity::Wrong, *at_.segment);
+    addTxnEntries(finding, std::move(list.entries));
+    if (!bare) {
+        finding.variant("starts-early").fact("expectedFirstOffset", *list.firstOffset);
     }
-    addEntryEvidence(finding, slot.slot, slot.entry);
-    if (list.firstOffset) {
-        addEvidence(finding, CORE_TEXT("core", "First offset by the log"), "expectedFirstOffset",
-                    arg::offset(list.firstOffset->value));
-    }
-    addPlaces(finding, std::move(list.entries.places));
-    tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-    context_.report(std::move(finding));
+    reportIndexFault(context_, *at_.segment, std::move(finding));
 }
 
 void TxnIndexWalk::reportMissing()
@@ -245,44 +216,16 @@ void TxnIndexWalk::reportMissing()
     if (list.entries.places.empty()) {
         return;
     }
-    Finding finding = txnIndexFinding(context_, "xidx-missing-entry", Severity::Wrong, *at_.segment);
-    const TextArg first = arg::offset(list.firstOffset->value);
-    const TextArg marker = arg::offset(list.marker.value);
-    const auto count = static_cast<std::int64_t>(list.entries.places.count);
-    if (absent && !at_.content) {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "Segment %1 has no .txnindex, but %n aborted transactions end in it, the first, of "
-                                 "producer %2, from offset %3 to %4: read_committed consumers see their records."),
-             "Segment %1 has no .txnindex, but an aborted transaction of producer %2, from offset %3 to %4, ends in "
-             "it: "
-             "read_committed consumers see its records."},
-            {base(), arg::number(list.producerId), first, marker},
-            count};
-    } else if (absent) {
-        finding.sentence = {
-            {CORE_TEXT_N("core",
-                         "%n aborted transactions are missing in the transaction index of segment %1, the first, "
-                         "of producer %2, from offset %3 to %4: read_committed consumers see their records."),
-             "The aborted transaction of producer %2, from offset %3 to %4, is missing in the transaction index of "
-             "segment %1: read_committed consumers see its records."},
-            {base(), arg::number(list.producerId), first, marker},
-            count};
-    } else {
-        finding.sentence = {
-            {CORE_TEXT_N("core", "%n entries of the transaction index of segment %1 begin too late: entry %2 begins at "
-                                 "offset %4, the aborted transaction at offset %3; read_committed consumers see the "
-                                 "records between."),
-             "Entry %2 of the transaction index of segment %1 begins at offset %4, but the aborted transaction begins "
-             "at offset %3; read_committed consumers see the records between."},
-            {base(), slotArg(list.entries.first.slot), first, arg::offset(list.entries.first.entry.firstOffset.value)},
-            count};
+    FindingDraft finding = txnIndexFinding(context_, "xidx-missing-entry", Severity::Wrong, *at_.segment);
+    finding.fact("producerId", list.producerId);
+    finding.fact("firstOffset", *list.firstOffset).fact("markerOffset", list.marker);
+    if (!absent) {
+        finding.variant("starts-late").fact("indexedOffset", list.entries.first.entry.firstOffset);
+    } else if (!at_.content) {
+        finding.variant("no-file");
     }
-    addEvidence(finding, CORE_TEXT("core", "Producer id"), "producerId", arg::number(list.producerId));
-    addEvidence(finding, CORE_TEXT("core", "First offset of the transaction"), "firstOffset", first);
-    addEvidence(finding, CORE_TEXT("core", "Offset of the abort marker"), "markerOffset", marker);
     addPlaces(finding, std::move(list.entries.places));
-    tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-    context_.report(std::move(finding));
+    reportIndexFault(context_, *at_.segment, std::move(finding));
 }
 
 void TxnIndexWalk::reportStable()
@@ -292,22 +235,11 @@ void TxnIndexWalk::reportStable()
     if (list.entries.places.empty()) {
         return;
     }
-    const Slot slot = list.entries.first;
-    Finding finding =
+    FindingDraft finding =
         txnIndexFinding(context_, "xidx-lso-wrong", high ? Severity::Wrong : Severity::Degraded, *at_.segment);
-    finding.sentence = {
-        {CORE_TEXT_N("core", "%n entries of the transaction index of segment %1 have a wrong last stable offset: entry "
-                             "%2 says %3, by the log it was %4."),
-         "Entry %2 of the transaction index of segment %1 has the last stable offset %3; by the log it was %4."},
-        {base(), slotArg(slot.slot), arg::offset(slot.entry.lastStableOffset.value),
-         arg::offset(list.firstOffset->value)},
-        static_cast<std::int64_t>(list.entries.places.count)};
-    addEntryEvidence(finding, slot.slot, slot.entry);
-    addEvidence(finding, CORE_TEXT("core", "Last stable offset by the log"), "expectedLastStableOffset",
-                arg::offset(list.firstOffset->value));
-    addPlaces(finding, std::move(list.entries.places));
-    tellBrokerAboutIndex(context_, *at_.segment, OldStart::Ignores, finding);
-    context_.report(std::move(finding));
+    addTxnEntries(finding, std::move(list.entries));
+    finding.fact("expectedLastStableOffset", *list.firstOffset);
+    reportIndexFault(context_, *at_.segment, std::move(finding));
 }
 
 } // namespace core

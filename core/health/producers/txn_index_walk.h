@@ -75,7 +75,6 @@ private:
     void reportNoMarker();
     void reportMissing();
     void reportStable();
-    TextArg base() const { return arg::offset(at_.segment->base.value); }
 
     CheckContext& context_;
     State at_;

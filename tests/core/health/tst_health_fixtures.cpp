@@ -181,7 +181,7 @@ void TestHealthFixtures::killedBrokersLeaveNormalThings()
     QCOMPARE(big.size(), std::size_t{1});
     const Checked result = run(big[0].logDir, big[0].dir);
     QVERIFY(english(result.only("idx-zero-tail-active").sentence)
-                .starts_with("Normal: the index of the active segment is 10485760 bytes"));
+                .starts_with("Normal: the offset index of the active segment is preallocated (10485760 bytes)"));
     QVERIFY(result.only("tidx-zero-tail-active").harmless);
 }
 

@@ -109,8 +109,7 @@ void TestHealthOffsetIndex::missing()
     QCOMPARE(finding.segment->value, kMiddle);
     const std::size_t size = files.at(kDir + "/" + segmentName(kMiddle, ".log")).size();
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 60 has no .index. The broker will check the whole segment (" + std::to_string(size) +
-                  " bytes) at the next start."));
+             text("Missing offset index: segment 60 (" + std::to_string(size) + " bytes) has no .index file."));
     QCOMPARE(finding.effect, BrokerEffect::Repairs);
     QVERIFY(finding.repair.automatic);
     QCOMPARE(finding.repair.verb, core::RepairVerb::RebuildIndexes);
@@ -213,7 +212,8 @@ void TestHealthOffsetIndex::zeroTailActive()
     const core::Finding& normal = killed.only("idx-zero-tail-active");
     QVERIFY(normal.harmless);
     QCOMPARE(normal.effect, BrokerEffect::Normal);
-    QVERIFY(english(normal.sentence).starts_with("Normal: the index of the active segment is 10485760 bytes"));
+    QVERIFY(english(normal.sentence)
+                .starts_with("Normal: the offset index of the active segment is preallocated (10485760 bytes)"));
 
     PartitionBuilder alone = builder();
     FileMap unknown = alone.rootFiles(false).files();
@@ -432,6 +432,8 @@ void TestHealthOffsetIndex::unindexable()
     // Three offset entries fit into 36 bytes; of three time slots the last is kept for the end of the segment.
     const Checked time = run(files, optionsWith({{"segment.index.bytes", "36"}}));
     QVERIFY(time.has("idx-unindexable"));
+    QVERIFY(english(time.findings.back().sentence)
+                .ends_with("needs 3 index entries, but segment.index.bytes=36 allows 2."));
     for (const core::Finding& finding : time.findings) {
         QCOMPARE(finding.severity, Severity::Fatal);
         QVERIFY(finding.file.ends_with(".timeindex"));

@@ -90,8 +90,7 @@ void TestHealthProducers::sequenceGap()
     QVERIFY(!finding.harmless);
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{at});
     QCOMPARE(text(english(finding.sentence)),
-             text("At offset 1394 the sequence numbers of producer 3 go from 79 to 90, "
-                  "though no offset is missing."));
+             text("Sequence gap at offset 1394: producer 3 jumps from 79 to 90. No offsets are missing."));
 }
 
 void TestHealthProducers::sequenceGapBesideMissingOffsets()
@@ -112,8 +111,7 @@ void TestHealthProducers::sequenceGapBesideMissingOffsets()
     const Checked result = checked(files, partition.dir(), optionsWith({{"cleanup.policy", "delete"}}));
     QCOMPARE(result.only("pid-sequence-gap").severity, Severity::Wrong);
     QCOMPARE(text(english(result.only("pid-sequence-gap").sentence)),
-             text("A batch is missing before offset 7: the sequence numbers of producer 7 go from 2 to 7, and offsets "
-                  "are missing in between."));
+             text("Missing records before offset 7: producer 7 jumps from sequence 2 to 7 across an offset gap."));
     QVERIFY(!checked(files, partition.dir()).has("pid-sequence-gap")); // it may be compacted
 }
 
@@ -159,8 +157,8 @@ void TestHealthProducers::duplicate()
     const core::Finding& finding = result.only("pid-duplicate");
     QCOMPARE(finding.severity, Severity::Wrong);
     QCOMPARE(finding.places.at(0), (core::FindingPlace{at, 22399 - kPlain, core::Offset{1394}}));
-    QCOMPARE(text(english(finding.sentence)),
-             text("At offset 1394 stand the records 76 to 79 of producer 3 a second time."));
+    QCOMPARE(text(english(finding.sentence)), text("Duplicate batch at offset 1394: producer 3 already wrote sequences "
+                                                   "76 to 79. Consumers read these records twice."));
 }
 
 void TestHealthProducers::duplicatesInFlight()
@@ -203,7 +201,7 @@ void TestHealthProducers::epochBackwards()
     Checked result = real.check();
     QCOMPARE(result.only("pid-epoch-backwards").severity, Severity::Wrong);
     QCOMPARE(text(english(result.only("pid-epoch-backwards").sentence)),
-             text("At offset 1398 the epoch of producer 3 goes back from 1 to 0."));
+             text("The epoch of producer 3 decreases from 1 to 0 at offset 1398."));
     // Old releases refuse such a batch, where they read it.
     QCOMPARE(real.check(optionsOf("2.4")).only("pid-epoch-backwards").severity, Severity::Wrong);
     real.unclean();
@@ -219,7 +217,7 @@ void TestHealthProducers::withoutSequence()
     repairCrc(real.log(1145), at);
     QCOMPARE(text(real.ids()), text("pid-without-sequence"));
     QCOMPARE(text(english(real.check().only("pid-without-sequence").sentence)),
-             text("The batch at offset 1394 has producer 3, but no sequence number."));
+             text("The batch at offset 1394 has producer ID 3 but no sequence number."));
     // Offsets that a group commits within a transaction have none.
     const Checked groups = checked(glanced(fixture("internal/4.4.0-groups"), "__consumer_offsets-0"));
     QVERIFY(!groups.has("pid-without-sequence"));
@@ -236,7 +234,7 @@ void TestHealthProducers::flagWithoutProducer()
     repairCrc(log, at);
     QCOMPARE(text(real.ids()), text("txn-flag-without-pid"));
     QCOMPARE(text(english(real.check().only("txn-flag-without-pid").sentence)),
-             text("The batch at offset 1394 is marked as transactional, but has no producer id."));
+             text("The batch at offset 1394 is transactional but has no producer ID."));
 }
 
 void TestHealthProducers::plainBatchInsideATransaction()
@@ -256,8 +254,9 @@ void TestHealthProducers::plainBatchInsideATransaction()
     const core::Finding& finding = unclean.only("txn-nontransactional-inside");
     QCOMPARE(finding.severity, Severity::Fatal);
     QCOMPARE(finding.effect, BrokerEffect::WillNotStart);
-    QCOMPARE(text(english(finding.sentence)), text("The batch at offset 1394 is not transactional, but the transaction "
-                                                   "of its producer 2 is open since offset 1378."));
+    QCOMPARE(text(english(finding.sentence)),
+             text("Non-transactional batch at offset 1394: producer 2 has an open transaction from offset 1378. Log "
+                  "recovery of this segment would fail."));
 }
 
 void TestHealthProducers::hangingTransaction()
@@ -350,7 +349,7 @@ void TestHealthProducers::markerWithoutTransaction()
     QVERIFY(finding.harmless);
     QCOMPARE(finding.places.at(0), (core::FindingPlace{at, 78, core::Offset{1394}}));
     QCOMPARE(text(english(finding.sentence)),
-             text("Normal: the end marker at offset 1394, of producer 0, belongs to no open transaction."));
+             text("Normal: the transaction marker of producer 0 at offset 1394 ends no open transaction."));
 }
 
 void TestHealthProducers::undecodableMarker_data()
@@ -382,7 +381,8 @@ void TestHealthProducers::undecodableMarker()
     QCOMPARE(finding.effect, BrokerEffect::WillNotStart);
     QCOMPARE(finding.places.at(0), (core::FindingPlace{copy, 78, core::Offset{1394}}));
     QCOMPARE(text(english(finding.sentence)),
-             text("The control batch at offset 1394, of producer 0, says neither commit nor abort."));
+             text("Invalid transaction marker at offset 1394: the control batch of producer 0 is neither COMMIT nor "
+                  "ABORT. Log recovery of this segment would fail."));
 }
 
 void TestHealthProducers::controlBatchOfSeveralRecords()
@@ -397,7 +397,7 @@ void TestHealthProducers::controlBatchOfSeveralRecords()
     const Checked result = real.check();
     QCOMPARE(result.only("txn-control-batch-shape").severity, Severity::Info);
     QCOMPARE(text(english(result.only("txn-control-batch-shape").sentence)),
-             text("The control batch at offset 1394 has 2 records."));
+             text("The control batch at offset 1394 has 2 records instead of 1."));
 }
 
 void TestHealthProducers::controlBatchWithoutRecord()

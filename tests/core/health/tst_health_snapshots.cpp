@@ -68,13 +68,13 @@ void TestHealthSnapshots::corrupt_data()
 {
     QTest::addColumn<int>("what");
     QTest::addColumn<QString>("sentence");
-    QTest::newRow("bit") << 0 << "fails its checksum";
+    QTest::newRow("bit") << 0 << "fails its CRC check";
     QTest::newRow("version") << 1 << "has version 2 instead of 1";
-    QTest::newRow("short") << 2 << "has 9 bytes; the smallest has 10";
-    QTest::newRow("empty") << 3 << "has 0 bytes; the smallest has 10";
+    QTest::newRow("short") << 2 << "has 9 bytes; the minimum is 10 bytes";
+    QTest::newRow("empty") << 3 << "has 0 bytes; the minimum is 10 bytes";
     QTest::newRow("zeros") << 4 << "has version 0 instead of 1";
-    QTest::newRow("count") << 5 << "says that it has 4 entries, but has room for 3";
-    QTest::newRow("surplus") << 6 << "fails its checksum";
+    QTest::newRow("count") << 5 << "has an entry count of 4, which does not match its size of 148 bytes";
+    QTest::newRow("surplus") << 6 << "fails its CRC check";
 }
 
 void TestHealthSnapshots::corrupt()
@@ -130,8 +130,8 @@ void TestHealthSnapshots::aheadOfTheLog()
     const Checked result = real.check();
     const core::Finding& finding = result.only("psnap-ahead-of-leo");
     QCOMPARE(finding.severity, Severity::Info);
-    QCOMPARE(text(english(finding.sentence)), text("The producer snapshot 00000000000000002000.snapshot is beyond the "
-                                                   "log end 1394: the log was longer once."));
+    QCOMPARE(text(english(finding.sentence)), text("Producer snapshot 00000000000000002000.snapshot is beyond log end "
+                                                   "offset 1394, so the log used to be longer."));
 }
 
 void TestHealthSnapshots::aheadOfATornLogIsNoNews()
@@ -178,7 +178,7 @@ void TestHealthSnapshots::missingForASegment()
     QCOMPARE(finding.severity, Severity::Degraded);
     QCOMPARE(text(finding.file), text(segmentName(765, ".snapshot")));
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 765 has no producer snapshot, though a segment before has one."));
+             text("Missing producer snapshot: segment 765 has none, although an earlier segment does."));
     QCOMPARE(text(real.ids(optionsOf("2.7"))), text(""));
 }
 
@@ -260,7 +260,7 @@ void TestHealthSnapshots::mismatch()
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{at(static_cast<std::size_t>(entry), 0)});
     QCOMPARE(text(evidence(finding, key.toStdString())), QString::number(value));
     QCOMPARE(text(english(finding.sentence)),
-             text("The producer snapshot 00000000000000000765.snapshot disagrees with the log on producer " +
+             text("Producer snapshot 00000000000000000765.snapshot does not match the log for producer " +
                   std::to_string(entry == 2 ? 3 : entry) + "."));
 }
 
@@ -274,8 +274,8 @@ void TestHealthSnapshots::unknownProducer()
     repairSnapshotCrc(file);
     QCOMPARE(text(real.ids()), text("psnap-content-mismatch"));
     QCOMPARE(text(english(real.check().only("psnap-content-mismatch").sentence)),
-             text("The producer snapshot 00000000000000000765.snapshot tells of producer 99, of which the log has "
-                  "nothing."));
+             text("Producer snapshot 00000000000000000765.snapshot lists producer 99, which is not in the log up to "
+                  "that offset."));
 }
 
 void TestHealthSnapshots::missingProducer()
@@ -287,7 +287,7 @@ void TestHealthSnapshots::missingProducer()
     repairSnapshotCrc(file);
     QCOMPARE(text(real.ids()), text("psnap-content-mismatch"));
     QCOMPARE(text(english(real.check().only("psnap-content-mismatch").sentence)),
-             text("The producer snapshot 00000000000000000765.snapshot does not know producer 3, which wrote up to "
+             text("Producer snapshot 00000000000000000765.snapshot lacks producer 3, which wrote up to "
                   "offset 761."));
 }
 
@@ -365,8 +365,8 @@ void TestHealthSnapshots::endedTransactionIsOpen()
     QCOMPARE(finding.severity, Severity::Degraded);
     QCOMPARE(finding.places.at(0), (core::FindingPlace{at(0, 0), kEntry, core::Offset{332}}));
     QCOMPARE(text(english(finding.sentence)),
-             text("The producer snapshot 00000000000000000388.snapshot says that the transaction of producer 0 from "
-                  "offset 332 is open, but its end marker stands at offset 386."));
+             text("Stale open transaction in 00000000000000000388.snapshot: producer 0 started it at offset 332, but "
+                  "has a transaction marker at offset 386."));
 }
 
 void TestHealthSnapshots::openTransactionOfRecordsThatAreGone()

@@ -104,7 +104,7 @@ void TestHealthTimeIndex::missing()
     const core::Finding& finding = result.only("tidx-missing");
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 60 has no .timeindex, though its records have timestamps up to "
+             text("Missing time index: segment 60 has no .timeindex file, although it has a record from "
                   "2023-11-14 22:30:11.040 UTC."));
 }
 
@@ -202,10 +202,9 @@ void TestHealthTimeIndex::zeroTailInactive()
     QCOMPARE(text(result.serious()), text("tidx-zero-tail-inactive:loss"));
     QCOMPARE(result.findings[0].places.at(0), (core::FindingPlace{48, 72, {}}));
     QCOMPARE(result.findings[0].effect, BrokerEffect::MakesWorse);
-    QCOMPARE(
-        text(english(result.findings[0].sentence)),
-        text("The time index of segment 60 ends in zeros; the broker reads that as 1970 and deletes the segment at "
-             "its next retention check."));
+    QCOMPARE(text(english(result.findings[0].sentence)),
+             text("The time index of segment 60 ends in zeros, which the broker reads as 1970. Retention can delete "
+                  "the segment at its next check."));
     QCOMPARE(run(files, optionsOf("2.2")).findings[0].effect, BrokerEffect::Repairs);
 
     files.at(kMiddleIndex).assign(48, std::byte{0}); // the log alone tells that there are times
@@ -278,6 +277,11 @@ void TestHealthTimeIndex::offsetDecreasing()
     const Checked result = run(files);
     QCOMPARE(text(result.serious()), text("tidx-offset-decreasing:wrong"));
     QCOMPARE(result.findings[0].places.at(0).filePos, std::uint64_t{12});
+    // An entry that is too high is compared with the next one, not with itself.
+    patch32(files.at(kMiddleIndex), 12 + 8, 500);
+    patch32(files.at(kMiddleIndex), 24 + 8, 49);
+    QCOMPARE(text(english(run(files).only("tidx-offset-decreasing").sentence)),
+             text("Corrupt time index: offset 109 follows offset 560 (entry 1)."));
 }
 
 void TestHealthTimeIndex::offsetDecreasingBlocksTheActiveSegment()
@@ -373,7 +377,8 @@ void TestHealthTimeIndex::lastTooHighWithoutTimestamps()
     putTimeEntry(files.at(partition.path(0, ".timeindex")), kStart, 4);
     const Checked result = run(files);
     QCOMPARE(text(result.serious()), text("tidx-last-too-high:degraded ts-missing:degraded"));
-    QVERIFY(english(result.only("tidx-last-too-high").sentence).ends_with("though its records have no timestamps."));
+    QVERIFY(english(result.only("tidx-last-too-high").sentence)
+                .ends_with("but no valid batch of segment 0 has a timestamp."));
 }
 
 void TestHealthTimeIndex::theEntryBeforeTheLastIsTheWrongOne()

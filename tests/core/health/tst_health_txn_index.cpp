@@ -77,8 +77,8 @@ void TestHealthTxnIndex::oddSize()
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse); // the next abort is written behind them
     QCOMPARE(finding.repair.verb, core::RepairVerb::RebuildTxnIndex);
     QVERIFY(finding.repair.automatic);
-    QCOMPARE(text(english(finding.sentence)), text("The transaction index of segment 1145 has 167 bytes, which is 31 "
-                                                   "more than whole entries of 34 bytes take."));
+    QCOMPARE(text(english(finding.sentence)),
+             text("Incomplete transaction index in segment 1145: its size, 167 bytes, is not a multiple of 34."));
     // An abort beyond the one that was cut off is missing.
     real.txnIndex(1145).resize(4 * kEntry - 3);
     QCOMPARE(text(real.ids()), text("xidx-missing-entry xidx-size-not-multiple"));
@@ -94,7 +94,7 @@ void TestHealthTxnIndex::oddVersion()
     QCOMPARE(result.only("xidx-bad-version").effect, BrokerEffect::WillNotStart);
     QCOMPARE(result.only("xidx-bad-version").places.at(0).filePos, std::uint64_t{kEntry});
     QCOMPARE(text(english(result.only("xidx-bad-version").sentence)),
-             text("Entry 1 of the transaction index of segment 388 has version 256 instead of 0."));
+             text("Corrupt transaction index in segment 388: version 256 instead of 0 (entry 1)."));
     // Without its offset index the segment is recovered before anyone reads the transaction index.
     real.erase(388, ".index");
     result = real.check();
@@ -157,8 +157,7 @@ void TestHealthTxnIndex::endsBeforeItBegins()
     QCOMPARE(text(real.ids()), text("xidx-range-inverted"));
     const Checked result = real.check();
     QCOMPARE(text(english(result.only("xidx-range-inverted").sentence)),
-             text("Entry 1 of the transaction index of segment 765 ends before it begins: it goes from offset 872 to "
-                  "871."));
+             text("Corrupt transaction index in segment 765: first offset 872 is above last offset 871 (entry 1)."));
 }
 
 void TestHealthTxnIndex::noMarker_data()
@@ -184,9 +183,9 @@ void TestHealthTxnIndex::noMarker()
     const core::Finding& finding = result.only("xidx-no-marker");
     QCOMPARE(finding.severity, Severity::Wrong);
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{2 * kEntry});
-    QCOMPARE(text(english(finding.sentence)),
-             text("Entry 2 of the transaction index of segment 0 says that producer " + std::to_string(producerId) +
-                  " aborted at offset " + std::to_string(last) + ", but no abort marker of it stands there."));
+    QCOMPARE(text(english(finding.sentence)), text("Wrong transaction index: producer " + std::to_string(producerId) +
+                                                   " has no ABORT marker at offset " + std::to_string(last) +
+                                                   " (entry 2). read_committed consumers can skip committed records."));
 }
 
 void TestHealthTxnIndex::beginsTooEarly()
@@ -230,8 +229,8 @@ void TestHealthTxnIndex::beginsTooLate()
     QCOMPARE(text(real.ids()), text("xidx-missing-entry"));
     const Checked result = real.check();
     QCOMPARE(text(english(result.only("xidx-missing-entry").sentence)),
-             text("Entry 1 of the transaction index of segment 0 begins at offset 86, but the aborted transaction "
-                  "begins at offset 48; read_committed consumers see the records between."));
+             text("Wrong transaction index: an aborted transaction starts at offset 48, not 86. read_committed "
+                  "consumers see aborted records."));
 }
 
 void TestHealthTxnIndex::missingFile()
@@ -244,8 +243,8 @@ void TestHealthTxnIndex::missingFile()
     QCOMPARE(finding.count, std::uint64_t{4});
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     QCOMPARE(text(english(finding.sentence)),
-             text("Segment 388 has no .txnindex, but 4 aborted transactions end in it, the first, of producer 1, from "
-                  "offset 436 to 483: read_committed consumers see their records."));
+             text("Missing transaction index: segment 388 has 4 aborted transactions (first: producer 1, offsets 436 "
+                  "to 483). read_committed consumers see aborted records."));
     real.unclean();
     QCOMPARE(real.check().only("xidx-missing-entry").effect, BrokerEffect::Repairs);
     // An empty one is the same.
@@ -298,9 +297,10 @@ void TestHealthTxnIndex::beyondTheSegment()
     putTxnEntry(real.txnIndex(1145), 0, 1500, 1600, 1601);
     QCOMPARE(text(real.ids()), text("xidx-beyond-log"));
     Checked result = real.check();
-    QCOMPARE(text(english(result.only("xidx-beyond-log").sentence)),
-             text("Entry 5 of the transaction index of segment 1145 ends at offset 1600, behind the segment's last "
-                  "offset 1393."));
+    QCOMPARE(
+        text(english(result.only("xidx-beyond-log").sentence)),
+        text(
+            "Stale transaction index: it refers to offset 1600, but segment 1145 has no offset above 1393 (entry 5)."));
     RealTransactions older;
     putTxnEntry(older.txnIndex(0), 0, 380, 388, 389);
     QCOMPARE(text(older.ids()), text("xidx-beyond-log"));
