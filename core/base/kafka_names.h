@@ -18,5 +18,9 @@ inline constexpr const char* kPartitionMetadataFile = "partition.metadata";
 inline constexpr const char* kQuorumStateFile = "quorum-state";
 
 inline constexpr const char* kMetadataTopic = "__cluster_metadata";
+inline constexpr const char* kOffsetsTopic = "__consumer_offsets";
+inline constexpr const char* kTransactionTopic = "__transaction_state";
+inline constexpr const char* kShareStateTopic = "__share_group_state";
+inline constexpr const char* kRemoteLogMetadataTopic = "__remote_log_metadata";
 
 } // namespace core

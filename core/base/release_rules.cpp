@@ -39,6 +39,7 @@ ReleaseRules rulesOf(const Release& release)
     rules.rollsEmptySegment = !since(1, 1);
     rules.oldMarkerEpochThrows = !since(2, 5);
     rules.sizeRetentionFirst = since(3, 0);
+    rules.shareStateKeptForever = since(4, 1);
 
     rules.markerHasBrokerEpoch = since(3, 7);
     rules.markerConsumedFirst = since(2, 8);

@@ -21,6 +21,7 @@ struct ReleaseRules {
     bool rollsEmptySegment = false;    // a full index rolls even an empty segment
     bool oldMarkerEpochThrows = false; // replaying a transaction marker with an old epoch fails
     bool sizeRetentionFirst = true;    // retention.bytes is applied before retention.ms
+    bool shareStateKeptForever = true; // __share_group_state is created with retention.ms -1
 
     // Log dir.
     bool markerHasBrokerEpoch = true;

@@ -1,7 +1,6 @@
 #include "core/insight/retention.h"
 
 #include <algorithm>
-#include <array>
 #include <limits>
 
 #include "core/base/kafka_names.h"
@@ -12,9 +11,6 @@
 namespace core {
 
 namespace {
-
-constexpr std::array<std::string_view, 3> kCompactedTopics = {"__consumer_offsets", "__transaction_state",
-                                                              "__share_group_state"};
 
 std::int64_t signedOf(std::uint64_t value)
 {
@@ -57,19 +53,7 @@ public:
 private:
     void readSettings()
     {
-        const std::string& policy = settings_.cleanupPolicy;
-        out_.policyKnown = !policy.empty();
-        out_.compacts = policy.find("compact") != std::string::npos;
-        out_.deletes = !out_.policyKnown || policy.find("delete") != std::string::npos;
-        if (!out_.policyKnown &&
-            std::ranges::any_of(kCompactedTopics, [&](std::string_view topic) { return isTopic(partition_, topic); })) {
-            out_.compacts = true;
-            out_.deletes = false;
-        } else if (!out_.policyKnown && partition_.cleanerPoint) {
-            out_.compacts = true; // the cleaner works on it; whether retention does too is not known
-            out_.deletes = false;
-        }
-        out_.retentionMs = settings_.retentionMs;
+        out_.policy = cleanupPolicyOf(partition_, settings_);
         out_.retentionBytes = givenNumber(settings_, {"retention.bytes", "log.retention.bytes"}).value_or(-1);
         out_.logStart = partition_.logStart();
         out_.highWatermark = partition_.highWatermark;
@@ -179,7 +163,7 @@ private:
         for (std::size_t i = gone_; i < out_.segments.size(); ++i) {
             leftBytes_ += out_.segments[i].bytes;
         }
-        if (!out_.deletes || out_.retentionBytes < 0) {
+        if (!out_.policy.deletes || out_.retentionBytes < 0) {
             return;
         }
         const auto keep = static_cast<std::uint64_t>(out_.retentionBytes);
@@ -190,12 +174,12 @@ private:
     bool isOld(const SegmentFate& fate) const
     {
         // An age is never below 0, so the difference does not wrap.
-        return fate.age && fate.age->value < out_.now.value && out_.now - *fate.age > out_.retentionMs;
+        return fate.age && fate.age->value < out_.now.value && out_.now - *fate.age > out_.policy.retentionMs;
     }
 
     void deleteByTime()
     {
-        if (out_.deletes && out_.retentionMs >= 0) {
+        if (out_.policy.deletes && out_.policy.retentionMs >= 0) {
             deleteWhile(RetentionRule::Time, [&](const SegmentFate& fate) { return isOld(fate); });
         }
     }
@@ -203,10 +187,10 @@ private:
     void explainStaying()
     {
         std::optional<TimestampMs> latest; // of this one and those before it that stay
-        bool known = out_.deletes && out_.retentionMs >= 0;
+        bool known = out_.policy.deletes && out_.policy.retentionMs >= 0;
         for (std::size_t i = gone_; i < out_.segments.size(); ++i) {
             SegmentFate& fate = out_.segments[i];
-            const bool old = out_.deletes && out_.retentionMs >= 0 && isOld(fate);
+            const bool old = out_.policy.deletes && out_.policy.retentionMs >= 0 && isOld(fate);
             if (!fate.nextBase && fate.bytes == 0) {
                 fate.rule = RetentionRule::EmptyActive;
                 known = false;
@@ -214,14 +198,14 @@ private:
                 fate.rule = RetentionRule::HeldBack;
             } else if (old) {
                 fate.rule = RetentionRule::NotCommitted;
-            } else if (!out_.deletes || (out_.retentionMs < 0 && out_.retentionBytes < 0)) {
+            } else if (!out_.policy.deletes || (out_.policy.retentionMs < 0 && out_.retentionBytes < 0)) {
                 fate.rule = RetentionRule::Policy;
             }
             known = known && fate.age.has_value();
             if (known) {
                 latest = std::max(latest.value_or(*fate.age), *fate.age);
-                const std::int64_t most = std::numeric_limits<std::int64_t>::max() - out_.retentionMs - 1;
-                fate.goesAt = TimestampMs{std::min(latest->value, most) + out_.retentionMs + 1};
+                const std::int64_t most = std::numeric_limits<std::int64_t>::max() - out_.policy.retentionMs - 1;
+                fate.goesAt = TimestampMs{std::min(latest->value, most) + out_.policy.retentionMs + 1};
             }
         }
     }
@@ -241,11 +225,11 @@ private:
             if (fate.byFileTime) {
                 return {{CORE_TEXT("core", "Goes: it tells of no time, and its .log was last written at %1, more than "
                                            "retention.ms %2 ago.")},
-                        {age, arg::duration(out_.retentionMs)},
+                        {age, arg::duration(out_.policy.retentionMs)},
                         {}};
             }
             return {{CORE_TEXT("core", "Goes: its newest record is of %1, more than retention.ms %2 ago.")},
-                    {age, arg::duration(out_.retentionMs)},
+                    {age, arg::duration(out_.policy.retentionMs)},
                     {}};
         case RetentionRule::EmptyActive:
             return {{CORE_TEXT("core", "Stays: an empty active segment is never deleted.")}, {}, {}};
@@ -259,7 +243,7 @@ private:
                     {arg::offset(out_.segments[gone_].segment.value)},
                     {}};
         case RetentionRule::Policy:
-            return out_.deletes
+            return out_.policy.deletes
                        ? Text{{CORE_TEXT("core", "Stays: neither time nor size is limited.")}, {}, {}}
                        : Text{{CORE_TEXT("core",
                                          "Stays: compaction alone; only what ends below the log start is deleted.")},
@@ -293,7 +277,7 @@ private:
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
-        if (out_.retentionMs >= 0) {
+        if (out_.policy.retentionMs >= 0) {
             return {{CORE_TEXT("core", "Stays: it, or a segment before it, tells of no time, so it is not known until "
                                        "when.")},
                     {},

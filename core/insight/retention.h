@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/text.h"
+#include "core/segment/cleanup_policy.h"
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"
 
@@ -41,11 +42,8 @@ struct SegmentFate {
 
 struct RetentionForecast {
     TimestampMs now = {};
-    std::int64_t retentionMs = -1;
+    CleanupPolicy policy = {};
     std::int64_t retentionBytes = -1;
-    bool deletes = true; // cleanup.policy
-    bool compacts = false;
-    bool policyKnown = false;
     std::optional<Offset> logStart = {};
     std::optional<Offset> highWatermark = {};
     std::vector<SegmentFate> segments = {};

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/insight/given_setting.h"
+#include "core/segment/cleanup_policy.h"
 
 namespace core {
 
@@ -13,11 +14,6 @@ namespace {
 constexpr std::int64_t kDefaultSegmentMs = 604'800'000;
 constexpr std::int64_t kMsPerHour = 3'600'000;
 constexpr std::int64_t kMostRelative = std::numeric_limits<std::int32_t>::max();
-
-bool isCompacted(const Settings& settings)
-{
-    return settings.cleanupPolicy.find("compact") != std::string::npos;
-}
 
 std::int64_t slotsOf(const Settings& settings, std::size_t entryBytes)
 {
@@ -68,7 +64,7 @@ std::int64_t segmentMsOf(const Settings& settings)
     }
     const std::optional<std::int64_t> lag =
         givenNumber(settings, {"max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"});
-    return lag && isCompacted(settings) ? std::min(ms, *lag) : ms;
+    return lag && configuresCompaction(settings) ? std::min(ms, *lag) : ms;
 }
 
 std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Settings& settings)

@@ -10,11 +10,11 @@ namespace core {
 namespace {
 
 constexpr std::pair<std::string_view, InternalTopic> kTopics[] = {
-    {"__consumer_offsets", InternalTopic::Groups},
-    {"__transaction_state", InternalTopic::Transactions},
-    {"__share_group_state", InternalTopic::ShareStates},
+    {kOffsetsTopic, InternalTopic::Groups},
+    {kTransactionTopic, InternalTopic::Transactions},
+    {kShareStateTopic, InternalTopic::ShareStates},
     {kMetadataTopic, InternalTopic::ClusterMetadata},
-    {"__remote_log_metadata", InternalTopic::RemoteLogMetadata},
+    {kRemoteLogMetadataTopic, InternalTopic::RemoteLogMetadata},
 };
 
 } // namespace

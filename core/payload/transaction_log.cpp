@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/kafka_names.h"
 #include "core/payload/cluster_state.h"
 #include "core/payload/internal_record.h"
 #include "core/segment/decode.h"
@@ -13,7 +14,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kTransactionTopic = "__transaction_state";
 /// Bounds memory. A partition whose current records exceed it counts as unread.
 constexpr std::size_t kMaxTransactionBytes = std::size_t{16} << 20;
 

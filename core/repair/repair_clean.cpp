@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
+#include "core/segment/cleanup_policy.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -176,7 +177,7 @@ private:
         orThrow(walkLog(content.value(), {}, work_.run(), [&](const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
                 const OffsetRange range{batch.header.baseOffset, batch.header.nextOffset()};
-                if (!ranges.empty() && (ranges.back().next == range.first || isCompacted())) {
+                if (!ranges.empty() && (ranges.back().next == range.first || compacted_)) {
                     ranges.back().next = std::max(ranges.back().next, range.next);
                 } else {
                     ranges.push_back(range);
@@ -209,7 +210,7 @@ private:
             }
         }
         // Compaction leaves gaps inside of what a segment stands for.
-        const bool gap = isCompacted() && segment->nextBase && segment->log.size > 0;
+        const bool gap = compacted_ && segment->nextBase && segment->log.size > 0;
         return gap ? *segment->nextBase : from;
     }
 
@@ -230,15 +231,10 @@ private:
         return true;
     }
 
-    bool isCompacted() const
-    {
-        return partition_.cleanerPoint.has_value() ||
-               request_.settings.cleanupPolicy.find("compact") != std::string::npos;
-    }
-
     RepairWork& work_;
     const CleanRequest& request_;
     const PartitionDir partition_;
+    const bool compacted_ = cleanupPolicyOf(partition_, request_.settings).everCompacted;
     std::optional<Offset> leastCleaned_;
     std::map<Offset, std::vector<OffsetRange>> liveRanges_;
 };

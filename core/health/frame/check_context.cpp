@@ -1,7 +1,6 @@
 #include "core/health/frame/check_context.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "core/base/kafka_names.h"
@@ -12,26 +11,9 @@ namespace core {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kCompactedTopics{"__consumer_offsets", "__transaction_state",
-                                                           "__share_group_state"};
-
 bool isTopic(const PartitionDir& partition, std::string_view topic)
 {
     return partition.name && partition.name->topic == topic;
-}
-
-/// Word of a comma-separated list.
-bool hasPolicy(const std::string& policies, std::string_view word)
-{
-    for (std::size_t at = policies.find(word); at != std::string::npos; at = policies.find(word, at + 1)) {
-        const auto isEdge = [&](std::size_t i) {
-            return i >= policies.size() || policies[i] == ',' || policies[i] == ' ';
-        };
-        if ((at == 0 || isEdge(at - 1)) && isEdge(at + word.size())) {
-            return true;
-        }
-    }
-    return false;
 }
 
 StartKind startKind(const PartitionDir& partition, const CheckOptions& options)
@@ -165,24 +147,16 @@ bool CheckContext::isIndexReplaced(const Segment& segment, FileKind kind) const
 
 Tri CheckContext::compacted() const
 {
-    if (compactionSeen_ || partition_.cleanerPoint || hasPolicy(settings().cleanupPolicy, "compact")) {
+    if (compactionSeen_ || cleanup_.everCompacted) {
         return Tri::Yes;
     }
-    if (partition_.name && std::ranges::find(kCompactedTopics, partition_.name->topic) != kCompactedTopics.end()) {
-        return Tri::Yes;
-    }
-    return settings().cleanupPolicy.empty() ? Tri::Unknown : Tri::No;
+    return cleanup_.known ? Tri::No : Tri::Unknown;
 }
 
 bool CheckContext::timeRetentionApplies() const
 {
-    if (settings().retentionMs < 0 || isTopic(partition_, kMetadataTopic)) {
-        return false;
-    }
-    if (!settings().cleanupPolicy.empty()) {
-        return hasPolicy(settings().cleanupPolicy, "delete");
-    }
-    return !partition_.name || std::ranges::find(kCompactedTopics, partition_.name->topic) == kCompactedTopics.end();
+    // An unknown policy may be compact,delete, so a cleaner checkpoint does not silence warnings of a loss.
+    return (cleanup_.deletes || !cleanup_.known) && cleanup_.retentionMs >= 0 && !isTopic(partition_, kMetadataTopic);
 }
 
 bool CheckContext::isRetentionGiven() const

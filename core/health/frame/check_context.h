@@ -14,6 +14,7 @@
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/frame/check_options.h"
+#include "core/segment/cleanup_policy.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -148,6 +149,7 @@ private:
     const PartitionDir& partition_;
     const CheckOptions& options_;
     const FindingSink& sink_;
+    CleanupPolicy cleanup_ = cleanupPolicyOf(partition_, options_.settings);
     ReleaseRules rules_ = rulesOf(release());
     StartKind start_ = StartKind::Unknown;
     bool compactionSeen_ = false;

@@ -28,10 +28,10 @@ const SegmentRoll* rollOf(const std::vector<SegmentRoll>& rolls, Offset segment)
 
 std::string_view policyOf(const RetentionForecast& forecast)
 {
-    if (forecast.compacts) {
-        return forecast.deletes ? "compact,delete" : "compact";
+    if (forecast.policy.compacts) {
+        return forecast.policy.deletes ? "compact,delete" : "compact";
     }
-    return forecast.deletes ? "delete" : "none";
+    return forecast.policy.deletes ? "delete" : "none";
 }
 
 } // namespace
@@ -41,7 +41,7 @@ void writeRetention(JsonWriter& json, const RetentionForecast& forecast, const s
 {
     json.member("now", forecast.now.value);
     json.key("settings").beginObject();
-    json.member("retention.ms", forecast.retentionMs);
+    json.member("retention.ms", forecast.policy.retentionMs);
     json.member("retention.bytes", forecast.retentionBytes);
     json.member("cleanup.policy", policyOf(forecast));
     json.member("segment.bytes", settings.segmentBytes);
@@ -78,14 +78,17 @@ void writeRetention(JsonWriter& json, const RetentionForecast& forecast, const s
 
 std::vector<std::string> retentionLines(const RetentionForecast& forecast, const Settings& settings)
 {
-    const auto source = [&](const char* name) { return settingSourceName(settings.sourceOf(name)); };
+    const auto source = [&](const char* name, bool builtIn = false) {
+        return settingSourceName(builtIn ? SettingSource::Default : settings.sourceOf(name));
+    };
     std::vector<std::string> lines;
     lines.push_back(english(forecast.sentence));
     lines.push_back(
         fmt::format("retention.ms {} ({}), retention.bytes {} ({}), cleanup.policy {} ({}), log start {}, high "
                     "watermark {}",
-                    forecast.retentionMs, source("retention.ms"), forecast.retentionBytes, source("retention.bytes"),
-                    policyOf(forecast), forecast.policyKnown ? source("cleanup.policy") : "not known",
+                    forecast.policy.retentionMs, source("retention.ms", forecast.policy.builtInRetention),
+                    forecast.retentionBytes, source("retention.bytes"), policyOf(forecast),
+                    forecast.policy.known ? source("cleanup.policy", forecast.policy.builtInPolicy) : "not known",
                     forecast.logStart ? std::to_string(forecast.logStart->value) : "-",
                     forecast.highWatermark ? std::to_string(forecast.highWatermark->value) : "-"));
     return lines;

@@ -1,0 +1,54 @@
+#include "core/segment/cleanup_policy.h"
+
+#include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
+
+namespace core {
+
+namespace {
+
+/// A value given under the broker's name is also stored under the topic's name, but is only a default.
+bool isSetForTopic(const Settings& settings, const std::string& name)
+{
+    const std::string brokerName = "log." + name;
+    return settings.isGiven(name) && (settings.sourceOf(brokerName) != SettingSource::Given ||
+                                      settings.given.at(brokerName) != settings.given.at(name));
+}
+
+} // namespace
+
+bool configuresCompaction(const Settings& settings)
+{
+    return settings.cleanupPolicy.find("compact") != std::string::npos;
+}
+
+CleanupPolicy cleanupPolicyOf(const PartitionDir& partition, const Settings& settings)
+{
+    const std::string topic = partition.name ? partition.name->topic : std::string();
+    const bool createdCompacted = topic == kOffsetsTopic || topic == kTransactionTopic;
+    const bool internal = createdCompacted || topic == kShareStateTopic || topic == kRemoteLogMetadataTopic;
+    const bool configured = !settings.cleanupPolicy.empty();
+
+    CleanupPolicy policy;
+    policy.known = configured || internal;
+    policy.builtInPolicy = internal && !(configured && isSetForTopic(settings, "cleanup.policy"));
+    if (configured && !policy.builtInPolicy) {
+        policy.compacts = configuresCompaction(settings);
+        policy.deletes = settings.cleanupPolicy.find("delete") != std::string::npos;
+    } else {
+        policy.compacts = internal ? createdCompacted : partition.cleanerPoint.has_value();
+        policy.deletes = !policy.compacts;
+    }
+    policy.everCompacted = policy.compacts || createdCompacted || partition.cleanerPoint.has_value();
+
+    const bool createdUnlimited = topic == kRemoteLogMetadataTopic ||
+                                  (topic == kShareStateTopic && rulesOf(settings.release).shareStateKeptForever);
+    // The cluster metadata lists all overrides of a topic, so a retention.ms that it lacks was never set.
+    const bool fromCluster = settings.sourceOf("cleanup.policy") == SettingSource::ClusterMetadata &&
+                             settings.sourceOf("retention.ms") != SettingSource::Given;
+    policy.builtInRetention = createdUnlimited && !fromCluster && !isSetForTopic(settings, "retention.ms");
+    policy.retentionMs = policy.builtInRetention ? -1 : settings.retentionMs;
+    return policy;
+}
+
+} // namespace core
