@@ -4,14 +4,13 @@
 
 #include <array>
 
+#include "core/report/text/severity_colours.h"
+
 namespace ui {
 
 namespace {
 
-struct Pair {
-    QRgb light;
-    QRgb dark;
-};
+using Pair = core::ThemedColour;
 
 constexpr std::array<Pair, 23> kTints = {{
     {0xF1F3F6, 0x1B1F26}, // Window
@@ -39,19 +38,14 @@ constexpr std::array<Pair, 23> kTints = {{
     {0x5B2A9A, 0xB79AF0}, // Series4
 }};
 
-struct LookColors {
-    Pair foreground;
-    Pair background;
+constexpr std::array kLooks = {
+    core::coloursOf(core::Severity::Fatal),    // Block
+    core::coloursOf(core::Severity::Loss),     // Loss
+    core::coloursOf(core::Severity::Wrong),    // Wrong
+    core::coloursOf(core::Severity::Degraded), // Slow
+    core::kHealthyColours,                     // Ok
+    core::coloursOf(core::Severity::Info),     // Info
 };
-
-constexpr std::array<LookColors, 6> kLooks = {{
-    {{0x6B0A24, 0xF89BA3}, {0xF9E3E8, 0x42202A}}, // Block
-    {{0xB5470C, 0xFF8A4C}, {0xFCE9DF, 0x43281B}}, // Loss
-    {{0x5B2A9A, 0xB79AF0}, {0xEFE7F8, 0x33264A}}, // Wrong
-    {{0x5A4500, 0xF2D54A}, {0xFBF1D0, 0x3A3115}}, // Slow
-    {{0x086A58, 0x7FE3D3}, {0xDDF2ED, 0x173A35}}, // Ok
-    {{0x4A5667, 0xA7B1BF}, {0xE8EBF0, 0x2A303A}}, // Info
-}};
 
 constexpr std::array<Pair, 13> kFields = {{
     {0xCFE3F7, 0x1F3C5C}, // Frame

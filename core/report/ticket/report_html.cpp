@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
+#include "core/report/text/severity_colours.h"
 #include "core/report/ticket/markup.h"
 #include "core/report/ticket/report_timeline.h"
 #include "core/report/ticket/report_words.h"
@@ -15,13 +16,9 @@ constexpr const char* kStyle = R"(
 body{font:14px/1.5 system-ui,"Noto Sans","Noto Sans CJK SC",sans-serif;color:#18202B;background:#fff;margin:0 auto;padding:24px;max-width:1040px}
 h1{font-size:24px;margin:0}h2{font-size:18px;margin:28px 0 8px;border-bottom:1px solid #D3D8DF}h3{font-size:15px;margin:18px 0 4px}
 p{margin:6px 0}.sub,.place{color:#4A5667}.place{font-size:13px}
-.verdict{border-left:6px solid #086A58;background:#DDF2ED;padding:10px 16px;margin:16px 0}
-.verdict.fatal,.verdict.offline{border-color:#6B0A24;background:#F9E3E8}.verdict.loss{border-color:#B5470C;background:#FCE9DF}
-.verdict.wrong{border-color:#5B2A9A;background:#EFE7F8}.verdict.degraded{border-color:#5A4500;background:#FBF1D0}
+.verdict{border-left:6px solid;padding:10px 16px;margin:16px 0}
 .verdict strong{font-size:17px}
-.badge{border-radius:9px;padding:1px 9px;font-size:12px;font-weight:600;background:#E8EBF0;color:#4A5667;white-space:nowrap}
-.badge.fatal,.badge.offline{background:#F9E3E8;color:#6B0A24}.badge.loss{background:#FCE9DF;color:#8F3809}
-.badge.wrong{background:#EFE7F8;color:#5B2A9A}.badge.degraded{background:#FBF1D0;color:#5A4500}.badge.normal{background:#DDF2ED;color:#086A58}
+.badge{border-radius:9px;padding:1px 9px;font-size:12px;font-weight:600;white-space:nowrap}
 .finding{break-inside:avoid;margin:14px 0;padding-left:12px;border-left:3px solid #D3D8DF}
 table{border-collapse:collapse;width:100%;margin:8px 0;font-size:13px}caption{text-align:left;color:#4A5667}
 th,td{text-align:left;vertical-align:top;padding:3px 10px 3px 0;border-bottom:1px solid #E8EBF0;overflow-wrap:anywhere}th{color:#4A5667;font-weight:600;overflow-wrap:normal}
@@ -31,10 +28,6 @@ pre{background:#F7F8FA;border:1px solid #D3D8DF;padding:8px;font-size:12px;overf
 svg.timeline{width:100%;height:auto;margin:8px 0}tr{break-inside:avoid}
 @media screen and (prefers-color-scheme:dark){body{color:#E4E8EE;background:#14171C}h2,.finding{border-color:#343B47}
 .sub,.place,caption,th,dt{color:#A7B1BF}th,td{border-color:#2A303A}pre{background:#191D23;border-color:#343B47}
-.verdict{border-color:#7FE3D3;background:#173A35}.verdict.fatal,.verdict.offline{border-color:#F590B4;background:#42202A}
-.verdict.loss{border-color:#FF8A4C;background:#43281B}.verdict.wrong{border-color:#B79AF0;background:#33264A}.verdict.degraded{border-color:#F2D54A;background:#3A3115}
-.badge{background:#2A303A;color:#A7B1BF}.badge.fatal,.badge.offline{background:#42202A;color:#F590B4}.badge.loss{background:#43281B;color:#FF8A4C}
-.badge.wrong{background:#33264A;color:#B79AF0}.badge.degraded{background:#3A3115;color:#F2D54A}.badge.normal{background:#173A35;color:#7FE3D3}
 svg.timeline{background:#fff;border-radius:6px;padding:8px;box-sizing:border-box}}
 @page{size:A4;margin:14mm}@media print{body{padding:0;max-width:none;font-size:11px}h2{break-after:avoid}pre{white-space:pre-wrap}a{color:inherit}}
 )";
@@ -46,9 +39,47 @@ h6{font-size:8pt;font-weight:normal;margin-top:8px;margin-bottom:2px}p{margin-to
 p.sub,p.place,h6,td.label,th{color:#4A5667}p.place,pre{font-size:8pt}p.place{margin-top:0}p.sub{margin-bottom:10px}ul{margin-top:0;margin-bottom:0}
 td,th{font-size:8pt;padding-right:8px}td p{font-size:9pt}
 p.strong{font-size:12pt;font-weight:bold}th{font-weight:bold;text-align:left}pre{background-color:#F7F8FA}
-.fatal,.offline{background-color:#F9E3E8;color:#6B0A24}.loss{background-color:#FCE9DF;color:#8F3809}.wrong{background-color:#EFE7F8;color:#5B2A9A}
-.degraded{background-color:#FBF1D0;color:#5A4500}.info{background-color:#E8EBF0;color:#4A5667}.none{background-color:#DDF2ED;color:#086A58}
 )";
+
+constexpr std::array kProblemSeverities = {Severity::Fatal, Severity::Offline, Severity::Loss, Severity::Wrong,
+                                           Severity::Degraded};
+
+/// `property` gets the foreground colour.
+std::string colourRule(const std::string& selector, const char* property, const SeverityColours& colours,
+                       bool dark = false)
+{
+    const auto theme = dark ? &ThemedColour::dark : &ThemedColour::light;
+    return fmt::format("{}{{background-color:#{:06X};{}:#{:06X}}}\n", selector, colours.background.*theme, property,
+                       colours.foreground.*theme);
+}
+
+std::string severityRules(bool dark)
+{
+    std::string css = colourRule(".verdict", "border-color", kHealthyColours, dark) +
+                      colourRule(".badge", "color", coloursOf(Severity::Info), dark);
+    for (const Severity severity : kProblemSeverities) {
+        const std::string name(severityName(severity));
+        css += colourRule(".verdict." + name, "border-color", coloursOf(severity), dark);
+        css += colourRule(".badge." + name, "color", coloursOf(severity), dark);
+    }
+    return css + colourRule(".badge.normal", "color", kHealthyColours, dark);
+}
+
+std::string pageStyle()
+{
+    return kStyle + severityRules(false) + "@media screen and (prefers-color-scheme:dark){" + severityRules(true) +
+           "}\n";
+}
+
+std::string richStyle()
+{
+    std::string css = kRichStyle;
+    for (const Severity severity : kProblemSeverities) {
+        css += colourRule("." + std::string(severityName(severity)), "color", coloursOf(severity));
+    }
+    return css + colourRule(".info", "color", coloursOf(Severity::Info)) +
+           colourRule(".none", "color", kHealthyColours);
+}
 
 /// Per cent: a rich-text engine breaks the names of files where it is left alone.
 constexpr std::array kActionWidths = {16, 33, 16, 29, 6};
@@ -71,8 +102,8 @@ public:
                            "<meta name=\"viewport\" content=\"width=device-width\"><meta name=\"generator\" "
                            "content=\"Seglens {}\"><title>{}</title><style>{}</style></head>\n<body>\n<main>\n"
                            "<h1>{}</h1>\n<p class=\"sub\">{}</p>\n",
-                           htmlEscaped(language_.code), SEGLENS_VERSION, title, rich_ ? kRichStyle : kStyle, title,
-                           htmlEscaped(report_.path));
+                           htmlEscaped(language_.code), SEGLENS_VERSION, title, rich_ ? richStyle() : pageStyle(),
+                           title, htmlEscaped(report_.path));
         writeVerdict();
         const bool several = report_.partitions.size() > 1;
         if (!report_.rootFindings.empty()) {

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/base/escape.h"
+#include "core/report/text/severity_colours.h"
 #include "core/report/ticket/markup.h"
 
 namespace core {
@@ -29,19 +30,12 @@ constexpr Lane kIndexes = {100, 15};
 constexpr Lane kFindings = {120, 20};
 constexpr double kHeight = 150;
 
-struct SeverityColour {
-    Severity severity;
-    const char* colour;
-    const char* letter;
-};
-// The colours of the window's light theme.
-constexpr SeverityColour kColours[] = {{Severity::Fatal, "#6B0A24", "!"},    {Severity::Offline, "#6B0A24", "!"},
-                                       {Severity::Loss, "#B5470C", "L"},     {Severity::Wrong, "#5B2A9A", "W"},
-                                       {Severity::Degraded, "#5A4500", "D"}, {Severity::Info, "#4A5667", "i"}};
+constexpr std::string_view kSeverityLetters = "!!LWDi"; // in the order of Severity
 
-const SeverityColour& colourOf(Severity severity)
+/// The timeline has a white background in both themes.
+std::string colourOf(Severity severity)
 {
-    return *std::ranges::find(kColours, severity, &SeverityColour::severity);
+    return fmt::format("#{:06X}", coloursOf(severity).foreground.light);
 }
 
 class TimelineWriter {
@@ -125,7 +119,7 @@ private:
                             said(english));
     }
 
-    void rectangle(double left, double right, const Lane& lane, const char* style, const std::string& title)
+    void rectangle(double left, double right, const Lane& lane, std::string_view style, const std::string& title)
     {
         out_ += fmt::format(R"(<rect x="{:.1f}" y="{}" width="{:.1f}" height="{}" {}><title>{}</title></rect>)", left,
                             lane.top, std::max(right - left, kLeastMark), lane.height, style, title);
@@ -254,9 +248,9 @@ private:
             const Lane lane = {kEpochs.top, kSegments.top + kSegments.height - kEpochs.top};
             const double left = x(lost.from.value);
             const double right = std::max(x(lost.to.value), left + kLeastMark);
-            out_ +=
-                R"(<path stroke="#B5470C" stroke-width="2" opacity="0.6" d=")" + hatching(left, right, lane) + "\"/>";
-            rectangle(left, right, lane, R"(fill="#B5470C" fill-opacity="0.08")",
+            out_ += fmt::format(R"(<path stroke="{}" stroke-width="2" opacity="0.6" d="{}"/>)",
+                                colourOf(Severity::Loss), hatching(left, right, lane));
+            rectangle(left, right, lane, fmt::format(R"(fill="{}" fill-opacity="0.08")", colourOf(Severity::Loss)),
                       said(CORE_TEXT("core", "The next start discards offsets %1 to %2."),
                            {arg::offset(lost.from.value), arg::offset(lost.to.value - 1)}));
         }
@@ -295,12 +289,13 @@ private:
             }
         }
         for (const Mark& mark : marks) {
-            const SeverityColour& look = colourOf(mark.worst->severity);
+            const Severity severity = mark.worst->severity;
             out_ += fmt::format(R"(<g><title>{0}</title><rect x="{1:.1f}" y="{2}" width="14" height="14" rx="3" )"
                                 R"(fill="{3}"/><text x="{4:.1f}" y="{5}" text-anchor="middle" fill="#FFFFFF">{6})"
                                 "</text>{7}</g>",
                                 htmlEscaped(language_.text(mark.worst->sentence)), mark.at - 7, kFindings.top + 2,
-                                look.colour, mark.at, kFindings.top + 13, look.letter,
+                                colourOf(severity), mark.at, kFindings.top + 13,
+                                kSeverityLetters[static_cast<std::size_t>(severity)],
                                 mark.count > 1 ? fmt::format(R"(<text x="{:.1f}" y="{}">{}</text>)", mark.at + 9,
                                                              kFindings.top + 13, mark.count)
                                                : "");
