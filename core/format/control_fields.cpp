@@ -120,26 +120,6 @@ private:
     std::int64_t version_ = 0;
 };
 
-std::span<const FlexField> messageOf(std::int16_t type)
-{
-    switch (static_cast<ControlType>(type)) {
-    case ControlType::Abort:
-    case ControlType::Commit:
-        break;
-    case ControlType::LeaderChange:
-        return kLeaderChange;
-    case ControlType::SnapshotHeader:
-        return kSnapshotHeaderRecord;
-    case ControlType::SnapshotFooter:
-        return kSnapshotFooterRecord;
-    case ControlType::KRaftVersion:
-        return kKRaftVersionRecord;
-    case ControlType::KRaftVoters:
-        return kVotersRecord;
-    }
-    return {};
-}
-
 } // namespace
 
 Field controlKeyField(const FieldSpec& spec, Bytes bytes, std::uint64_t pos)
@@ -161,11 +141,9 @@ Field controlValueField(const FieldSpec& spec, std::optional<std::int16_t> type,
 {
     FieldBuilder builder(bytes, pos);
     bool whole = true;
-    if (type == static_cast<std::int16_t>(ControlType::Abort) ||
-        type == static_cast<std::int16_t>(ControlType::Commit)) {
-        whole = readFields(builder, kTransactionMarker);
-    } else if (type) {
-        whole = FlexReader(bytes, pos).read(builder, messageOf(*type));
+    if (const ControlRecordSpec* const record = type ? controlRecordSpec(*type) : nullptr) {
+        whole = record->isMarker() ? readFields(builder, kTransactionMarker)
+                                   : FlexReader(bytes, pos).read(builder, record->message);
     }
     builder.rest(whole ? kUnparsedSpec : kDamagedSpec);
     Field value = builder.group(spec);

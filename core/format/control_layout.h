@@ -173,4 +173,29 @@ inline constexpr auto kVotersRecord = std::to_array<FlexField>({
     detail::kTags,
 });
 
+struct ControlRecordSpec {
+    const char* name = "";
+    const char* dumpLabel = "";              // what kafka-dump-log prints before the value
+    std::span<const FlexField> message = {}; // empty: the value is a kTransactionMarker
+
+    constexpr bool isMarker() const { return message.empty(); }
+};
+
+/// Indexed by ControlType.
+inline constexpr auto kControlRecords = std::to_array<ControlRecordSpec>({
+    {"ABORT", " endTxnMarker: "},
+    {"COMMIT", " endTxnMarker: "},
+    {"LEADER_CHANGE", " LeaderChange: ", kLeaderChange},
+    {"SNAPSHOT_HEADER", " SnapshotHeader ", kSnapshotHeaderRecord},
+    {"SNAPSHOT_FOOTER", " SnapshotFooter ", kSnapshotFooterRecord},
+    {"KRAFT_VERSION", " KRaftVersion ", kKRaftVersionRecord},
+    {"KRAFT_VOTERS", " KRaftVoters ", kVotersRecord},
+});
+
+/// Null for an unknown type.
+constexpr const ControlRecordSpec* controlRecordSpec(std::int16_t type)
+{
+    return type >= 0 && type < std::ssize(kControlRecords) ? &kControlRecords[static_cast<std::size_t>(type)] : nullptr;
+}
+
 } // namespace core

@@ -417,23 +417,8 @@ std::optional<std::int16_t> controlType(Bytes key)
 
 std::string_view controlTypeName(std::int16_t type)
 {
-    switch (static_cast<ControlType>(type)) {
-    case ControlType::Abort:
-        return "ABORT";
-    case ControlType::Commit:
-        return "COMMIT";
-    case ControlType::LeaderChange:
-        return "LEADER_CHANGE";
-    case ControlType::SnapshotHeader:
-        return "SNAPSHOT_HEADER";
-    case ControlType::SnapshotFooter:
-        return "SNAPSHOT_FOOTER";
-    case ControlType::KRaftVersion:
-        return "KRAFT_VERSION";
-    case ControlType::KRaftVoters:
-        return "KRAFT_VOTERS";
-    }
-    return "UNKNOWN";
+    const ControlRecordSpec* const spec = controlRecordSpec(type);
+    return spec != nullptr ? spec->name : "UNKNOWN";
 }
 
 } // namespace core

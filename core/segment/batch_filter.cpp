@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/base/escape.h"
+#include "core/format/control_layout.h"
 #include "core/format/record.h"
 
 namespace core {
@@ -28,7 +29,7 @@ constexpr std::uint32_t kDamaged = 1U << 5;
 constexpr std::uint32_t kBadCrc = 1U << 6;
 constexpr std::uint32_t kGap = 1U << 7;
 constexpr int kFirstControl = 8;
-constexpr std::int16_t kControlTypes = static_cast<std::int16_t>(ControlType::KRaftVoters) + 1;
+constexpr std::int16_t kControlTypes = static_cast<std::int16_t>(kControlRecords.size());
 
 struct FlagWord {
     std::string_view word;

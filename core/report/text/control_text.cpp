@@ -1,8 +1,11 @@
 #include "core/report/text/control_text.h"
 
 #include <array>
+#include <cassert>
 #include <utility>
 
+#include "core/format/control_layout.h"
+#include "core/format/uuid.h"
 #include "core/report/text/append.h"
 #include "core/report/text/java_utf8.h"
 
@@ -29,18 +32,7 @@ public:
 
     Bytes raw(std::size_t length) { return take(cursor_.read(length)); }
 
-    /// A string that may not be null: its length plus one comes first.
-    Bytes text()
-    {
-        const std::uint32_t stored = take(cursor_.readUnsignedVarint());
-        if (stored == 0) {
-            failed_ = true;
-            return {};
-        }
-        return raw(stored - 1);
-    }
-
-    /// Elements of an array that may not be null. Each takes at least a byte, so a greater count is refused.
+    /// Size of a string or array that may not be null. An element takes at least a byte, so a greater size is refused.
     std::uint32_t count()
     {
         const std::uint32_t stored = take(cursor_.readUnsignedVarint());
@@ -90,136 +82,76 @@ void appendMember(std::string& json, std::string_view name, T value)
     appendNumber(json, value);
 }
 
-/// A UUID as Kafka prints it: base64 for URLs, without padding.
-void appendUuid(std::string& json, Bytes uuid)
+constexpr std::array<std::byte, kUuidBytes> kZeroUuid = {};
+
+void appendStructure(FlexibleReader& reader, std::string& json, std::span<const FlexField> fields,
+                     std::int16_t version);
+
+/// `size`: of a string or an array.
+void appendFlexValue(FlexibleReader& reader, std::string& json, const FlexField& field,
+                     std::optional<std::uint32_t> size, std::int16_t version)
 {
-    static constexpr char kDigits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    std::uint32_t bits = 0;
-    int held = 0;
-    for (const std::byte byte : uuid) {
-        bits = (bits << 8) | std::to_integer<std::uint32_t>(byte);
-        held += 8;
-        while (held >= 6) {
-            held -= 6;
-            json += kDigits[(bits >> held) & 0x3f];
+    switch (field.spec.type) {
+    case FieldType::Group:
+        json += size ? "[" : "";
+        for (std::uint32_t i = 0; i < size.value_or(1) && !reader.failed(); ++i) {
+            json += i == 0 ? "" : ",";
+            appendStructure(reader, json, field.items, version);
         }
+        json += size ? "]" : "";
+        break;
+    case FieldType::Utf8:
+        appendJacksonString(json, reader.raw(size.value_or(0)));
+        break;
+    case FieldType::Uuid: {
+        const Bytes uuid = field.sinceVersion == 0 ? reader.raw(kUuidBytes) : Bytes();
+        json += '"' + uuidText(uuid.empty() ? Bytes(kZeroUuid) : uuid) + '"';
+        break;
     }
-    json += kDigits[(bits << (6 - held)) & 0x3f];
-}
-
-constexpr std::array<std::byte, 16> kZeroUuid = {};
-
-void appendLeaderVoters(FlexibleReader& reader, std::string& json, std::string_view name, std::int16_t version)
-{
-    appendKey(json, name);
-    json += '[';
-    const std::uint32_t voters = reader.count();
-    for (std::uint32_t i = 0; i < voters && !reader.failed(); ++i) {
-        json += i == 0 ? "{" : ",{";
-        appendMember(json, "voterId", reader.number<std::int32_t>());
-        if (version >= 1) {
-            appendKey(json, "voterDirectoryId");
-            json += '"';
-            appendUuid(json, kZeroUuid);
-            json += '"';
-        }
-        reader.skipTags();
-        json += '}';
-    }
-    json += ']';
-}
-
-void appendEndpoints(FlexibleReader& reader, std::string& json)
-{
-    appendKey(json, "endpoints");
-    json += '[';
-    const std::uint32_t endpoints = reader.count();
-    for (std::uint32_t i = 0; i < endpoints && !reader.failed(); ++i) {
-        json += i == 0 ? "{" : ",{";
-        appendKey(json, "name");
-        appendJacksonString(json, reader.text());
-        appendKey(json, "host");
-        appendJacksonString(json, reader.text());
-        appendMember(json, "port", reader.number<std::uint16_t>());
-        reader.skipTags();
-        json += '}';
-    }
-    json += ']';
-}
-
-void appendKRaftVoters(FlexibleReader& reader, std::string& json)
-{
-    appendKey(json, "voters");
-    json += '[';
-    const std::uint32_t voters = reader.count();
-    for (std::uint32_t i = 0; i < voters && !reader.failed(); ++i) {
-        json += i == 0 ? "{" : ",{";
-        appendMember(json, "voterId", reader.number<std::int32_t>());
-        appendKey(json, "voterDirectoryId");
-        json += '"';
-        const Bytes uuid = reader.raw(16);
-        appendUuid(json, reader.failed() ? Bytes(kZeroUuid) : uuid);
-        json += '"';
-        appendEndpoints(reader, json);
-        appendKey(json, "kRaftVersionFeature");
-        json += '{';
-        appendMember(json, "minSupportedVersion", reader.number<std::int16_t>());
-        appendMember(json, "maxSupportedVersion", reader.number<std::int16_t>());
-        reader.skipTags();
-        json += '}';
-        reader.skipTags();
-        json += '}';
-    }
-    json += ']';
-}
-
-std::string_view label(ControlType type)
-{
-    switch (type) {
-    case ControlType::LeaderChange:
-        return " LeaderChange: ";
-    case ControlType::SnapshotHeader:
-        return " SnapshotHeader ";
-    case ControlType::SnapshotFooter:
-        return " SnapshotFooter ";
-    case ControlType::KRaftVersion:
-        return " KRaftVersion ";
+    case FieldType::Int16:
+        appendNumber(json, reader.number<std::int16_t>());
+        break;
+    case FieldType::UInt16:
+        appendNumber(json, reader.number<std::uint16_t>());
+        break;
+    case FieldType::Int32:
+        appendNumber(json, reader.number<std::int32_t>());
+        break;
     default:
-        return " KRaftVoters ";
+        assert(field.spec.type == FieldType::Int64);
+        appendNumber(json, reader.number<std::int64_t>());
+        break;
     }
 }
 
-bool appendKraftJson(std::string& out, ControlType type, Bytes value)
+void appendStructure(FlexibleReader& reader, std::string& json, std::span<const FlexField> fields, std::int16_t version)
+{
+    json += '{';
+    std::optional<std::uint32_t> size;
+    for (const FlexField& field : fields) {
+        if (field.rule == FlexField::Rule::Size) { // the tagged fields, which end a structure and are not printed
+            reader.skipTags();
+            break;
+        }
+        if (field.rule == FlexField::Rule::SizePlusOne) {
+            size = reader.count();
+        } else if (field.sinceVersion == 0 || version >= field.sinceVersion) {
+            appendKey(json, field.spec.name);
+            appendFlexValue(reader, json, field, std::exchange(size, std::nullopt), version);
+        }
+    }
+    json += '}';
+}
+
+bool appendKraftJson(std::string& out, const ControlRecordSpec& spec, Bytes value)
 {
     FlexibleReader reader(value);
-    std::string json = "{";
-    const auto version = reader.number<std::int16_t>();
-    appendMember(json, "version", version);
-    switch (type) {
-    case ControlType::LeaderChange:
-        appendMember(json, "leaderId", reader.number<std::int32_t>());
-        appendLeaderVoters(reader, json, "voters", version);
-        appendLeaderVoters(reader, json, "grantingVoters", version);
-        break;
-    case ControlType::SnapshotHeader:
-        appendMember(json, "lastContainedLogTimestamp", reader.number<std::int64_t>());
-        break;
-    case ControlType::KRaftVersion:
-        appendMember(json, "kRaftVersion", reader.number<std::int16_t>());
-        break;
-    case ControlType::KRaftVoters:
-        appendKRaftVoters(reader, json);
-        break;
-    default:
-        break;
+    std::string json;
+    appendStructure(reader, json, spec.message, FlexibleReader(value).number<std::int16_t>());
+    if (!reader.failed()) {
+        out += json;
     }
-    reader.skipTags();
-    if (reader.failed()) {
-        return false;
-    }
-    out += json;
-    out += '}';
-    return true;
+    return !reader.failed();
 }
 
 struct Marker {
@@ -240,18 +172,6 @@ std::optional<std::int16_t> typeOf(const Record& record)
     return record.key ? controlType(*record.key) : std::nullopt;
 }
 
-bool isMarker(std::int16_t type)
-{
-    return type == static_cast<std::int16_t>(ControlType::Abort) ||
-           type == static_cast<std::int16_t>(ControlType::Commit);
-}
-
-bool isKnown(std::int16_t type)
-{
-    return type >= static_cast<std::int16_t>(ControlType::Abort) &&
-           type <= static_cast<std::int16_t>(ControlType::KRaftVoters);
-}
-
 } // namespace
 
 bool appendControlText(std::string& out, const Record& record)
@@ -260,7 +180,8 @@ bool appendControlText(std::string& out, const Record& record)
     if (!type) {
         return false;
     }
-    if (!isKnown(*type)) {
+    const ControlRecordSpec* const spec = controlRecordSpec(*type);
+    if (spec == nullptr) {
         out += " controlType: UNKNOWN(";
         appendNumber(out, *type);
         out += ')';
@@ -269,10 +190,10 @@ bool appendControlText(std::string& out, const Record& record)
     if (!record.value) {
         return false;
     }
-    if (isMarker(*type)) {
+    if (spec->isMarker()) {
         const std::optional<Marker> marker = readMarker(*record.value);
         if (marker) {
-            out += " endTxnMarker: ";
+            out += spec->dumpLabel;
             out += controlTypeName(*type);
             out += " coordinatorEpoch: ";
             appendNumber(out, marker->coordinatorEpoch);
@@ -280,10 +201,10 @@ bool appendControlText(std::string& out, const Record& record)
         return marker.has_value();
     }
     std::string json;
-    if (!appendKraftJson(json, static_cast<ControlType>(*type), *record.value)) {
+    if (!appendKraftJson(json, *spec, *record.value)) {
         return false;
     }
-    out += label(static_cast<ControlType>(*type));
+    out += spec->dumpLabel;
     out += json;
     return true;
 }
@@ -297,11 +218,12 @@ std::optional<std::string_view> controlName(const Record& record)
 bool appendControlJson(std::string& out, const Record& record)
 {
     const std::optional<std::int16_t> type = typeOf(record);
-    if (!type || !isKnown(*type) || !record.value) {
+    const ControlRecordSpec* const spec = type ? controlRecordSpec(*type) : nullptr;
+    if (spec == nullptr || !record.value) {
         return false;
     }
-    if (!isMarker(*type)) {
-        return appendKraftJson(out, static_cast<ControlType>(*type), *record.value);
+    if (!spec->isMarker()) {
+        return appendKraftJson(out, *spec, *record.value);
     }
     const std::optional<Marker> marker = readMarker(*record.value);
     if (marker) {
