@@ -63,6 +63,17 @@ Options readOptions(const QCommandLineParser& parser)
     return options;
 }
 
+QString pageIds()
+{
+    QStringList ids;
+    for (const ui::ViewSpec& spec : ui::allViews()) {
+        if (spec.place == ui::ViewPlace::Page || spec.place == ui::ViewPlace::Closable) {
+            ids.push_back(QString::fromLatin1(spec.id));
+        }
+    }
+    return ids.join(QStringLiteral(", "));
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -92,8 +103,7 @@ int main(int argc, char** argv)
     parser.addOptions({
         {QStringLiteral("screenshot"),
          QStringLiteral("Save a picture of the window when it has read everything, and end."), QStringLiteral("FILE")},
-        {QStringLiteral("view"), QStringLiteral("The view to show: overview, health, log, indexes ..."),
-         QStringLiteral("ID")},
+        {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds()), QStringLiteral("ID")},
         {QStringLiteral("size"), QStringLiteral("Size of the window, as in 1440x900."), QStringLiteral("WxH")},
         {QStringLiteral("select"), QStringLiteral("What to select: offset=O, or pos=P (a byte)."),
          QStringLiteral("WHAT")},

@@ -1,6 +1,10 @@
+#include <algorithm>
 #include <array>
+#include <deque>
+#include <string>
 
 #include "ui/document/actions.h"
+#include "ui/document/view.h"
 
 namespace ui {
 
@@ -91,51 +95,6 @@ constexpr auto kActions = std::to_array<ActionSpec>({
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Partitions"),
      .shortcut = "Ctrl+0",
      .needs = kLogDir},
-    {.id = "view.health",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Health"),
-     .shortcut = "Ctrl+1",
-     .needs = kPartition,
-     .view = "health"},
-    {.id = "view.log",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Log"),
-     .shortcut = "Ctrl+2",
-     .needs = kPartition,
-     .view = "log"},
-    {.id = "view.indexes",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Indexes"),
-     .shortcut = "Ctrl+3",
-     .needs = kPartition,
-     .view = "indexes"},
-    {.id = "view.startup",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Start-up"),
-     .shortcut = "Ctrl+8",
-     .needs = kPartition,
-     .view = "startup"},
-    {.id = "view.timeline",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Timeline in Full"),
-     .shortcut = "Ctrl+Shift+T",
-     .needs = kPartition,
-     .view = "timeline",
-     .group = "on",
-     .separator = true},
-    {.id = "view.axisOffset",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by &Offset"),
-     .shortcut = "Alt+1",
-     .needs = kPartition,
-     .view = "timeline",
-     .group = "axis"},
-    {.id = "view.axisTime",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by T&ime"),
-     .shortcut = "Alt+2",
-     .needs = kPartition,
-     .view = "timeline",
-     .group = "axis"},
-    {.id = "view.axisBytes",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by &Bytes"),
-     .shortcut = "Alt+3",
-     .needs = kPartition,
-     .view = "timeline",
-     .group = "axis"},
     {.id = "view.panelFiles",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Files Panel"),
      .shortcut = "Ctrl+Shift+1",
@@ -473,11 +432,36 @@ constexpr auto kActions = std::to_array<ActionSpec>({
     {.id = "help.about", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&About Seglens")},
 });
 
+/// The View menu lists the pages first, then the views' own commands. In other menus those come last.
+std::vector<ActionSpec> withActionsOfViews()
+{
+    static std::deque<std::string> ids; // ActionSpec only points to its id
+    std::vector<ActionSpec> all(kActions.begin(), kActions.end());
+    std::vector<ActionSpec> viewMenu;
+    for (const ViewSpec& view : allViews()) {
+        if (*view.menuText != '\0') {
+            viewMenu.push_back({.id = ids.emplace_back(std::string("view.") + view.id).c_str(),
+                                .text = view.menuText,
+                                .shortcut = view.shortcut,
+                                .needs = view.forLogDir ? kLogDir : kPartition});
+        }
+    }
+    for (const ViewSpec& view : allViews()) {
+        for (const ActionSpec& action : view.actions) {
+            (std::string_view(action.id).starts_with("view.") ? viewMenu : all).push_back(action);
+        }
+    }
+    const auto first = std::ranges::find(all, std::string_view("view.overview"), &ActionSpec::id);
+    all.insert(first + 1, viewMenu.begin(), viewMenu.end());
+    return all;
+}
+
 } // namespace
 
 std::span<const ActionSpec> allActions()
 {
-    return kActions;
+    static const std::vector<ActionSpec> actions = withActionsOfViews();
+    return actions;
 }
 
 } // namespace ui

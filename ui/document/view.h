@@ -10,13 +10,13 @@
 #include <span>
 #include <vector>
 
+#include "ui/document/actions.h"
 #include "ui/document/repair_request.h"
 #include "ui/document/starts.h"
 #include "ui/look/tints.h"
 
 namespace ui {
 
-class ActionRegistry;
 class Document;
 class Preferences;
 class SelectionModel;
@@ -102,13 +102,22 @@ enum class ViewPlace {
     Panel     // a dock at the bottom
 };
 
+/// The docks that are open beside a page until the user changes them.
+enum class ViewDocks { None, Files, FilesAndBytes };
+
 struct ViewSpec {
     const char* id = "";    // "log", as in --view
     const char* title = ""; // QT_TRANSLATE_NOOP("ui::View", ...)
+    /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
+    const char* menuText = "";
+    const char* shortcut = "";
     const char* icon = "";
     ViewPlace place = ViewPlace::Page;
     bool forLogDir = false; // shown while a log dir is looked at; the others while a partition is
     bool ofSeveral = false; // shown of a log dir too, while several of its partitions are to be repaired
+    ViewDocks docks = ViewDocks::Files;
+    bool fullVerdict = false;                 // the verdict bar is not reduced to one line
+    std::span<const ActionSpec> actions = {}; // commands that come with this view
     std::function<View*(const ViewContext&, QWidget*)> make;
     std::function<Badge(const Document&)> badge = {};
 };

@@ -371,9 +371,9 @@ void MainWindow::refreshState()
 void MainWindow::fitVerdict()
 {
     const QString page = workspace_ == nullptr ? QString() : workspace_->page();
-    const QStringList full = {QStringLiteral("health"), QStringLiteral("startup"), QStringLiteral("overview")};
+    const ViewSpec* spec = findView(page);
     const bool low = height() < scaled(kLowForVerdict); // large text in a small window
-    verdict_->setCompact(low || !full.contains(page));
+    verdict_->setCompact(low || spec == nullptr || !spec->fullVerdict);
 }
 
 void MainWindow::refreshTitle()

@@ -12,6 +12,7 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_view.h"
 #include "ui/startup/startup_view.h"
+#include "ui/timeline/timeline_actions.h"
 #include "ui/timeline/timeline_view.h"
 
 namespace ui {
@@ -77,22 +78,40 @@ std::vector<ViewSpec> makeViews()
     views.push_back({.id = "overview",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Partitions"),
                      .forLogDir = true,
+                     .docks = ViewDocks::None,
+                     .fullVerdict = true,
                      .make = make<PartitionsView>});
     views.push_back({.id = "timeline",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Timeline"),
                      .place = ViewPlace::Timeline,
+                     .actions = kTimelineActions,
                      .make = make<TimelineView>});
     views.push_back({.id = "health",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Health"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Health"),
+                     .shortcut = "Ctrl+1",
+                     .docks = ViewDocks::FilesAndBytes,
+                     .fullVerdict = true,
                      .make = make<HealthView>,
                      .badge = healthBadge});
-    views.push_back({.id = "log", .title = QT_TRANSLATE_NOOP("ui::View", "Log"), .make = make<LogView>});
+    views.push_back({.id = "log",
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Log"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Log"),
+                     .shortcut = "Ctrl+2",
+                     .docks = ViewDocks::FilesAndBytes,
+                     .make = make<LogView>});
     views.push_back({.id = "indexes",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Indexes"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Indexes"),
+                     .shortcut = "Ctrl+3",
                      .make = make<IndexesView>,
                      .badge = indexBadge});
     views.push_back({.id = "startup",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Start-up"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Start-up"),
+                     .shortcut = "Ctrl+8",
+                     .docks = ViewDocks::None,
+                     .fullVerdict = true,
                      .make = make<StartupView>,
                      .badge = startBadge});
     views.push_back({.id = "plan",

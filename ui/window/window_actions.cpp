@@ -208,10 +208,13 @@ void MainWindow::fillRecentMenu()
 void MainWindow::connectViewActions()
 {
     const auto open = [this] { return workspace_ != nullptr; };
-    for (const char* page : {"health", "log", "indexes", "startup"}) {
-        actions_->handle(
-            QStringLiteral("view.%1").arg(QLatin1String(page)), this,
-            [this, page] { workspace_->showPage(QString::fromLatin1(page)); }, open);
+    for (const ViewSpec& spec : allViews()) {
+        if (*spec.menuText != '\0') {
+            actions_->handle(
+                QStringLiteral("view.%1").arg(QLatin1String(spec.id)), this,
+                [this, &spec] { workspace_->showPage(QString::fromLatin1(spec.id)); },
+                [this, &spec] { return workspace_ != nullptr && workspace_->document().isLogDir() == spec.forLogDir; });
+        }
     }
     actions_->handle(
         QString::fromLatin1("view.overview"), this, [this] { workspace_->document().goUp(); },

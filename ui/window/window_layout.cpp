@@ -35,17 +35,11 @@ QString jobsId()
 
 QSet<QString> defaultsOf(const QString& page)
 {
-    if (page.isEmpty()) { // a root file: its bytes are all there is
+    const ViewSpec* spec = findView(page); // null for a root file: its bytes are all there is
+    if (spec == nullptr || spec->docks == ViewDocks::FilesAndBytes) {
         return {filesId(), QStringLiteral("bytes"), QStringLiteral("fields")};
     }
-    if (page == QLatin1String("overview") || page == QLatin1String("startup")) {
-        return {};
-    }
-    QSet<QString> shown = {filesId()};
-    if (page == QLatin1String("health") || page == QLatin1String("log")) {
-        shown += {QStringLiteral("bytes"), QStringLiteral("fields")};
-    }
-    return shown;
+    return spec->docks == ViewDocks::Files ? QSet<QString>{filesId()} : QSet<QString>();
 }
 
 } // namespace

@@ -1,0 +1,51 @@
+// What the window derives from the registration of a page.
+
+#include <QMenu>
+#include <QTest>
+
+#include "tests/support/shown_window.h"
+#include "ui/document/view.h"
+
+class TestViewRegistry : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void idsAndShortcutsAreUnique()
+    {
+        QSet<QString> taken;
+        for (const ui::ActionSpec& spec : ui::allActions()) {
+            QStringList keys = QString::fromLatin1(spec.shortcut).split(QStringLiteral("; "), Qt::SkipEmptyParts);
+            keys.push_back(QString::fromLatin1(spec.id));
+            for (const QString& key : keys) {
+                QVERIFY2(!taken.contains(key), qPrintable(key));
+                taken.insert(key);
+            }
+        }
+    }
+
+    void everyPageIsInTheViewMenu()
+    {
+        const test::PartitionCopy copy;
+        const test::ShownWindow shown(copy.dir);
+        QTRY_VERIFY(shown.isReady());
+        const auto* menu = shown.window->findChild<QMenu*>(QStringLiteral("menu.view"));
+        for (const ui::ViewSpec& spec : ui::allViews()) {
+            for (const ui::ActionSpec& own : spec.actions) {
+                QVERIFY2(own.submenu || shown.window->actions().action(QString::fromLatin1(own.id)) != nullptr, own.id);
+            }
+            if (spec.place != ui::ViewPlace::Page || spec.forLogDir) {
+                continue;
+            }
+            const QString id = QString::fromLatin1(spec.id);
+            QAction* action = shown.window->actions().action(QStringLiteral("view.") + id);
+            QVERIFY2(menu->actions().contains(action), spec.id);
+            QCOMPARE(action->shortcut().toString(), QString::fromLatin1(spec.shortcut));
+            QTRY_VERIFY(action->isEnabled());
+            action->trigger();
+            QCOMPARE(shown.workspace().page(), id);
+        }
+    }
+};
+
+QTEST_MAIN(TestViewRegistry)
+#include "tst_view_registry.moc"

@@ -1,0 +1,34 @@
+#pragma once
+// The timeline's entries in the View menu.
+
+#include <array>
+
+#include "ui/document/actions.h"
+
+namespace ui {
+
+inline constexpr auto kTimelineActions = std::to_array<ActionSpec>({
+    {.id = "view.timeline",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Timeline in Full"),
+     .shortcut = "Ctrl+Shift+T",
+     .needs = Needs::Partition,
+     .group = "on",
+     .separator = true},
+    {.id = "view.axisOffset",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by &Offset"),
+     .shortcut = "Alt+1",
+     .needs = Needs::Partition,
+     .group = "axis"},
+    {.id = "view.axisTime",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by T&ime"),
+     .shortcut = "Alt+2",
+     .needs = Needs::Partition,
+     .group = "axis"},
+    {.id = "view.axisBytes",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Timeline by &Bytes"),
+     .shortcut = "Alt+3",
+     .needs = Needs::Partition,
+     .group = "axis"},
+});
+
+} // namespace ui
