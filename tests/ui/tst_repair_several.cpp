@@ -7,6 +7,7 @@
 
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_findings.h"
+#include "tests/cli/same_plan.h"
 #include "tests/ui/repair_case.h"
 #include "ui/partitions/partitions_model.h"
 #include "ui/partitions/partitions_view.h"
@@ -202,6 +203,7 @@ void TestRepairSeveral::upLeadsBack()
     window.shown.window->actions().action(u"repair.plan"_s)->trigger();
     QTRY_VERIFY(window.plan() != nullptr && window.plan()->state() == State::Ready);
     QVERIFY(!window.plan()->partitions().isVisible());
+    test::verifyCommandGivesSamePlan(*window.plan()->plan());
     window.shown.document().goUp();
     QTRY_VERIFY(window.isReady() && window.shown.document().isLogDir());
     QCOMPARE(window.shown.workspace().page(), u"overview"_s);

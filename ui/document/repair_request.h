@@ -1,38 +1,17 @@
 #pragma once
-// What the plan page is asked to plan: one verb of the repairs (health checks 0) with what it needs. Several requests
-// are ways out of one problem, to choose from.
+// Which repair requests the plan page offers for the findings. Several requests are alternative fixes.
 
 #include <set>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "core/change/plan.h"
 #include "core/health/catalogue/finding.h"
+#include "core/repair/repair_request.h"
 
 namespace ui {
 
-struct RepairRequest {
-    enum class Verb : std::uint8_t {
-        Rebuild,  // index files: `rebuild`
-        Findings, // each finding's own verb: `ids`, `lossless`
-        Recover,  // what a broker does at its next start
-        Truncate, // everything from `to` on
-        Salvage,  // into the directory `output`; empty: one beside the log dir
-        Clean,    // leftovers
-        Place,    // the copy `output` takes the place of the partition dir
-        Refetch   // advice alone: another replica has the data
-    };
-    Verb verb = Verb::Rebuild;
-    core::RebuildRequest rebuild = {};
-    std::set<std::string> ids = {}; // empty: all findings
-    bool lossless = false;          // only what is automatic and loses nothing
-    core::Offset to = {};
-    std::string output = {};
-    std::string topicId = {}; // for partition.metadata; empty: not known
-
-    bool isCopy() const { return verb == Verb::Salvage; }
-};
+using core::RepairRequest;
 
 /// The finding has a repair that can be planned. What only a person can decide is told, not planned.
 bool canPlan(const core::Finding& finding);

@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <map>
 
-#include "core/base/release.h"
-#include "core/base/shell_word.h"
 #include "core/change/change_store.h"
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
@@ -13,125 +11,14 @@
 #include "core/io/copy_tree.h"
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
-#include "core/repair/place.h"
-#include "core/repair/plan_changes.h"
-#include "core/repair/repair_log_dir.h"
-#include "core/repair/repair_verbs.h"
+#include "core/repair/plan_repair.h"
 #include "core/report/tables/change_rows.h"
 
 namespace ui {
 
 namespace {
 
-using Verb = RepairRequest::Verb;
 constexpr int kMostNames = 1000;
-
-core::StartOptions startOptions(const PlanSource& source)
-{
-    core::StartOptions options;
-    options.settings = source.settings;
-    options.kind = source.start;
-    options.onlyDir = source.partition->dir;
-    options.now = core::systemTime();
-    return options;
-}
-
-core::FindingRepairRequest findingRequest(const PlanSource& source, const RepairRequest& request)
-{
-    core::FindingRepairRequest wanted;
-    wanted.settings = source.settings;
-    wanted.ids = request.ids;
-    wanted.lossless = request.lossless;
-    if (!request.topicId.empty()) {
-        wanted.topicId = request.topicId;
-    }
-    return wanted;
-}
-
-core::Result<core::RepairOutcome> repair(const PlanSource& source, const RepairRequest& request,
-                                         const core::RunContext& context)
-{
-    const core::PartitionDir& partition = *source.partition;
-    switch (request.verb) {
-    case Verb::Findings:
-        return core::repairFound(partition.directory, source.findings,
-                                 std::vector<core::PartitionToRepair>{{partition.dir, source.settings}},
-                                 findingRequest(source, request), context);
-    case Verb::Recover:
-        return core::recoverLogDir(partition.directory, {startOptions(source)}, context);
-    case Verb::Truncate:
-        return core::truncateLog(partition.directory, partition.dir, {request.to, source.settings}, context);
-    case Verb::Salvage:
-        return core::salvageLog(partition.directory, partition.dir, {.settings = source.settings}, context);
-    case Verb::Clean:
-        return core::cleanLeftovers(partition.directory, partition.dir, {{}, source.settings}, context);
-    default:
-        return core::Error{core::Errc::Unsupported, "this has no plan"};
-    }
-}
-
-const char* verbName(Verb verb)
-{
-    switch (verb) {
-    case Verb::Findings:
-        return "repair";
-    case Verb::Recover:
-        return "recover";
-    case Verb::Truncate:
-        return "truncate";
-    case Verb::Salvage:
-        return "salvage";
-    case Verb::Clean:
-        return "clean";
-    case Verb::Place:
-        return "place";
-    default:
-        return "rebuild";
-    }
-}
-
-std::string settingsWords(const core::Settings& settings)
-{
-    std::string words;
-    if (settings.release != core::kNewestRelease) {
-        words += " --release " + core::releaseText(settings.release);
-    }
-    for (const auto& [name, value] : settings.given) {
-        if (settings.sourceOf(name) == core::SettingSource::Given) {
-            words += " --config " + core::shellWord(name + "=" + value);
-        }
-    }
-    return words;
-}
-
-/// The same on the command line.
-std::string commandOf(const PlanSource& source, const RepairRequest& request, const std::string& path,
-                      const std::string& output)
-{
-    std::string line = std::string("seglens ") + verbName(request.verb) + " " + core::shellWord(path);
-    const auto add = [&](const std::string& option, const std::string& value) {
-        line += " --" + option + " " + core::shellWord(value);
-    };
-    if (request.verb == Verb::Findings) {
-        for (const std::string& id : request.ids) {
-            add("finding", id);
-        }
-        line += request.lossless ? " --lossless" : "";
-        if (!request.topicId.empty()) {
-            add("topic-id", request.topicId);
-        }
-        if (source.decoded) {
-            add("depth", "decode");
-        }
-    } else if (request.verb == Verb::Truncate) {
-        add("to-offset", std::to_string(request.to.value));
-    } else if (request.verb == Verb::Salvage) {
-        add("output", output);
-    } else if (request.verb == Verb::Recover && source.start != core::StartOptions::Kind::Auto) {
-        add("start", source.start == core::StartOptions::Kind::Clean ? "clean" : "unclean");
-    }
-    return line + settingsWords(source.settings);
-}
 
 /// A free name beside the log dir, for a copy of the partition dir.
 std::string freeOutput(const std::string& root, const std::string& dir)
@@ -144,10 +31,10 @@ std::string freeOutput(const std::string& root, const std::string& dir)
     return name;
 }
 
-std::vector<StripSegment> stripAfter(const core::RepairOutcome& outcome, const std::string& dir)
+std::vector<StripSegment> stripAfter(const std::shared_ptr<const core::Directory>& after, const std::string& dir)
 {
-    const auto root = core::readRoot(*outcome.after);
-    const auto partition = root ? core::glancePartition(outcome.after, dir, root.value()) : root.error();
+    const auto root = core::readRoot(*after);
+    const auto partition = root ? core::glancePartition(after, dir, root.value()) : root.error();
     return partition ? stripOf(partition.value()) : std::vector<StripSegment>(); // it is called otherwise afterwards
 }
 
@@ -169,103 +56,33 @@ Preflight checkPlan(const core::RepairPlan& plan, const std::string& output, con
             !core::checkFiles(plan).ok};
 }
 
-namespace {
-
-/// The same on the command line: of the whole log dir, or one after the other.
-std::string commandOfSeveral(const PlanSource& source, const RepairRequest& request, const std::string& disk)
+core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest request, const core::RunContext& context)
 {
-    const auto all = core::listLogDir(*source.directory);
-    std::vector<std::string> dirs = source.dirs;
-    std::ranges::sort(dirs);
-    std::vector<std::string> known = all ? all.value().partitionDirs : std::vector<std::string>();
-    std::ranges::sort(known);
-    if (dirs.empty() || dirs == known) {
-        return commandOf(source, request, disk, {});
+    request.depth = source.decoded ? core::Depth::Decode : core::Depth::Walk;
+    request.start.settings = source.settings;
+    request.start.kind = source.start;
+    request.start.cluster = source.cluster;
+    core::RepairTarget target{source.directory, source.dirs};
+    target.namesFromRoot = source.partition == nullptr;
+    if (source.partition != nullptr) {
+        target.findings = source.findings;
+        if (request.isCopy() && request.output.empty()) {
+            request.output = freeOutput(source.directory->diskPath().value_or(""), source.partition->dir);
+        }
     }
-    std::string line;
-    for (const std::string& dir : dirs) {
-        line += (line.empty() ? "" : " && ") + commandOf(source, request, core::joinPath(disk, dir), {});
+    core::Result<core::RequestedPlan> made = core::planRepair(std::move(target), request, context);
+    if (!made) {
+        return made.error();
     }
-    return line;
-}
-
-core::Result<PlannedRepair> planSeveral(const PlanSource& source, const RepairRequest& request,
-                                        const core::RunContext& context)
-{
-    const std::optional<std::string> disk = source.directory->diskPath();
-    if (!disk || request.verb != Verb::Findings) {
-        return core::Error{core::Errc::Unsupported, "this is planned of one partition at a time"};
-    }
-    core::LogDirRepairRequest wanted;
-    wanted.repair = findingRequest(source, request);
-    wanted.dirs = source.dirs;
-    wanted.check.depth = source.decoded ? core::Depth::Decode : core::Depth::Walk;
-    wanted.check.cluster = source.cluster;
-    wanted.check.cleanStart = source.cleanOverride;
-    const core::Result<core::RepairOutcome> outcome = core::repairLogDir(source.directory, wanted, context);
-    if (!outcome) {
-        return outcome.error();
-    }
-    core::Result<core::RepairPlan> plan =
-        core::planChanges(outcome.value(), verbName(request.verb), commandOfSeveral(source, request, *disk), context);
-    if (!plan) {
-        return plan.error();
-    }
-    plan.value().partitionPath = *disk; // names of files tell the partition
+    core::RepairPlan& plan = made.value().plan;
     PlannedRepair planned;
-    planned.checks = checkPlan(plan.value(), {}, source.backupRoot);
-    planned.earlier = core::lastChange(*disk, source.backupRoot);
-    planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan).value());
-    return planned;
-}
-
-} // namespace
-
-core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
-                                     const core::RunContext& context)
-{
-    if (source.partition == nullptr) {
-        return planSeveral(source, request, context);
+    if (source.partition != nullptr) {
+        planned.after = stripAfter(made.value().after, source.partition->dir);
     }
-    const std::optional<std::string> disk = source.partition->directory->diskPath();
-    if (!disk) {
-        return core::Error{core::Errc::Unsupported, "the files are not on disk, so nothing can be written there"};
-    }
-    const std::string path = core::joinPath(*disk, source.partition->dir);
-    PlannedRepair planned;
-    core::Result<core::RepairPlan> plan = core::RepairPlan();
-    if (request.verb == Verb::Rebuild) {
-        core::RebuildRequest rebuild = request.rebuild;
-        rebuild.settings = source.settings;
-        plan = core::planRebuild(*source.partition, rebuild, context);
-        planned.after = stripOf(*source.partition);
-    } else if (request.verb == Verb::Place) {
-        plan =
-            core::planPlace(request.output, path,
-                            "seglens place " + core::shellWord(request.output) + " " + core::shellWord(path), context);
-        planned.after = stripOf(*source.partition);
-    } else {
-        const core::Result<core::RepairOutcome> outcome = repair(source, request, context);
-        if (!outcome) {
-            return outcome.error();
-        }
-        if (request.isCopy()) {
-            planned.output = request.output.empty() ? freeOutput(*disk, source.partition->dir) : request.output;
-        }
-        plan = core::planChanges(outcome.value(), verbName(request.verb),
-                                 commandOf(source, request, path, planned.output), context);
-        if (plan) {
-            // Where all that changes is a root file, the plan is still about this partition.
-            plan.value().partitionPath = path;
-        }
-        planned.after = stripAfter(outcome.value(), source.partition->dir);
-    }
-    if (!plan) {
-        return plan.error();
-    }
-    planned.checks = checkPlan(plan.value(), planned.output, source.backupRoot);
-    planned.earlier = core::lastChange(path, source.backupRoot);
-    planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan).value());
+    planned.output = request.isCopy() ? request.output : "";
+    planned.checks = checkPlan(plan, planned.output, source.backupRoot);
+    planned.earlier = core::lastChange(plan.partitionPath, source.backupRoot);
+    planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan));
     return planned;
 }
 
@@ -282,22 +99,24 @@ core::RepairPlan chooseSteps(const core::RepairPlan& plan, const std::vector<boo
 {
     core::RepairPlan chosen = plan;
     chosen.steps.clear();
-    std::map<std::string, std::string> segments; // by kind of index
+    std::map<core::IndexKind, std::set<core::Offset>> segments;
     for (std::size_t i = 0; i < plan.steps.size(); ++i) {
         if (i < on.size() && on[i]) {
             const core::PlanStep& step = plan.steps[i];
             const bool offsets = core::parseFileName(step.file).kind == core::FileKind::OffsetIndex;
             if (step.segment) {
-                segments[offsets ? "index" : "timeindex"] += " --segment " + std::to_string(step.segment->value);
+                segments[offsets ? core::IndexKind::OffsetIndex : core::IndexKind::TimeIndex].insert(*step.segment);
             }
             chosen.steps.push_back(step);
         }
     }
     if (chosen.steps.size() < plan.steps.size()) {
         chosen.command.clear();
-        for (const auto& [kind, words] : segments) {
-            chosen.command += (chosen.command.empty() ? "" : " && ") + std::string("seglens rebuild ") +
-                              core::shellWord(plan.partitionPath) + words + " --only " + kind + settingsWords(settings);
+        RepairRequest request;
+        request.start.settings = settings;
+        for (const auto& [kind, bases] : segments) {
+            request.rebuild = {bases, {kind}};
+            chosen.command += (chosen.command.empty() ? "" : " && ") + core::commandLineOf(request, plan.partitionPath);
         }
     }
     return chosen;

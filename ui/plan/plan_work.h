@@ -52,8 +52,7 @@ struct PlannedRepair {
     std::vector<StripSegment> after;           // the log after the plan
 };
 /// Errors: as the verbs; Unsupported when the partition is not on disk.
-core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
-                                     const core::RunContext& context);
+core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest request, const core::RunContext& context);
 
 /// Whether each step can be left out alone: a rebuild of index files.
 bool isChoosable(const core::RepairPlan& plan);

@@ -1,7 +1,7 @@
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
-#include "core/base/shell_word.h"
 #include "core/repair/place.h"
+#include "core/repair/repair_request.h"
 
 namespace app {
 
@@ -16,9 +16,11 @@ void runPlace(Session& session)
     if (!original) {
         return;
     }
-    core::Result<core::RepairPlan> plan = core::planPlace(
-        paths[0], paths[1], "seglens place " + core::shellWord(paths[0]) + " " + core::shellWord(paths[1]),
-        session.context());
+    core::RepairRequest request;
+    request.verb = core::RepairRequest::Verb::Place;
+    request.output = paths[0];
+    core::Result<core::RepairPlan> plan =
+        core::planPlace(paths[0], paths[1], core::commandLineOf(request, paths[1]), session.context());
     if (!plan) {
         session.fail(plan.error());
         return;

@@ -455,7 +455,7 @@ CommandSpec repairSpec()
             .help = "Mend what check finds, as far as the files alone tell how",
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({own, start(), intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec salvageSpec()

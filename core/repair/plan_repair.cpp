@@ -1,0 +1,367 @@
+#include "core/repair/plan_repair.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+
+#include "core/base/escape.h"
+#include "core/format/file_name.h"
+#include "core/health/check_log_dir.h"
+#include "core/io/disk_place.h"
+#include "core/io/path.h"
+#include "core/payload/cluster_settings.h"
+#include "core/repair/place.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/repair_findings.h"
+#include "core/repair/repair_verbs.h"
+
+namespace core {
+
+namespace {
+
+constexpr Sentence kLeftOut{CORE_TEXT("core", "It is left as it is: %1.")};
+
+bool isAboutEveryPartition(const Finding& ofRoot)
+{
+    return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
+}
+
+bool isSame(const PlanOmission& a, const PlanOmission& b)
+{
+    return a.segment == b.segment && a.file == b.file && a.why == b.why;
+}
+
+template <class T>
+void append(std::vector<T>& all, std::vector<T>&& more)
+{
+    std::ranges::move(more, std::back_inserter(all));
+}
+
+/// `dir` is put before the file names of omissions. An omission about a root file is kept once.
+void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir)
+{
+    all.after = std::move(next.after);
+    append(all.notes, std::move(next.notes));
+    append(all.lost, std::move(next.lost));
+    for (PlanOmission& omission : next.omissions) {
+        if (!isRootFile(parseFileName(omission.file).kind)) {
+            omission.file = joinPath(dir, omission.file);
+        }
+        if (std::ranges::none_of(all.omissions, [&](const PlanOmission& other) { return isSame(other, omission); })) {
+            all.omissions.push_back(std::move(omission));
+        }
+    }
+    all.logChanged = all.logChanged || next.logChanged;
+}
+
+template <class T>
+void notify(const std::function<void(const T&)>& handler, const T& value)
+{
+    if (handler) {
+        handler(value);
+    }
+}
+
+class RequestPlanner {
+public:
+    RequestPlanner(RepairTarget target, std::string root, const RepairRequest& request, const RunContext& context,
+                   const RepairEvents& events)
+        : target_(std::move(target))
+        , root_(std::move(root))
+        , request_(request)
+        , context_(context)
+        , events_(events)
+    {
+    }
+
+    Result<RequestedPlan> run()
+    {
+        if (!fitsTarget()) {
+            return Error{Errc::Unsupported, "this repair cannot be planned for these directories"};
+        }
+        switch (request_.verb) {
+        case Verb::Rebuild:
+            return resultOf(rebuild());
+        case Verb::Place:
+            return resultOf(planPlace(request_.output, path(), commandLine(), context_));
+        case Verb::Findings:
+            repairAllFindings();
+            break;
+        case Verb::Recover:
+            take(recoverLogDir(target_.logDir, {startOptions()}, context_), {});
+            break;
+        default:
+            forEachPartition([this](const PartitionDir& partition) { take(repairLog(partition), partition.dir); });
+            break;
+        }
+        if (error_ && (!made_.after || error_->code == Errc::Cancelled || (stopped_ && !events_.failed))) {
+            return *error_;
+        }
+        return resultOf(planChanges(made_, commandName(request_.verb), commandLine(), context_));
+    }
+
+private:
+    using Verb = RepairRequest::Verb;
+
+    bool isSingle() const { return target_.dirs.size() == 1; }
+    std::string path() const { return isSingle() ? joinPath(root_, target_.dirs.front()) : root_; }
+    std::shared_ptr<const Directory> current() const { return made_.after ? made_.after : target_.logDir; }
+
+    bool fitsTarget() const
+    {
+        switch (request_.verb) {
+        case Verb::Rebuild:
+        case Verb::Truncate:
+        case Verb::Place:
+            return isSingle();
+        case Verb::Recover:
+        case Verb::Salvage:
+            return target_.dirs.size() <= 1;
+        default:
+            return request_.verb != Verb::Refetch;
+        }
+    }
+
+    /// A command takes one path, so a selection of partitions needs a command for each.
+    std::string commandLine() const
+    {
+        std::string line;
+        for (const std::string& dir : target_.dirs) {
+            line += (line.empty() ? "" : " && ") + commandLineOf(request_, joinPath(root_, dir));
+        }
+        return line.empty() ? commandLineOf(request_, root_) : line;
+    }
+
+    Result<RequestedPlan> resultOf(Result<RepairPlan> plan) const
+    {
+        if (!plan) {
+            return plan.error();
+        }
+        if (target_.namesFromRoot) {
+            plan.value().partitionPath = root_;
+        } else if (isSingle() && made_.after) {
+            plan.value().partitionPath = path(); // even if only a root file changes
+        }
+        return RequestedPlan{std::move(plan).value(), current()};
+    }
+
+    Settings settingsOf(const PartitionDir& partition) const
+    {
+        const StartOptions& start = request_.start;
+        if (start.cluster == nullptr || !partition.name) {
+            return start.settings;
+        }
+        const std::optional<MetaProperties>& meta = partition.root->meta;
+        return settingsOfTopic(start.settings, *start.cluster, partition.name->topic,
+                               meta ? nodeIdOf(*meta) : std::nullopt);
+    }
+
+    StartOptions startOptions() const
+    {
+        StartOptions options = request_.start;
+        options.onlyDir = isSingle() ? std::optional(target_.dirs.front()) : std::nullopt;
+        options.checksIdentity = !isSingle();
+        options.place = placeOf(*target_.logDir);
+        options.now = options.now.value_or(context_.clock());
+        return options;
+    }
+
+    Result<RepairPlan> rebuild() const
+    {
+        const auto root = readRoot(*target_.logDir);
+        const auto partition =
+            root ? glancePartition(target_.logDir, target_.dirs.front(), root.value()) : root.error();
+        if (!partition) {
+            return partition.error();
+        }
+        RebuildRequest wanted = request_.rebuild;
+        wanted.settings = settingsOf(partition.value());
+        return planRebuild(partition.value(), wanted, context_);
+    }
+
+    Result<RepairOutcome> repairLog(const PartitionDir& partition) const
+    {
+        const Settings settings = settingsOf(partition);
+        if (request_.verb == Verb::Truncate) {
+            return truncateLog(current(), partition.dir, {request_.to, settings}, context_);
+        }
+        if (request_.verb == Verb::Salvage) {
+            return salvageLog(current(), partition.dir, {settings, request_.records}, context_);
+        }
+        return cleanLeftovers(current(), partition.dir, {{}, settings}, context_);
+    }
+
+    void forEachPartition(const std::function<void(const PartitionDir&)>& action)
+    {
+        const auto root = readRoot(*target_.logDir);
+        const auto listing = root && target_.dirs.empty() ? listLogDir(*target_.logDir) : LogDirListing{};
+        if (!root || !listing) {
+            fail(root ? listing.error() : root.error(), {}, true);
+            return;
+        }
+        const std::vector<std::string>& dirs = target_.dirs.empty() ? listing.value().partitionDirs : target_.dirs;
+        if (dirs.empty()) {
+            fail({Errc::Io, escapeName(root_) + " holds no partition"}, {}, true);
+        }
+        for (auto dir = dirs.begin(); dir != dirs.end() && !stopped_; ++dir) {
+            if (const auto partition = glancePartition(target_.logDir, *dir, root.value())) {
+                action(partition.value());
+                notify(events_.partitionRead, partition.value());
+            } else {
+                fail(partition.error(), *dir, isSingle());
+            }
+        }
+    }
+
+    std::vector<Finding> findAll()
+    {
+        if (target_.findings) {
+            forEachPartition(
+                [this](const PartitionDir& partition) { checked_.emplace_back(partition.dir, settingsOf(partition)); });
+            return std::move(*target_.findings);
+        }
+        LogDirToCheck logDir{target_.logDir};
+        if (!target_.dirs.empty()) {
+            logDir.onlyDirs = target_.dirs;
+        }
+        CheckOptions options;
+        options.depth = request_.depth;
+        options.settings = request_.start.settings;
+        options.cluster = request_.start.cluster;
+        if (request_.start.kind != StartOptions::Kind::Auto) {
+            options.cleanStart = request_.start.kind == StartOptions::Kind::Clean;
+        }
+        std::vector<Finding> findings;
+        LogDirEvents events;
+        events.finding = [&](std::size_t, Finding finding) { findings.push_back(std::move(finding)); };
+        events.failed = [this](const std::string& dir, const Error& error) {
+            if (error.code != Errc::Cancelled) {
+                leaveOut(dir, error);
+                notify(events_.unread, error);
+            }
+        };
+        events.checked = [this](std::size_t, const PartitionDir& partition) {
+            checked_.emplace_back(partition.dir, settingsOf(partition));
+            notify(events_.partitionRead, partition);
+            return true;
+        };
+        const LogDirsChecked result = checkLogDirs(std::span(&logDir, 1), options, context_, events);
+        if (result.error && (result.error->code == Errc::Cancelled || checked_.empty())) {
+            fail(*result.error, {}, true);
+        }
+        return findings;
+    }
+
+    void reportUnmet(const std::vector<Finding>& findings, const FindingRepairRequest& wanted) const
+    {
+        bool any = wanted.ids.empty();
+        for (const std::string& id : wanted.ids) {
+            std::optional<Text> why;
+            bool repaired = false;
+            for (const Finding& finding : findings) {
+                if (finding.id == id) {
+                    const std::optional<Text> refusal = whyNotRepaired(finding, wanted);
+                    why = why ? why : refusal;
+                    repaired = repaired || !refusal;
+                    any = true;
+                }
+            }
+            if (why && !repaired) {
+                notify(events_.unmet, Error{Errc::Refused, id + ": " + english(*why)});
+            }
+        }
+        if (!any) {
+            notify(events_.unmet, Error{Errc::Refused, "none of the findings asked for is there"});
+        }
+    }
+
+    void repairAllFindings()
+    {
+        std::vector<Finding> findings = findAll();
+        if (stopped_) {
+            return;
+        }
+        FindingRepairRequest wanted{request_.start.settings, request_.ids, request_.lossless};
+        if (!request_.topicId.empty()) {
+            wanted.topicId = request_.topicId;
+        }
+        reportUnmet(findings, wanted);
+        std::map<std::string, std::vector<Finding>> byDir; // "": the root files
+        for (Finding& finding : findings) {
+            std::vector<Finding>& own = byDir[finding.dir.empty() ? finding.lineOf : finding.dir];
+            own.push_back(std::move(finding));
+        }
+        const std::vector<Finding>& ofRoot = byDir[""];
+        take(repairFindings(current(), {}, ofRoot, wanted, context_), {});
+        for (const auto& [dir, settings] : checked_) {
+            if (stopped_) {
+                return;
+            }
+            std::vector<Finding> own = byDir[dir];
+            std::ranges::copy_if(ofRoot, std::back_inserter(own), isAboutEveryPartition);
+            sortFindings(own);
+            wanted.settings = settings;
+            take(repairFindings(current(), dir, own, wanted, context_), dir);
+        }
+    }
+
+    void take(Result<RepairOutcome> outcome, const std::string& dir)
+    {
+        if (context_.stop.stop_requested()) {
+            fail({Errc::Cancelled, "planning was cancelled"}, {}, true);
+        } else if (outcome) {
+            addRepair(made_, std::move(outcome).value(), isSingle() && !target_.namesFromRoot ? "" : dir);
+        } else {
+            fail(outcome.error(), dir, outcome.error().code != Errc::Refused || (isSingle() && !events_.failed));
+        }
+    }
+
+    void leaveOut(const std::string& dir, const Error& error)
+    {
+        if (!isSingle()) {
+            made_.omissions.push_back({{}, dir, {kLeftOut, {arg::words(error.detail)}}});
+        }
+    }
+
+    void fail(Error error, const std::string& dir, bool stop)
+    {
+        leaveOut(dir, error);
+        if (!isSingle() && !dir.empty()) {
+            error.detail = escapeName(dir) + ": " + error.detail;
+        }
+        notify(events_.failed, error);
+        error_ = std::move(error);
+        stopped_ = stop;
+    }
+
+    RepairTarget target_;
+    std::string root_;
+    const RepairRequest& request_;
+    const RunContext& context_;
+    const RepairEvents& events_;
+    std::vector<std::pair<std::string, Settings>> checked_; // partition dirs, in the order of the check
+    RepairOutcome made_;
+    std::optional<Error> error_; // the latest
+    bool stopped_ = false;
+};
+
+} // namespace
+
+Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& request, const RunContext& context,
+                                 const RepairEvents& events)
+{
+    const std::optional<std::string> root = target.logDir->diskPath();
+    if (!root) {
+        return Error{Errc::Unsupported, "the files are not on disk, so nothing can be written there"};
+    }
+    if (target.dirs.size() > 1) {
+        std::ranges::sort(target.dirs);
+        const Result<LogDirListing> all = listLogDir(*target.logDir);
+        if (all && std::ranges::is_permutation(target.dirs, all.value().partitionDirs)) {
+            target.dirs.clear();
+        }
+    }
+    return RequestPlanner(std::move(target), *root, request, context, events).run();
+}
+
+} // namespace core

@@ -1,0 +1,46 @@
+#pragma once
+// Turns a repair request into a plan. The root files and each partition are repaired on one overlay, so the result is
+// one plan with one undo. Nothing is written.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/health/catalogue/finding.h"
+#include "core/repair/repair_request.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+struct RepairTarget {
+    std::shared_ptr<const Directory> logDir;
+    std::vector<std::string> dirs = {}; // partition dirs; empty: the whole log dir
+    /// The result of a check with the request's options, if the caller has one. It saves reading the logs again.
+    std::optional<std::vector<Finding>> findings = {};
+    bool namesFromRoot = false; // the plan names files relative to the log dir, even for one partition
+};
+
+struct RepairEvents {
+    /// A part of the request failed. With a handler, the parts that succeeded are still planned. Without one the
+    /// request fails, unless one of several partitions refused: that is an omission.
+    std::function<void(const Error&)> failed = {};
+    /// A finding that was requested by id is absent or cannot be repaired.
+    std::function<void(const Error&)> unmet = {};
+    /// The check could not read something; the rest is still repaired.
+    std::function<void(const Error&)> unread = {};
+    std::function<void(const PartitionDir&)> partitionRead = {};
+};
+
+struct RequestedPlan {
+    RepairPlan plan;
+    std::shared_ptr<const Directory> after; // the log dir after the plan; for Rebuild and Place, as it is now
+};
+
+/// Rebuild, Truncate and Place take one partition dir; Recover and Salvage take one or the whole log dir.
+/// Errors: Refused, Io, Cancelled; Unsupported if the files are not on disk or the verb does not fit the target.
+Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& request, const RunContext& context,
+                                 const RepairEvents& events = {});
+
+} // namespace core

@@ -1,0 +1,130 @@
+#include "core/repair/repair_request.h"
+
+#include "core/base/shell_word.h"
+#include "core/repair/segment_indexes.h"
+
+namespace core {
+
+namespace {
+
+std::string optionWords(const std::string& name, const std::string& value)
+{
+    return value.empty() ? "" : " --" + name + " " + shellWord(value);
+}
+
+std::string rebuildWords(const RebuildRequest& request)
+{
+    std::string words;
+    for (const Offset base : request.segments) {
+        words += optionWords("segment", std::to_string(base.value));
+    }
+    std::string only;
+    for (const IndexKind kind : request.kinds) {
+        only += (only.empty() ? "" : ",") + std::string(infoOf(kind).option);
+    }
+    return request.kinds == RebuildRequest{}.kinds ? words : words + " --only " + only;
+}
+
+std::string startKindWords(StartOptions::Kind kind)
+{
+    if (kind == StartOptions::Kind::Auto) {
+        return {};
+    }
+    return optionWords("start", kind == StartOptions::Kind::Clean ? "clean" : "unclean");
+}
+
+std::string findingWords(const RepairRequest& request)
+{
+    std::string words;
+    for (const std::string& id : request.ids) {
+        words += optionWords("finding", id);
+    }
+    words += request.lossless ? " --lossless" : "";
+    words += optionWords("topic-id", request.topicId);
+    if (request.depth != Depth::Walk) {
+        words += optionWords("depth", request.depth == Depth::Decode ? "decode" : "glance");
+    }
+    return words + startKindWords(request.start.kind);
+}
+
+std::string recoverWords(const RepairRequest& request)
+{
+    std::string words = startKindWords(request.start.kind) + optionWords("topic-ids", request.topicIdsFile);
+    for (const auto& logDir : request.start.otherLogDirs) {
+        words += optionWords("log-dir", logDir->diskPath().value_or(logDir->displayPath({})));
+    }
+    return request.start.now ? words + optionWords("now", std::to_string(request.start.now->value)) : words;
+}
+
+/// Only what the user gave: the command reads the cluster metadata itself.
+std::string settingWords(const Settings& settings)
+{
+    std::string broker;
+    std::string topic; // these hold the effective values, and the last option wins
+    for (const auto& [name, value] : settings.given) {
+        if (settings.sourceOf(name) == SettingSource::Given) {
+            std::string& words = name.starts_with("log.") || name == "message.max.bytes" ? broker : topic;
+            words += optionWords("config", std::string(name).append("=").append(value));
+        }
+    }
+    return optionWords("release", settings.release == kNewestRelease ? "" : releaseText(settings.release)) + broker +
+           topic;
+}
+
+} // namespace
+
+std::string commandName(RepairRequest::Verb verb)
+{
+    switch (verb) {
+    case RepairRequest::Verb::Rebuild:
+        return "rebuild";
+    case RepairRequest::Verb::Findings:
+        return "repair";
+    case RepairRequest::Verb::Recover:
+        return "recover";
+    case RepairRequest::Verb::Truncate:
+        return "truncate";
+    case RepairRequest::Verb::Salvage:
+        return "salvage";
+    case RepairRequest::Verb::Clean:
+        return "clean";
+    case RepairRequest::Verb::Place:
+        return "place";
+    case RepairRequest::Verb::Refetch:
+        break;
+    }
+    return {};
+}
+
+std::string commandLineOf(const RepairRequest& request, const std::string& path)
+{
+    const std::string command = "seglens " + commandName(request.verb) + " ";
+    std::string words;
+    switch (request.verb) {
+    case RepairRequest::Verb::Rebuild:
+        words = rebuildWords(request.rebuild);
+        break;
+    case RepairRequest::Verb::Findings:
+        words = findingWords(request);
+        break;
+    case RepairRequest::Verb::Recover:
+        words = recoverWords(request);
+        break;
+    case RepairRequest::Verb::Truncate:
+        words = optionWords("to-offset", std::to_string(request.to.value));
+        break;
+    case RepairRequest::Verb::Salvage:
+        words = request.records ? " --records" : "";
+        break;
+    case RepairRequest::Verb::Clean:
+        break;
+    case RepairRequest::Verb::Place:
+        return command + shellWord(request.output) + " " + shellWord(path);
+    case RepairRequest::Verb::Refetch:
+        return {};
+    }
+    return command + shellWord(path) + words + optionWords("output", request.output) +
+           settingWords(request.start.settings);
+}
+
+} // namespace core

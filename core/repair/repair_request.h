@@ -1,0 +1,46 @@
+#pragma once
+// A repair as the command line and the window ask for it, and the command line that is equivalent to it.
+
+#include <set>
+#include <string>
+
+#include "core/change/plan.h"
+#include "core/health/catalogue/check_row.h"
+#include "core/start/start.h"
+
+namespace core {
+
+struct RepairRequest {
+    enum class Verb : std::uint8_t {
+        Rebuild,  // index files: `rebuild`
+        Findings, // each finding's own repair: `ids`, `lossless`, `topicId`, `depth`
+        Recover,  // what a broker does at its next startup
+        Truncate, // everything from `to` on
+        Salvage,  // the valid batches, into the directory `output`: `records`
+        Clean,    // leftover files
+        Place,    // the copy `output` replaces the original
+        Refetch   // advice without a plan or a command: another replica has the data
+    };
+    Verb verb = Verb::Rebuild;
+    RebuildRequest rebuild = {};    // its settings are taken from `start`
+    std::set<std::string> ids = {}; // empty: all findings
+    bool lossless = false;          // only what is automatic and loses nothing
+    std::string topicId = {};       // for partition.metadata; empty: unknown
+    Depth depth = Depth::Walk;
+    Offset to = {};
+    bool records = false;    // also keep the decodable records of batches with a wrong CRC
+    std::string output = {}; // the directory of the copy; empty: in place
+    /// The broker. Every verb uses its settings and cluster metadata. Without `now`, the run's clock counts.
+    StartOptions start = {};
+    std::string topicIdsFile = {}; // where `start.topicIds` was read from
+
+    bool isCopy() const { return verb == Verb::Salvage; }
+};
+
+/// The command of `seglens`: "repair", "truncate" ...
+std::string commandName(RepairRequest::Verb verb);
+
+/// The command line that makes this request of the log dir or partition dir `path`, quoted for a shell.
+std::string commandLineOf(const RepairRequest& request, const std::string& path);
+
+} // namespace core
