@@ -1,98 +1,15 @@
 #include "core/health/broker_agreement.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
-#include "core/health/frame/check_context.h"
-#include "core/io/path_status.h"
-#include "core/segment/walk.h"
 
 namespace core {
 
 namespace {
-
-/// A log dir of which one partition dir is seen, with that partition's lines alone in the checkpoints: what it costs
-/// does not grow with the number of partitions.
-class OneDirOf : public Directory {
-public:
-    explicit OneDirOf(const PartitionDir& partition)
-        : whole_(partition.directory)
-    {
-        for (const NamedFile& file : partition.root->files) {
-            root_.push_back(file.entry);
-        }
-        root_.push_back(entryOf(partition));
-        std::ranges::sort(root_, {}, &DirEntry::name);
-        const RootState& root = *partition.root;
-        shorten(kRecoveryPointFile, root.recoveryPoints, partition);
-        shorten(kLogStartFile, root.logStarts, partition);
-    }
-
-    Result<std::vector<DirEntry>> list(const std::string& dir) const override
-    {
-        return dir.empty() ? Result<std::vector<DirEntry>>(root_) : whole_->list(dir);
-    }
-    Result<FileContent> open(const std::string& path) const override
-    {
-        const auto shortened = shortened_.find(path);
-        return shortened == shortened_.end() ? whole_->open(path)
-                                             : Result<FileContent>(FileContent::ofMemory(shortened->second));
-    }
-    std::string displayPath(const std::string& path) const override { return whole_->displayPath(path); }
-    std::optional<std::string> diskPath() const override { return whole_->diskPath(); }
-    bool hasRootFiles() const override { return whole_->hasRootFiles(); }
-
-private:
-    static DirEntry entryOf(const PartitionDir& partition)
-    {
-        DirEntry entry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
-        if (const std::optional<std::string> root = partition.directory->diskPath()) {
-            if (const std::optional<PathStatus> status = statusOf(joinPath(*root, partition.dir))) {
-                entry.uid = status->uid;
-                entry.mode = status->mode;
-            }
-        } else if (const auto entries = partition.directory->list("")) {
-            const auto found = std::ranges::find(entries.value(), partition.dir, &DirEntry::name);
-            return found == entries.value().end() ? entry : *found;
-        }
-        return entry;
-    }
-
-    void shorten(const std::string& file, const OffsetCheckpoint& content, const PartitionDir& partition)
-    {
-        const auto entry = std::ranges::find(root_, file, &DirEntry::name);
-        if (entry == root_.end() || content.fault || content.entries.size() < 2) {
-            return;
-        }
-        std::vector<PartitionOffset> own;
-        std::ranges::copy_if(content.entries, std::back_inserter(own), [&](const PartitionOffset& line) {
-            return line.topic == partition.name->topic && line.partition == partition.name->partition;
-        });
-        shortened_[file] = writeOffsetCheckpoint(own);
-        entry->size = shortened_[file].size();
-        entry->allocated = entry->size;
-    }
-
-    std::shared_ptr<const Directory> whole_;
-    std::vector<DirEntry> root_;
-    std::map<std::string, std::vector<std::byte>> shortened_;
-};
-
-StartOptions startOptions(const CheckOptions& options)
-{
-    StartOptions start;
-    start.settings = options.settings;
-    start.cluster = options.cluster;
-    start.brokerUid = options.brokerUid;
-    if (options.cleanStart) {
-        start.kind = *options.cleanStart ? StartOptions::Kind::Clean : StartOptions::Kind::Unclean;
-    }
-    return start;
-}
 
 bool isFailure(BrokerEffect effect)
 {
@@ -115,22 +32,17 @@ bool isBeyondStart(const Finding& finding)
     return false;
 }
 
-/// The failure's sentence names the finding's file or its segment.
 bool isNamed(const StartFailure& failure, const Finding& finding)
 {
-    return std::ranges::any_of(failure.reason.args, [&](const TextArg& argument) {
-        const bool offset = argument.kind == TextArg::Kind::LogOffset || argument.kind == TextArg::Kind::Number;
-        return (argument.kind == TextArg::Kind::Name && !finding.file.empty() &&
-                argument.text == escapeName(finding.file)) ||
-               (offset && finding.segment && argument.number == finding.segment->value);
-    });
+    if (failure.file.empty()) {
+        return failure.segment && failure.segment == finding.segment;
+    }
+    return failure.file == (finding.file.empty() ? finding.dir : finding.file);
 }
 
 void blame(Finding& finding, const StartFailure& failure)
 {
-    if (finding.effect != effectOf(failure) || finding.broker.empty()) { // its own words say more
-        finding.broker = failure.reason;
-    }
+    finding.broker = failure.reason;
     finding.effect = effectOf(failure);
     finding.severity =
         std::min(finding.severity, finding.effect == BrokerEffect::WillNotStart ? Severity::Fatal : Severity::Offline);
@@ -157,36 +69,6 @@ std::vector<Finding*> blamed(std::vector<Finding*> findings, const StartFailure&
     const auto worst = std::ranges::min_element(findings, {}, [](const Finding* f) { return f->severity; });
     return worst == findings.end() || (*worst)->severity == Severity::Info ? std::vector<Finding*>{}
                                                                            : std::vector<Finding*>{*worst};
-}
-
-/// Records of whole batches within a range of offsets.
-Result<std::uint64_t> intactRecords(const PartitionDir& partition, const LostRange& range, const RunContext& context)
-{
-    std::uint64_t records = 0;
-    for (const Segment& segment : partition.segments) {
-        if (segment.base >= range.to || (segment.nextBase && *segment.nextBase <= range.from)) {
-            continue;
-        }
-        const Result<FileContent> log = openFile(partition, segment.log.name);
-        if (!log) {
-            return log.error();
-        }
-        const Result<WalkSummary> walked = walkLog(log.value(), {}, context, [&](const WalkBlock& block) {
-            for (const WalkedBatch& batch : block.batches) {
-                const BatchHeader& header = batch.header;
-                if (batch.crcValid() && header.baseOffset >= range.from && header.baseOffset < range.to) {
-                    const std::int64_t count =
-                        header.isLegacy() ? header.nextOffset() - header.baseOffset : std::int64_t{header.count};
-                    records += static_cast<std::uint64_t>(std::max(std::int64_t{0}, count));
-                }
-            }
-            return true;
-        });
-        if (!walked) {
-            return walked.error();
-        }
-    }
-    return records;
 }
 
 /// Actions of a start about one partition dir, by what they touch.
@@ -239,10 +121,13 @@ private:
 std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding& finding) const
 {
     if (finding.file == kPartitionMetadataFile || finding.id == "pmeta-missing") {
-        if (find(StartOp::MarkStray) != nullptr) {
-            return Deed{BrokerEffect::MakesWorse,
-                        sentence(CORE_TEXT("core", "The next start renames the directory to -stray, and the replica "
-                                                   "starts empty."))};
+        if (const StartAction* const stray = strayAction(start_)) {
+            return Deed{
+                BrokerEffect::MakesWorse,
+                sentence(
+                    stray->op == StartOp::MarkStray
+                        ? CORE_TEXT("core", "Startup renames the directory to -stray, and the replica starts empty.")
+                        : CORE_TEXT("core", "Startup deletes the directory as a stray partition."))};
         }
     }
     if (const StartAction* const empty = find(StartOp::StartEmpty);
@@ -251,8 +136,8 @@ std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding
             return Deed{loss(), empty->reason};
         }
         return Deed{loss(),
-                    {{CORE_TEXT("core", "The next start deletes all segments, %2 intact records with them, and "
-                                        "goes on empty at offset %1.")},
+                    {{CORE_TEXT("core", "Startup deletes all segments and continues with an empty log at offset %1. "
+                                        "Intact records lost: %2.")},
                      {arg::offset(empty->offset.value_or(Offset{0}).value), arg::count(intact())},
                      {}}};
     }
@@ -265,21 +150,22 @@ std::optional<PartitionActions::Deed> PartitionActions::onLog(const Finding& fin
         const auto from = static_cast<std::int64_t>(cut->fromBytes.value_or(0));
         const auto to = static_cast<std::int64_t>(cut->toBytes.value_or(0));
         if (intact_ > 0) {
-            return Deed{BrokerEffect::MakesWorse,
-                        sentence(CORE_TEXT("core", "The next start cuts the log from %1 to %2 bytes; %3 intact records "
-                                                   "go with what it drops."),
-                                 {arg::count(from), arg::count(to), arg::count(intact())})};
+            return Deed{
+                BrokerEffect::MakesWorse,
+                sentence(CORE_TEXT("core",
+                                   "Log recovery truncates the segment from %1 to %2 bytes. Intact records lost: %3."),
+                         {arg::count(from), arg::count(to), arg::count(intact())})};
         }
-        return Deed{BrokerEffect::Repairs,
-                    sentence(CORE_TEXT("core", "The next start cuts the log from %1 to %2 bytes, "
-                                               "and no intact record is lost."),
-                             {arg::count(from), arg::count(to)})};
+        return Deed{
+            BrokerEffect::Repairs,
+            sentence(
+                CORE_TEXT("core", "Log recovery truncates the segment from %1 to %2 bytes. No intact record is lost."),
+                {arg::count(from), arg::count(to)})};
     }
     if (const StartAction* const split = onSegment(StartOp::Split, finding.segment)) {
-        return Deed{BrokerEffect::Repairs,
-                    sentence(CORE_TEXT("core", "The next start splits segment %1 into %2 segments."),
-                             {arg::offset(split->segment->value),
-                              arg::count(static_cast<std::int64_t>(split->segments.size()))})};
+        return Deed{BrokerEffect::Repairs, sentence(CORE_TEXT("core", "Startup splits segment %1 into %2 segments."),
+                                                    {arg::offset(split->segment->value),
+                                                     arg::count(static_cast<std::int64_t>(split->segments.size()))})};
     }
     return std::nullopt;
 }
@@ -293,12 +179,12 @@ std::optional<PartitionActions::Deed> PartitionActions::onIndex(const Finding& f
     const bool cuts = onFile(StartOp::Truncate, segmentFileName(*finding.segment, ".log")) != nullptr;
     if (cuts && intact_ > 0 && finding.id == "idx-missing") {
         return Deed{BrokerEffect::MakesWorse,
-                    sentence(CORE_TEXT("core", "The next start recovers segment %1 and cuts its log at the damage in "
-                                               "it; %2 intact records go with what it drops."),
+                    sentence(CORE_TEXT("core", "Startup recovers segment %1 and truncates it at the first corrupt "
+                                               "batch. Intact records lost: %2."),
                              {arg::offset(finding.segment->value), arg::count(intact())})};
     }
     return Deed{BrokerEffect::Repairs,
-                sentence(CORE_TEXT("core", "The next start recovers segment %1 and rebuilds its indexes."),
+                sentence(CORE_TEXT("core", "Startup recovers segment %1 and rebuilds its indexes."),
                          {arg::offset(finding.segment->value)})};
 }
 
@@ -310,7 +196,7 @@ std::optional<PartitionActions::Deed> PartitionActions::onEpochs() const
         const bool written = action != nullptr && (op != StartOp::EpochWrite || !action->epochs.empty());
         if (written) {
             return Deed{BrokerEffect::Repairs,
-                        sentence(CORE_TEXT("core", "The next start writes the leader epochs anew."))};
+                        sentence(CORE_TEXT("core", "Startup rewrites leader-epoch-checkpoint."))};
         }
     }
     return std::nullopt;
@@ -320,26 +206,26 @@ std::optional<PartitionActions::Deed> PartitionActions::onAny(const Finding& fin
 {
     for (const StartOp op : {StartOp::Unlink, StartOp::SnapshotUnlink}) {
         if (onFile(op, finding.file) != nullptr) {
-            return Deed{BrokerEffect::Repairs, sentence(CORE_TEXT("core", "The next start deletes %1."),
-                                                        {arg::name(escapeName(finding.file))})};
+            return Deed{BrokerEffect::Repairs,
+                        sentence(CORE_TEXT("core", "Startup deletes %1."), {arg::name(escapeName(finding.file))})};
         }
     }
     if (const StartAction* const moved = onFile(StartOp::Rename, finding.file)) {
         const bool worse = finding.effect == BrokerEffect::MakesWorse; // a damaged log takes the place of whole ones
         return Deed{worse ? BrokerEffect::MakesWorse : BrokerEffect::Repairs,
-                    sentence(CORE_TEXT("core", "The next start renames %1 to %2."),
+                    sentence(CORE_TEXT("core", "Startup renames %1 to %2."),
                              {arg::name(escapeName(finding.file)), arg::name(escapeName(moved->to))})};
     }
     for (const StartOp op : {StartOp::Rewrite, StartOp::SnapshotWrite}) {
         if (onFile(op, finding.file) != nullptr) {
-            return Deed{BrokerEffect::Repairs, sentence(CORE_TEXT("core", "The next start writes %1 anew."),
-                                                        {arg::name(escapeName(finding.file))})};
+            return Deed{BrokerEffect::Repairs,
+                        sentence(CORE_TEXT("core", "Startup rewrites %1."), {arg::name(escapeName(finding.file))})};
         }
     }
     if (onSegment(StartOp::RenameToDeleted, finding.segment) != nullptr) {
-        return Deed{loss(), sentence(CORE_TEXT("core", "The next start drops segment %1 with all that stands behind a "
-                                                       "damaged batch; %2 intact records go."),
-                                     {arg::offset(finding.segment->value), arg::count(intact())})};
+        return Deed{loss(),
+                    sentence(CORE_TEXT("core", "Startup deletes segment %1. Intact records lost in the partition: %2."),
+                             {arg::offset(finding.segment->value), arg::count(intact())})};
     }
     return std::nullopt;
 }
@@ -373,10 +259,7 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
         return;
     }
     if (const std::optional<PartitionActions::Deed> deed = actions.deedOn(finding)) {
-        // One sentence of the row speaks of several files.
-        if (finding.count == 1 || finding.effect != deed->effect || deed->effect == BrokerEffect::MakesWorse) {
-            finding.broker = deed->words;
-        }
+        finding.broker = deed->words;
         finding.effect = deed->effect;
         return;
     }
@@ -392,22 +275,14 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
     }
     if (failed) {
         finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "The next start fails before it does anything about this."));
+        finding.broker = sentence(CORE_TEXT("core", "Startup fails before it gets to this."));
     } else {
         finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "The next start does nothing about this."));
+        finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
     }
 }
 
 } // namespace
-
-bool truncatesBelow(const PartitionStart& start, std::optional<Offset> highWatermark)
-{
-    // The checkpoint line belongs to the live partition, not to a -delete, -stray or -future dir of the same name.
-    const std::optional<PartitionDirName> name = parsePartitionDirName(start.dir);
-    return name && name->state == PartitionDirState::Live && start.result && !start.lost.empty() &&
-           start.result->logEnd < highWatermark;
-}
 
 void StartOutlook::add(const StartOutlook& other)
 {
@@ -416,42 +291,83 @@ void StartOutlook::add(const StartOutlook& other)
     const bool graver = other.failure && (!failure || other.failure->effect < failure->effect);
     if (graver) {
         failure = other.failure;
+        retry = other.retry;
     }
     belowHighWatermark = belowHighWatermark || other.belowHighWatermark;
     lostOffsets += other.lostOffsets;
     intactRecords += other.intactRecords;
-    lostPartitions += other.lostPartitions;
+    lostRecords += other.lostRecords;
+    lostBytes += other.lostBytes;
+    if (other.retry && other.retry != StartPrediction::Outcome::Started) {
+        retry = other.retry;
+    }
+    retryLostRecords += other.retryLostRecords;
+    rebuiltSegments += other.rebuiltSegments;
+    recordsAtRisk += other.recordsAtRisk;
+    if (!firstLoss || (other.lostRecords > 0 && lostRecords == other.lostRecords)) {
+        firstLoss = other.firstLoss;
+        firstLossDir = other.firstLossDir;
+    }
+    stray = stray.empty() ? other.stray : stray;
+    possibleFailure = possibleFailure.empty() ? other.possibleFailure : possibleFailure;
 }
 
-Result<StartPrediction> predictRoot(const std::shared_ptr<const Directory>& logDir, const CheckOptions& options,
-                                    const RunContext& context)
+bool isStartKnown(const PartitionDir& partition, const CheckOptions& options)
 {
-    StartOptions start = startOptions(options);
-    start.onlyDir = std::string(); // no directory is called so
-    return predictStart(logDir, start, context);
+    return partition.root->known || options.cleanStart.has_value();
 }
 
-Result<std::optional<StartPrediction>> predictPartition(const PartitionDir& partition, const CheckOptions& options,
-                                                        const RunContext& context)
+StartOutlook startOutlook(const StartPrediction& prediction)
 {
-    if ((!partition.root->known && !options.cleanStart) || !partition.name) {
-        return std::optional<StartPrediction>();
+    StartOutlook outlook;
+    outlook.known = true;
+    outlook.clean = prediction.clean;
+    outlook.failure = prediction.failure;
+    if (prediction.next != nullptr) {
+        outlook.retry = prediction.next->outcome;
     }
-    const auto alone = std::make_shared<OneDirOf>(partition);
-    Result<StartPrediction> prediction = predictStart(alone, startOptions(options), context);
-    if (!prediction) {
-        return prediction.error();
-    }
-    return std::optional(std::move(prediction).value());
+    return outlook;
 }
 
-bool needsPrediction(const std::vector<Finding>& findings, const PartitionDir& partition, const CheckOptions& options)
+StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> highWatermark, bool known)
 {
-    if (options.depth != Depth::Glance) {
-        return true;
+    StartOutlook outlook = startOutlook(*start.prediction);
+    if (!known) {
+        return {.recordsAtRisk = start.loss.records(),
+                .possibleFailure = outlook.failure ? outlook.failure->reason : Text{}};
     }
-    const bool clean = options.cleanStart.value_or(partition.root->cleanMarker);
-    return clean && std::ranges::any_of(findings, [](const Finding& finding) { return !finding.harmless; });
+    const PartitionStart* const partition = start.partition();
+    if (partition == nullptr) {
+        return outlook;
+    }
+    outlook.retryLostRecords = start.nextLoss.records();
+    outlook.lostRecords = start.loss.records();
+    outlook.intactRecords = start.loss.intact();
+    outlook.lostBytes = start.loss.bytes();
+    for (const LostRange& range : partition->lost) {
+        outlook.lostOffsets += static_cast<std::uint64_t>(std::max(range.from, range.to).value) -
+                               static_cast<std::uint64_t>(range.from.value);
+    }
+    if (outlook.lostBytes > 0) {
+        outlook.firstLoss = start.loss.parts.front();
+        outlook.firstLossDir = partition->dir;
+    }
+    outlook.rebuiltSegments =
+        static_cast<std::uint64_t>(std::ranges::count(partition->actions, StartOp::RebuildIndexes, &StartAction::op));
+    if (const StartAction* const stray = strayAction(*partition)) {
+        outlook.stray = stray->reason;
+    }
+    // The checkpoint line belongs to the live partition, not to a -delete, -stray or -future dir of the same name.
+    const std::optional<PartitionDirName> name = parsePartitionDirName(partition->dir);
+    outlook.belowHighWatermark = name && name->state == PartitionDirState::Live && partition->result &&
+                                 !partition->lost.empty() && partition->result->logEnd < highWatermark;
+    return outlook;
+}
+
+bool isTouched(const Finding& finding, const PredictedStart& predicted)
+{
+    const PartitionStart* const start = predicted.partition();
+    return start != nullptr && start->dir == finding.dir && PartitionActions(*start, 0).deedOn(finding);
 }
 
 void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& prediction)
@@ -460,45 +376,28 @@ void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& predicti
     for (Finding& finding : findings) {
         const bool readAtStart = finding.file == kRecoveryPointFile || finding.file == kLogStartFile;
         const bool concerns = finding.id == "dir-foreign-name" || (finding.id == "ck-malformed" && readAtStart);
-        if (!concerns) {
+        if (!concerns && !(fails && finding.effect == effectOf(*prediction.failure))) {
             continue;
         }
         if (fails && isNamed(*prediction.failure, finding)) {
             blame(finding, *prediction.failure);
         } else if (!fails && isFailure(finding.effect)) {
             finding.effect = BrokerEffect::LeavesIt;
-            finding.broker = sentence(CORE_TEXT("core", "The next start does nothing about this."));
+            finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
         }
     }
 }
 
-Result<StartOutlook> agreeOnPartition(std::vector<Finding>& findings, const PartitionDir& partition,
-                                      const StartPrediction& prediction, const RunContext& context)
+void agreeOnPartition(std::vector<Finding>& findings, const PredictedStart& predicted)
 {
-    StartOutlook outlook;
-    outlook.known = true;
-    outlook.clean = prediction.clean;
-    const auto start = std::ranges::find(prediction.partitions, partition.dir, &PartitionStart::dir);
-    if (start == prediction.partitions.end()) {
-        return outlook;
+    const StartPrediction& prediction = *predicted.prediction;
+    const PartitionStart* const start = predicted.partition();
+    if (start == nullptr) {
+        return;
     }
-    outlook.failure = start->failure;
-    outlook.belowHighWatermark = truncatesBelow(*start, partition.highWatermark);
-    for (const LostRange& range : start->lost) {
-        if (range.to > range.from) {
-            const Result<std::uint64_t> intact = intactRecords(partition, range, context);
-            if (!intact) {
-                return intact.error();
-            }
-            outlook.lostOffsets +=
-                static_cast<std::uint64_t>(range.to.value) - static_cast<std::uint64_t>(range.from.value);
-            outlook.intactRecords += intact.value();
-        }
-    }
-    outlook.lostPartitions = outlook.lostOffsets > 0 ? 1 : 0;
     std::vector<Finding*> own;
     for (Finding& finding : findings) {
-        if (finding.dir == partition.dir) {
+        if (finding.dir == start->dir) {
             own.push_back(&finding);
         }
     }
@@ -510,13 +409,18 @@ Result<StartOutlook> agreeOnPartition(std::vector<Finding>& findings, const Part
             blame(*finding, *start->failure);
         }
     }
-    const PartitionActions actions(*start, outlook.intactRecords);
+    const PartitionActions actions(*start, predicted.loss.intact());
     for (Finding* const finding : own) {
-        if (!guilty.contains(finding)) {
+        if (guilty.contains(finding)) {
+            continue;
+        }
+        if (!start->failure && prediction.failure && isFailure(finding->effect) &&
+            isNamed(*prediction.failure, *finding)) {
+            blame(*finding, *prediction.failure); // startup fails after the partition is loaded
+        } else {
             settle(*finding, actions, prediction, start->failure.has_value());
         }
     }
-    return outlook;
 }
 
 } // namespace core

@@ -10,7 +10,7 @@
 
 #include "core/base/run_context.h"
 #include "core/health/check.h"
-#include "core/start/start.h"
+#include "core/health/start_cache.h"
 
 namespace core {
 
@@ -19,32 +19,36 @@ struct StartOutlook {
     bool known = false; // at least one start was predicted
     bool clean = true;  // all of them were clean ones
     std::optional<StartFailure> failure = {};
-    std::uint64_t lostOffsets = 0;   // at most so many records
-    std::uint64_t intactRecords = 0; // of them, whole on disk
-    std::uint64_t lostPartitions = 0;
-    bool belowHighWatermark = false; // see truncatesBelow()
+    std::optional<StartPrediction::Outcome> retry = {}; // of the startup that follows a failed one
+    std::uint64_t retryLostRecords = 0;
+    std::uint64_t lostRecords = 0;   // as StartLoss counts them
+    std::uint64_t intactRecords = 0; // of them, with a valid checksum
+    std::uint64_t lostOffsets = 0;   // the width of their offset ranges, gaps included
+    std::uint64_t lostBytes = 0;
+    std::optional<StartLoss::Part> firstLoss = {};
+    std::string firstLossDir = {};
+    std::uint64_t rebuiltSegments = 0;
+    Text stray = {};                 // why a partition is set aside
+    bool belowHighWatermark = false; // acknowledged records are removed from the end of a log
+    /// Without root files nothing is known; these are the results of recovering the whole log.
+    std::uint64_t recordsAtRisk = 0;
+    Text possibleFailure = {};
 
     void add(const StartOutlook& other);
 };
 
-/// The start as far as it concerns the root files and the names of all directories; no partition is loaded.
-Result<StartPrediction> predictRoot(const std::shared_ptr<const Directory>& logDir, const CheckOptions& options,
-                                    const RunContext& context);
-/// The start as far as it concerns one partition dir. Nothing where its kind is not known, for lack of root files.
-Result<std::optional<StartPrediction>> predictPartition(const PartitionDir& partition, const CheckOptions& options,
-                                                        const RunContext& context);
-
-/// An unclean start walks logs, which a glance does not.
-bool needsPrediction(const std::vector<Finding>& findings, const PartitionDir& partition, const CheckOptions& options);
+/// Root files or the options say whether the last shutdown was clean.
+bool isStartKnown(const PartitionDir& partition, const CheckOptions& options);
+StartOutlook startOutlook(const StartPrediction& prediction);
+StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> highWatermark, bool known = true);
 
 /// Findings of root files.
 void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& prediction);
 
-/// Findings of one partition. Reads what a start would drop, to count what of it is whole.
-Result<StartOutlook> agreeOnPartition(std::vector<Finding>& findings, const PartitionDir& partition,
-                                      const StartPrediction& prediction, const RunContext& context);
+/// Findings of one partition.
+void agreeOnPartition(std::vector<Finding>& findings, const PredictedStart& predicted);
 
-/// The startup drops acknowledged records from the end of the log.
-bool truncatesBelow(const PartitionStart& start, std::optional<Offset> highWatermark);
+/// The startup changes the finding's file or segment.
+bool isTouched(const Finding& finding, const PredictedStart& predicted);
 
 } // namespace core

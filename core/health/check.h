@@ -25,12 +25,6 @@ struct CheckScanned {
 Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOptions& options,
                                     const RunContext& context, const FindingSink& sink);
 
-struct Verdict {
-    std::optional<Severity> severity; // nothing: no findings above information
-    Text sentence;                    // "2 findings lose data, 1 holds something up."
-};
-Verdict verdictOf(std::span<const Finding> findings);
-
 /// Worst first, then by segment, file and place: the order in which people read them.
 void sortFindings(std::vector<Finding>& findings);
 bool isListedBefore(const Finding& a, const Finding& b);

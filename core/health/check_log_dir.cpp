@@ -1,5 +1,7 @@
 #include "core/health/check_log_dir.h"
 
+#include <algorithm>
+
 #include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_settings.h"
 #include "core/payload/transaction_log.h"
@@ -27,6 +29,18 @@ void protectData(const LogDirFacts& facts, Finding& finding)
     }
 }
 
+/// A check reports only its first error, so the other unreadable files are taken from the listing.
+void listUnreadable(const std::string& dir, const std::vector<NamedFile>& files, Coverage& coverage)
+{
+    for (const NamedFile& file : files) {
+        if (!file.entry.readable && file.entry.size > 0 && parseFileName(file.entry.name).kind != FileKind::Foreign) {
+            coverage.unreadable.push_back(
+                sentence(CORE_TEXT("core", "%1 is not readable by this user."),
+                         {arg::path(dir.empty() ? file.entry.name : dir + '/' + file.entry.name)}));
+        }
+    }
+}
+
 class LogDirCheck {
 public:
     LogDirCheck(std::span<const LogDirToCheck> logDirs, const CheckOptions& options, const RunContext& context,
@@ -46,12 +60,19 @@ public:
 
     LogDirsChecked run()
     {
+        Coverage& coverage = checked_.coverage;
+        coverage = {.depth = options_.depth, .partitions = 0, .filtered = !options_.only.empty()};
         for (const LogDirToCheck& target : targets_) {
             Result<LogDirFacts> facts = factsOf(target.directory, target.onlyDirs, options_, context_);
             if (!facts) {
                 keep({}, facts.error());
             }
             logDirs_.push_back(facts ? std::move(facts).value() : unreadable(target));
+            const RootState& root = *logDirs_.back().root;
+            coverage.partitions += logDirs_.back().dirs.size();
+            coverage.rootFiles = coverage.rootFiles && root.known;
+            coverage.live = coverage.live || root.lock == LockState::Held;
+            listUnreadable({}, root.files, coverage);
         }
         checkRoots();
         if (events_.rootsChecked) {
@@ -117,46 +138,63 @@ private:
         }
     }
 
+    std::shared_ptr<StartCache> startsOf(std::size_t logDir) const
+    {
+        const LogDirToCheck& target = targets_[logDir];
+        return target.starts != nullptr ? target.starts : std::make_shared<StartCache>(target.directory);
+    }
+
     void agreeOnRoot(std::size_t logDir, std::vector<Finding>& findings)
     {
-        const Result<StartPrediction> prediction = predictRoot(logDirs_[logDir].directory, options_, context_);
+        const Result<StartPrediction> prediction = startsOf(logDir)->ofRoot(options_, context_);
         if (!prediction) {
             keep({}, prediction.error());
             return;
         }
         core::agreeOnRoot(findings, prediction.value());
-        if (events_.predicted) {
-            events_.predicted(logDir, nullptr, prediction.value());
-        }
-        StartOutlook outlook;
-        outlook.known = true;
-        outlook.clean = prediction.value().clean;
-        outlook.failure = prediction.value().failure;
-        checked_.outlook.add(outlook);
+        checked_.outlook.add(startOutlook(prediction.value()));
     }
 
-    void agreeOnPartition(std::size_t logDir, const PartitionDir& partition, std::vector<Finding>& findings)
+    bool needsPrediction(std::size_t logDir, const PartitionDir& partition, const std::vector<Finding>& findings) const
     {
-        if (!needsPrediction(findings, partition, options_)) {
-            return;
+        // Log recovery reads whole segments, which a glance must not, unless the caller needs the prediction anyway.
+        const bool mayRead = options_.depth != Depth::Glance || targets_[logDir].starts != nullptr;
+        if (!isStartKnown(partition, options_)) {
+            return mayRead && std::ranges::any_of(findings, isProblem);
         }
-        const Result<std::optional<StartPrediction>> prediction = predictPartition(partition, options_, context_);
-        if (!prediction) {
-            keep(partition.dir, prediction.error());
-            return;
-        }
-        if (prediction.value()) {
-            if (events_.predicted) {
-                events_.predicted(logDir, &partition, *prediction.value());
+        const bool clean = options_.cleanStart.value_or(partition.root->cleanMarker);
+        return (partition.name || !partition.root->known) &&
+               (mayRead || (clean && !std::ranges::all_of(findings, &Finding::harmless)));
+    }
+
+    PartitionChecked summarize(std::size_t logDir, const PartitionDir& partition, std::optional<Error> error,
+                               std::vector<Finding>& findings)
+    {
+        PartitionChecked one;
+        one.coverage = {.depth = options_.depth, .rootFiles = partition.root->known};
+        if (!error && needsPrediction(logDir, partition, findings)) {
+            const bool known = isStartKnown(partition, options_);
+            if (const Result<StartHandle> start = startsOf(logDir)->ofPartition(partition, options_, context_)) {
+                one.outlook = startOutlook(*start.value(), partition.highWatermark, known);
+                one.start = known ? start.value() : nullptr;
+            } else {
+                error = start.error();
             }
-            const Result<StartOutlook> outlook =
-                core::agreeOnPartition(findings, partition, *prediction.value(), context_);
-            if (!outlook) {
-                keep(partition.dir, outlook.error());
-                return;
-            }
-            checked_.outlook.add(outlook.value());
         }
+        if (one.start != nullptr) {
+            agreeOnPartition(findings, *one.start);
+        }
+        listUnreadable(partition.dir, partition.files, one.coverage);
+        if (error) {
+            tellError(partition.dir, *error);
+            if (one.coverage.unreadable.empty() || error->code == Errc::Cancelled) {
+                one.coverage.addUnreadable(*error);
+            }
+        }
+        checked_.outlook.add(one.outlook);
+        checked_.coverage.progress = std::max(checked_.coverage.progress, one.coverage.progress);
+        std::ranges::copy(one.coverage.unreadable, std::back_inserter(checked_.coverage.unreadable));
+        return one;
     }
 
     void checkDir(std::size_t logDir, const std::string& dir)
@@ -182,21 +220,22 @@ private:
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         });
-        if (!scanned) {
-            keep(dir, scanned.error());
-        } else {
+        if (scanned) {
             checked_.scanned.bytes += scanned.value().bytes;
             checked_.scanned.batches += scanned.value().batches;
             checked_.scanned.records += scanned.value().records;
         }
-        if (scanned) { // an unreadable file is no ground to predict from
-            agreeOnPartition(logDir, partition.value(), findings);
-        }
+        const PartitionChecked one =
+            summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
         for (Finding& finding : findings) {
             tell(logDir, std::move(finding));
         }
+        if (events_.summary) {
+            events_.summary(partition.value(), one);
+        }
         if (events_.checked && !events_.checked(logDir, partition.value())) {
             ended_ = true;
+            checked_.coverage.progress = Coverage::Progress::Stopped;
         }
     }
 
@@ -218,6 +257,12 @@ private:
     }
 
     void keep(const std::string& dir, const Error& error)
+    {
+        checked_.coverage.addUnreadable(error);
+        tellError(dir, error);
+    }
+
+    void tellError(const std::string& dir, const Error& error)
     {
         if (events_.failed) {
             events_.failed(dir, error);

@@ -10,8 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "core/health/broker_agreement.h"
-#include "core/health/check.h"
+#include "core/health/verdict.h"
 #include "core/io/directory.h"
 #include "core/start/start.h"
 
@@ -22,6 +21,15 @@ struct LogDirToCheck {
     std::shared_ptr<const Directory> directory;
     /// These partition dirs alone are checked, and the root files with them; nothing: all.
     std::optional<std::vector<std::string>> onlyDirs = {};
+    /// Shares the predictions with other users of this log dir; null: each is dropped after use.
+    std::shared_ptr<StartCache> starts = {};
+};
+
+/// What a verdict on one partition needs besides its findings.
+struct PartitionChecked {
+    StartHandle start; // that the findings agree with; null if there is none
+    StartOutlook outlook;
+    Coverage coverage;
 };
 
 struct LogDirEvents {
@@ -32,8 +40,8 @@ struct LogDirEvents {
     std::function<void(std::size_t logDir, const Finding&)> early = {};
     /// The root files and what only shows across directories are checked: partitions come next.
     std::function<void()> rootsChecked = {};
-    /// The start as it was predicted: of the root files, where `partition` is null, or of a partition.
-    std::function<void(std::size_t logDir, const PartitionDir* partition, const StartPrediction&)> predicted = {};
+    /// Comes before `checked`.
+    std::function<void(const PartitionDir&, const PartitionChecked&)> summary = {};
     /// Something of this partition dir could not be read, or of the root where `dir` is empty; the rest goes on.
     std::function<void(const std::string& dir, const Error&)> failed = {};
     /// A partition was checked as far as it could be read, and its findings are known. False: enough.
@@ -43,6 +51,7 @@ struct LogDirEvents {
 struct LogDirsChecked {
     CheckScanned scanned;
     StartOutlook outlook; // what the next starts of the log dirs do
+    Coverage coverage;
     /// Cancelled, or the first that could not be read; everything else was checked all the same.
     std::optional<Error> error = {};
 };

@@ -1,77 +1,330 @@
+#include "core/health/verdict.h"
+
 #include <algorithm>
 #include <array>
 #include <tuple>
-
-#include "core/health/check.h"
 
 namespace core {
 
 namespace {
 
-/// One sentence a class: alone, and with less grave findings beside it.
-struct VerdictWords {
-    Sentence alone;
-    Sentence withOthers; // %1: how many less severe ones
+struct AdviceRow {
+    Advice advice;
+    const char* name;
+    Sentence headline;
+    const char* explanation = "";
 };
 
-VerdictWords wordsOf(Severity severity)
+constexpr auto kAdviceRows = std::to_array<AdviceRow>({
+    {Advice::FetchFirst,
+     "fetch-from-replica",
+     {CORE_TEXT("core", "Fetch from a replica first")},
+     CORE_TEXT("core", "Acknowledged records are missing or corrupt here. If another replica has them, do not let this "
+                       "one become leader until it has caught up.")},
+    {Advice::LookOnly, "do-not-modify", {CORE_TEXT("core", "Broker is running: do not modify files")}},
+    {Advice::RepairFirst, "repair", {CORE_TEXT("core", "Repair before the broker starts")}},
+    {Advice::Rebuild,
+     "rebuild",
+     {CORE_TEXT_N("core", "Rebuild %n index files, no loss"), "Rebuild %n index file, no loss"}},
+    {Advice::LetTheBroker, "start-broker", {CORE_TEXT("core", "Let startup repair it")}},
+    {Advice::Review,
+     "review",
+     {CORE_TEXT("core", "Review the findings")},
+     CORE_TEXT("core", "Changing these files does not fix the problem.")},
+    {Advice::NothingUrgent, "not-urgent", {CORE_TEXT("core", "Nothing urgent")}},
+    {Advice::NothingToDo, "none", {CORE_TEXT("core", "Nothing to do")}},
+    {Advice::CheckAgain, "check-again", {CORE_TEXT("core", "Run a complete check")}},
+    {Advice::OpenAnother, "open-another", {CORE_TEXT("core", "Open a log dir or a partition")}},
+    {Advice::Wait, "wait", {CORE_TEXT("core", "Wait for the check to finish")}},
+});
+
+std::vector<Text> notCheckedOf(const Coverage& coverage)
 {
-    switch (severity) {
-    case Severity::Fatal:
-        return {{CORE_TEXT_N("core", "%n findings keep the broker from starting."),
-                 "%n finding keeps the broker from starting."},
-                {CORE_TEXT_N("core", "%n findings keep the broker from starting; less severe: %1."),
-                 "%n finding keeps the broker from starting; less severe: %1."}};
-    case Severity::Offline:
-        return {{CORE_TEXT_N("core", "%n findings take the log dir offline."), "%n finding takes the log dir offline."},
-                {CORE_TEXT_N("core", "%n findings take the log dir offline; less severe: %1."),
-                 "%n finding takes the log dir offline; less severe: %1."}};
-    case Severity::Loss:
-        return {{CORE_TEXT_N("core", "%n findings lose data."), "%n finding loses data."},
-                {CORE_TEXT_N("core", "%n findings lose data; less severe: %1."),
-                 "%n finding loses data; less severe: %1."}};
-    case Severity::Wrong:
-        return {{CORE_TEXT_N("core", "%n findings give wrong answers."), "%n finding gives wrong answers."},
-                {CORE_TEXT_N("core", "%n findings give wrong answers; less severe: %1."),
-                 "%n finding gives wrong answers; less severe: %1."}};
-    case Severity::Degraded:
-    case Severity::Info:
-        break;
+    std::vector<Text> gaps = coverage.unreadable;
+    const auto add = [&gaps](bool applies, const char* text) {
+        if (applies) {
+            gaps.push_back(sentence(text));
+        }
+    };
+    const bool done = coverage.progress == Coverage::Progress::Done;
+    add(coverage.progress == Coverage::Progress::Reading, CORE_TEXT("core", "The files are still being read."));
+    add(coverage.progress == Coverage::Progress::Stopped, CORE_TEXT("core", "The check did not finish."));
+    if (coverage.partitions == 0) {
+        add(done && gaps.empty(), CORE_TEXT("core", "There is no partition directory to check."));
+        return gaps;
     }
-    return {{CORE_TEXT_N("core", "%n findings hold something up."), "%n finding holds something up."}, {}};
+    add(coverage.filtered, CORE_TEXT("core", "Only the selected checks or files are covered."));
+    add(coverage.depth == Depth::Glance,
+        CORE_TEXT("core", "Batches were not read, only file names, sizes and the ends of files."));
+    add(done && coverage.depth == Depth::Walk,
+        CORE_TEXT("core", "Records were not decoded, only batch headers and checksums were read."));
+    add(!coverage.rootFiles,
+        CORE_TEXT(
+            "core",
+            "The root files of the log dir are not here: checkpoints and the clean shutdown file were not checked."));
+    return gaps;
+}
+
+const char* titleWithoutFindings(const Coverage& coverage)
+{
+    if (coverage.progress == Coverage::Progress::Reading) {
+        return CORE_TEXT("core", "No problems found so far");
+    }
+    if (coverage.progress == Coverage::Progress::Stopped || !coverage.unreadable.empty()) {
+        return CORE_TEXT("core", "Not fully checked");
+    }
+    if (coverage.partitions == 0) {
+        return CORE_TEXT("core", "No Kafka partitions here");
+    }
+    return coverage.isComplete() ? CORE_TEXT("core", "No problems found")
+                                 : CORE_TEXT("core", "No problems found in a partial check");
+}
+
+Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, const Coverage& coverage)
+{
+    std::vector<const Finding*> problems;
+    for (const Finding& finding : findings) {
+        if (isProblem(finding)) {
+            problems.push_back(&finding);
+        }
+    }
+    // Among equally severe findings, one in a partition is the cause and one in a root file its symptom.
+    std::ranges::stable_sort(problems, [](const Finding* a, const Finding* b) {
+        return a->severity == b->severity && a->dir.empty() != b->dir.empty() ? b->dir.empty() : isListedBefore(*a, *b);
+    });
+    Problem problem;
+    problem.informational = std::ssize(findings) - std::ssize(problems);
+    if (!problems.empty()) {
+        const Finding& worst = *problems.front();
+        const CheckInfo* const info = findCheck(worst.id);
+        problem.rating = ratingOf(worst.severity);
+        problem.severity = worst.severity;
+        problem.title = info != nullptr ? sentence(info->title) : worst.sentence;
+        problem.id = worst.id;
+        problem.dir = coverage.partitions > 1 ? (worst.dir.empty() ? worst.lineOf : worst.dir) : std::string();
+        problem.rootFile = worst.dir.empty() ? worst.file : std::string();
+        problem.segment = worst.segment;
+        problem.more = std::ssize(problems) - 1;
+        problem.provisional = coverage.progress == Coverage::Progress::Reading;
+        problem.details = {worst.sentence};
+        if (!verdict.complete && !problem.provisional) {
+            problem.details.push_back(verdict.notChecked.front());
+        } else if (problem.more > 0) {
+            problem.details.push_back(problems[1]->sentence);
+        }
+    } else if (verdict.startup.rating < Rating::Healthy) {
+        problem.rating = verdict.startup.rating;
+        problem.title = sentence(problem.rating == Rating::Blocked ? CORE_TEXT("core", "Startup failure")
+                                                                   : CORE_TEXT("core", "Data loss at startup"));
+        problem.details = verdict.startup.details;
+    } else {
+        problem.rating = verdict.complete ? Rating::Healthy : Rating::Unknown;
+        problem.title = sentence(titleWithoutFindings(coverage));
+        problem.details = verdict.notChecked;
+        problem.details.resize(std::min<std::size_t>(problem.details.size(), 2));
+    }
+    return problem;
+}
+
+/// What the fixes of all problems add up to. Serious: wrong results or worse.
+struct NeededFixes {
+    std::set<std::string> indexFiles;
+    bool any = false;
+    bool plannable = false;
+    bool beyondIndexes = false;  // a serious problem needs another repair than a rebuild
+    bool urgent = false;         // data is lost or the broker fails unless it is fixed before startup
+    bool seriousRemains = false; // and has a fix other than a rebuild
+    bool unfixable = false;
+    bool indexRemains = false;
+    bool startupRepairs = false; // a serious problem
+
+    void add(const Finding& finding)
+    {
+        const RepairVerb verb = finding.repair.verb;
+        const bool rebuild = verb == RepairVerb::RebuildIndexes && finding.repair.automatic;
+        const bool hasFix = verb != RepairVerb::None;
+        const bool hasPlan = hasFix && verb != RepairVerb::Propose;
+        const bool serious = finding.severity <= Severity::Wrong;
+        any = true;
+        plannable |= hasPlan;
+        beyondIndexes |= serious && hasPlan && !rebuild;
+        if (rebuild) {
+            indexFiles.insert(finding.dir + '/' + finding.file);
+        }
+        if (finding.effect == BrokerEffect::Repairs) {
+            startupRepairs |= serious && (!rebuild || finding.severity == Severity::Loss);
+            return;
+        }
+        urgent |= hasFix && finding.severity <= Severity::Loss;
+        seriousRemains |= serious && hasFix && !rebuild;
+        unfixable |= serious && !hasFix;
+        indexRemains |= rebuild;
+    }
+};
+
+Advice localAdvice(const NeededFixes& fixes, const NextStartup& startup, const StartOutlook& outlook,
+                   const Coverage& coverage)
+{
+    const bool avoidableLoss = outlook.intactRecords > 0 || outlook.recordsAtRisk > 0;
+    const bool leftToStartup = fixes.startupRepairs || outlook.lostBytes > 0;
+    const std::initializer_list<std::pair<bool, Advice>> rules = {
+        {coverage.live, Advice::LookOnly},
+        {startup.rating == Rating::Blocked || avoidableLoss || fixes.urgent, Advice::RepairFirst},
+        {coverage.progress == Coverage::Progress::Reading, Advice::Wait},
+        {coverage.progress == Coverage::Progress::Stopped || !coverage.unreadable.empty(), Advice::CheckAgain},
+        {coverage.partitions == 0, Advice::OpenAnother},
+        {fixes.seriousRemains, Advice::RepairFirst},
+        {fixes.indexRemains || (!fixes.indexFiles.empty() && !leftToStartup), Advice::Rebuild},
+        {fixes.unfixable || !outlook.stray.empty(), Advice::Review},
+        {!coverage.isComplete(), Advice::CheckAgain},
+        {leftToStartup, outlook.known ? Advice::LetTheBroker : Advice::RepairFirst},
+        {fixes.any, Advice::NothingUrgent},
+    };
+    for (const auto& [applies, advice] : rules) {
+        if (applies) {
+            return advice;
+        }
+    }
+    return Advice::NothingToDo;
+}
+
+Recommendation recommend(std::span<const Finding> findings, const NextStartup& startup, const StartOutlook& outlook,
+                         const Coverage& coverage)
+{
+    NeededFixes fixes;
+    for (const Finding& finding : findings) {
+        if (isProblem(finding)) {
+            fixes.add(finding);
+        }
+    }
+    Recommendation action;
+    const Advice local = localAdvice(fixes, startup, outlook, coverage);
+    action.withoutReplica = local;
+    action.advice = mustFetchFirst(findings, outlook.belowHighWatermark) ? Advice::FetchFirst : local;
+    action.repairable = !coverage.live && coverage.progress != Coverage::Progress::Reading &&
+                        (fixes.plannable || outlook.lostBytes > 0 || outlook.recordsAtRisk > 0);
+    if (action.repairable && (local == Advice::Rebuild || (local == Advice::RepairFirst && !fixes.beyondIndexes))) {
+        action.filesToRebuild = std::ssize(fixes.indexFiles);
+    }
+    const AdviceRow& row = *std::ranges::find(kAdviceRows, action.advice, &AdviceRow::advice);
+    action.name = row.name;
+    action.headline = {row.headline};
+    action.explanation = sentence(row.explanation);
+    if (action.advice == Advice::Rebuild) {
+        action.headline.count = action.filesToRebuild;
+    }
+    return action;
 }
 
 } // namespace
 
-Verdict verdictOf(std::span<const Finding> findings)
+void Coverage::addUnreadable(const Error& error)
 {
-    std::array<std::int64_t, 6> counts{};
+    if (error.code == Errc::Cancelled) {
+        progress = Progress::Stopped;
+    } else {
+        unreadable.push_back(sentence(CORE_TEXT("core", "Read error: %1."), {arg::words(error.detail)}));
+    }
+}
+
+bool Coverage::isComplete() const
+{
+    return progress == Progress::Done && depth != Depth::Glance && partitions > 0 && !filtered && unreadable.empty();
+}
+
+bool isProblem(const Finding& finding)
+{
+    return !finding.harmless && finding.severity != Severity::Info;
+}
+
+Rating ratingOf(Severity severity)
+{
+    constexpr std::array kRatings{Rating::Blocked, Rating::Blocked,  Rating::Loss,
+                                  Rating::Wrong,   Rating::Degraded, Rating::Healthy};
+    return kRatings.at(static_cast<std::size_t>(severity));
+}
+
+bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark)
+{
+    return truncatesBelowHighWatermark || std::ranges::any_of(findings, [](const Finding& finding) {
+               const std::string& id = finding.id;
+               return finding.severity == Severity::Loss && !finding.harmless &&
+                      (id == "ck-hw-beyond-leo" || id == "seg-missing" || id == "seg-gap" || id == "batch-offset-gap" ||
+                       id == "kraft-log-behind-hw");
+           });
+}
+
+Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage)
+{
+    Verdict verdict;
+    verdict.complete = coverage.isComplete();
+    verdict.notChecked = notCheckedOf(coverage);
     for (const Finding& finding : findings) {
-        ++counts.at(static_cast<std::size_t>(finding.severity));
-    }
-    const auto info = static_cast<std::size_t>(Severity::Info);
-    const auto worst =
-        static_cast<std::size_t>(std::ranges::find_if(counts, [](auto n) { return n > 0; }) - counts.begin());
-    if (worst >= info) {
-        if (findings.empty()) {
-            return {{}, {{CORE_TEXT("core", "No findings.")}, {}, {}}};
+        if (finding.id == "batch-over-read-limit") {
+            verdict.notChecked.push_back(finding.sentence);
         }
-        return {{},
-                {{CORE_TEXT_N("core", "Nothing is wrong; %n states worth knowing are listed."),
-                  "Nothing is wrong; %n state worth knowing is listed."},
-                 {},
-                 counts.at(info)}};
     }
-    std::int64_t others = 0;
-    for (std::size_t i = worst + 1; i < info; ++i) {
-        others += counts.at(i);
+    verdict.startup = nextStartupOf(findings, outlook, coverage);
+    verdict.problem = problemOf(findings, verdict, coverage);
+    verdict.action = recommend(findings, verdict.startup, outlook, coverage);
+    return verdict;
+}
+
+std::string inEnglish(const Text& text)
+{
+    return english(text);
+}
+
+Text headlineOf(const Problem& problem, const Translate& translate)
+{
+    Text text = problem.title;
+    const auto soFar = [&] { return arg::words(translate(text)); };
+    if (problem.segment) {
+        text = sentence(problem.dir.empty() ? CORE_TEXT("core", "%1 in segment %2")
+                                            : CORE_TEXT("core", "%1 in segment %2 of %3"),
+                        {soFar(), arg::offset(problem.segment->value), arg::path(problem.dir)});
+    } else if (!problem.dir.empty() || !problem.rootFile.empty()) {
+        text = sentence(CORE_TEXT("core", "%1 (%2)"),
+                        {soFar(), arg::path(problem.dir.empty() ? problem.rootFile : problem.dir)});
     }
-    const auto severity = static_cast<Severity>(worst);
-    const VerdictWords words = wordsOf(severity);
-    if (others == 0) {
-        return {severity, {words.alone, {}, counts.at(worst)}};
+    if (problem.more > 0) {
+        text = {{CORE_TEXT_N("core", "%1, and %n more findings"), "%1, and %n more finding"}, {soFar()}, problem.more};
     }
-    return {severity, {words.withOthers, {arg::count(others)}, counts.at(worst)}};
+    return problem.provisional ? sentence(CORE_TEXT("core", "So far: %1"), {soFar()}) : text;
+}
+
+Text sentenceOf(const Problem& problem, const Translate& translate)
+{
+    const TextArg headline = arg::words(translate(headlineOf(problem, translate)));
+    if (!problem.severity && problem.informational > 0) {
+        return {{CORE_TEXT_N("core", "%1 (%n informational findings)."), "%1 (%n informational finding)."},
+                {headline},
+                problem.informational};
+    }
+    return sentence(CORE_TEXT("core", "%1."), {headline});
+}
+
+Text sentenceOf(const Recommendation& action, const Translate& translate)
+{
+    const TextArg headline = arg::words(translate(action.headline));
+    return action.explanation.empty()
+               ? sentence(CORE_TEXT("core", "%1."), {headline})
+               : sentence(CORE_TEXT("core", "%1. %2"), {headline, arg::words(translate(action.explanation))});
+}
+
+std::vector<Text> verdictSentences(const Verdict& verdict, const Translate& translate)
+{
+    const NextStartup& startup = verdict.startup;
+    std::vector<Text> sentences{startup.sentence};
+    if (startup.rating == Rating::Blocked) {
+        if (startup.reason.empty()) {
+            sentences = {sentence(CORE_TEXT("core", "%1."), {arg::words(translate(startup.headline))})};
+        }
+        sentences.insert(sentences.end(), startup.details.begin(), startup.details.end());
+    }
+    sentences.insert(sentences.end(),
+                     {startup.lossSentence, startup.consumersSentence, sentenceOf(verdict.action, translate)});
+    return sentences;
 }
 
 bool isListedBefore(const Finding& a, const Finding& b)

@@ -1,9 +1,7 @@
 #pragma once
-// The verdict on top of all findings, in three answers: does the broker start, is data lost, does anything lie to
-// readers. The first two come from the predicted starts, where there are any.
+// The verdict on an opened path: the problem, the next startup, the recommended action and what was not checked.
+// The command line, the window and the reports only render it.
 
-#include <cstdint>
-#include <optional>
 #include <span>
 
 #include "core/health/broker_agreement.h"
@@ -11,31 +9,114 @@
 
 namespace core {
 
-struct ThreeAnswers {
-    enum class Start : std::uint8_t { Unknown, Clean, Unclean, DirOffline, WillNotStart };
-    Start start = Start::Unknown;
-    Text startSentence;
-    Text startReason; // why not; empty when it does
+/// How much of the data the findings cover.
+struct Coverage {
+    enum class Progress : std::uint8_t { Done, Reading, Stopped };
+    Progress progress = Progress::Done;
+    Depth depth = Depth::Decode;
+    std::size_t partitions = 1;
+    bool rootFiles = true;
+    bool filtered = false; // only some checks or files were asked for
+    bool live = false;     // a running broker holds the log dir
+    std::vector<Text> unreadable = {};
 
-    std::uint64_t lostOffsets = 0;   // at most so many records go at the next start
-    std::uint64_t intactRecords = 0; // of them, whole on disk
-    Text lossSentence;
-
-    std::uint64_t misleading = 0; // findings that give readers wrong answers
-    Text readersSentence;
-
-    bool fetchFirst = false; // see mustFetchFirst()
+    void addUnreadable(const Error& error);
+    /// Every batch was read and its checksum verified.
+    bool isComplete() const;
 };
 
-inline constexpr const char* kFetchFirstAdvice =
-    CORE_TEXT("core", "Fetch from a replica first, if there is one: acknowledged records are missing or corrupt here. "
-                      "Do not let this replica become leader until then.");
+/// Worst first. Healthy requires that everything was read and no problem is left.
+enum class Rating : std::uint8_t { Blocked, Loss, Wrong, Degraded, Healthy, Unknown };
+
+struct Problem {
+    Rating rating = Rating::Unknown;
+    std::optional<Severity> severity = {}; // of the worst finding; nothing if all are informational
+    Text title = {};                       // its catalogue title, or the overall state if there is no such finding
+    std::string id = {};
+    std::string dir = {}; // only if several partitions were checked
+    std::string rootFile = {};
+    std::optional<Offset> segment = {};
+    std::int64_t more = 0; // other problems
+    std::int64_t informational = 0;
+    bool provisional = false;       // still reading
+    std::vector<Text> details = {}; // at most two
+    friend bool operator==(const Problem&, const Problem&) = default;
+};
+
+struct NextStartup {
+    enum class Outcome : std::uint8_t { Unknown, Clean, Unclean, DirOffline, WillNotStart };
+    Outcome outcome = Outcome::Unknown;
+    Rating rating = Rating::Unknown;
+    Text headline = {};             // "Starts, then loses 34 records"
+    Text brief = {};                // for a table cell: "loses 34"
+    std::vector<Text> details = {}; // at most two, to follow the headline
+    Text sentence = {};
+    Text reason = {};           // why it fails
+    std::int64_t remaining = 0; // problems that startup does not repair
+
+    std::uint64_t lostRecords = 0;
+    std::uint64_t intactRecords = 0;
+    std::uint64_t lostOffsets = 0;
+    Text lossSentence = {};
+
+    std::uint64_t misleading = 0; // findings that give consumers wrong results after startup
+    Text consumersSentence = {};
+};
+
+enum class Advice : std::uint8_t {
+    FetchFirst,
+    LookOnly,
+    RepairFirst,
+    Rebuild,
+    LetTheBroker,
+    Review,
+    NothingUrgent,
+    NothingToDo,
+    CheckAgain,
+    OpenAnother,
+    Wait
+};
+
+struct Recommendation {
+    Advice advice = Advice::Wait;
+    Advice withoutReplica = Advice::Wait; // differs only from FetchFirst
+    const char* name = "";                // in JSON
+    Text headline = {};
+    Text explanation = {};           // may be empty
+    std::int64_t filesToRebuild = 0; // above 0: rebuilding these indexes is the next step
+    bool repairable = false;         // a repair can be planned now
+};
+
+struct Verdict {
+    Problem problem;
+    NextStartup startup;
+    Recommendation action;
+    std::vector<Text> notChecked;
+    bool complete = false; // Coverage::isComplete()
+};
+
+/// Worse than information.
+bool isProblem(const Finding& finding);
+Rating ratingOf(Severity severity);
 
 /// Acknowledged records are missing, or will be after the next startup. No local repair brings them back, so fetching
 /// them from another replica takes precedence over all other advice.
 bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark);
 
-/// `outlook`: what agreeing with predicted starts has told.
-ThreeAnswers answersOf(std::span<const Finding> findings, const StartOutlook& outlook);
+/// The findings may be in any order.
+Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook = {}, const Coverage& coverage = {});
+NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage);
+/// For another Kafka version or kind of shutdown than the findings were checked with.
+NextStartup whatIfStartup(std::span<const Finding> findings, const PredictedStart& start,
+                          std::optional<Offset> highWatermark, const Coverage& coverage);
+
+using Translate = std::function<std::string(const Text&)>;
+std::string inEnglish(const Text& text);
+/// "Corrupt offset index in segment 1700, and 1 more finding", without a full stop.
+Text headlineOf(const Problem& problem, const Translate& translate = inEnglish);
+Text sentenceOf(const Problem& problem, const Translate& translate = inEnglish);
+Text sentenceOf(const Recommendation& action, const Translate& translate = inEnglish);
+/// The next startup and the recommended action as running text.
+std::vector<Text> verdictSentences(const Verdict& verdict, const Translate& translate = inEnglish);
 
 } // namespace core

@@ -35,9 +35,10 @@ EndMarker readEndMarker(BatchDecoder& decoder, Bytes log, const BatchHeader& hea
     }
     if (*type != static_cast<std::int16_t>(ControlType::Abort) &&
         *type != static_cast<std::int16_t>(ControlType::Commit)) {
-        abortStart({{CORE_TEXT("core", "The control record at offset %1 stands for an end marker, but has type %2.")},
-                    {arg::offset(header.baseOffset.value), arg::number(*type)}},
-                   "4");
+        abortStart(
+            {{CORE_TEXT("core", "The control record at offset %1 should be a transaction marker, but has type %2.")},
+             {arg::offset(header.baseOffset.value), arg::number(*type)}},
+            "4");
     }
     if (!marker) {
         throw InvalidControlRecord{header};

@@ -100,6 +100,8 @@ struct StartFailure {
     Effect effect = Effect::AbortStart;
     Text reason = {};
     std::string section = {};
+    std::string file = {}; // name in the partition dir or in the root; empty if no single file is at fault
+    std::optional<Offset> segment = {};
 };
 
 struct PartitionStart {
@@ -124,6 +126,7 @@ struct PartitionStart {
     };
     std::optional<Result> result; // nothing when it could not be loaded
     std::vector<LostRange> lost;
+    Offset checkpointedRecoveryPoint = {};
 };
 
 struct StartPrediction {

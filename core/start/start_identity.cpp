@@ -14,7 +14,7 @@ constexpr const char* kIdentitySection = "2.2";
 
 StartFailure stops(Text reason)
 {
-    return {StartFailure::Effect::AbortStart, std::move(reason), kIdentitySection};
+    return {StartFailure::Effect::AbortStart, std::move(reason), kIdentitySection, kMetaPropertiesFile};
 }
 
 void readFile(const Directory& logDir, const Release& release, StartIdentity& identity)
@@ -124,7 +124,8 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
     if (own.file == File::Unreadable) {
         return StartFailure{StartFailure::Effect::DirOffline,
                             {{CORE_TEXT("core", "meta.properties cannot be read.")}},
-                            kIdentitySection};
+                            kIdentitySection,
+                            kMetaPropertiesFile};
     }
     return std::nullopt;
 }

@@ -13,9 +13,9 @@ namespace core {
 
 namespace {
 
-[[noreturn]] void dirOffline(Text reason, const char* section)
+[[noreturn]] void dirOffline(Text reason, const char* section, const std::string& file)
 {
-    throw BrokerFailure{{StartFailure::Effect::DirOffline, std::move(reason), section}};
+    throw BrokerFailure{{StartFailure::Effect::DirOffline, std::move(reason), section, file}};
 }
 
 } // namespace
@@ -25,7 +25,7 @@ Offset numberOf(const std::string& file, const char* section)
     const std::optional<std::int64_t> number = parseJavaInteger<std::int64_t>(file.substr(0, file.find('.')));
     if (!number || file.find('.') == std::string::npos) {
         abortStart({{CORE_TEXT("core", "The name %1 does not begin with a number.")}, {arg::name(escapeName(file))}},
-                   section);
+                   section, file);
     }
     return {*number};
 }
@@ -131,15 +131,15 @@ void PartitionLoad::readLeaderEpochs()
                           {arg::number(checkpoint.fault->line)}};
         const bool leaks = checkpoint.fault->numberFormat && rules_.numberFormatLeaks;
         if (leaks || rules_.epochFaultStopsStart) {
-            abortStart(reason, "2.5");
+            abortStart(reason, "2.5", kLeaderEpochFile);
         }
-        dirOffline(reason, "2.5");
+        dirOffline(reason, "2.5", kLeaderEpochFile);
     }
     for (const EpochEntry& entry : checkpoint.entries) {
         if (entry.epoch < 0 || entry.startOffset < Offset{0}) {
             abortStart({{CORE_TEXT("core", "leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.")},
                         {arg::number(entry.epoch), arg::offset(entry.startOffset.value)}},
-                       "3.0");
+                       "3.0", kLeaderEpochFile);
         }
         epochs_.assign(entry.epoch, entry.startOffset);
     }
@@ -157,9 +157,9 @@ void PartitionLoad::writeEpochs(const Note& note)
         model_.replace(kLeaderEpochFile, writeLeaderEpochCheckpoint(epochs_.entries()), note);
     } catch (const BrokerIo& io) {
         if (rules_.epochFaultStopsStart) {
-            abortStart(io.reason, io.section);
+            abortStart(io.reason, io.section, io.file);
         }
-        dirOffline(io.reason, io.section);
+        dirOffline(io.reason, io.section, io.file);
     }
 }
 
@@ -295,7 +295,7 @@ void PartitionLoad::growActiveIndexes()
             abortStart({{CORE_TEXT("core", "%1 has %2 bytes of entries, more than segment.index.bytes allows, %3.")},
                         {arg::name(file), arg::count(static_cast<std::int64_t>(entries * entryBytes)),
                          arg::count(static_cast<std::int64_t>(maxBytes))}},
-                       "3.6");
+                       "3.6", file);
         }
     };
     const Settings& settings = model_.settings();
@@ -342,9 +342,9 @@ void PartitionLoad::checkTopicId() const
     const Text reason{{CORE_TEXT("core", "Line %1 of partition.metadata is missing or malformed.")},
                       {arg::number(metadata.fault->line)}};
     if (metadata.fault->missingLine || metadata.fault->badId) {
-        abortStart(reason, "3.10");
+        abortStart(reason, "3.10", kPartitionMetadataFile);
     }
-    dirOffline(reason, "3.10");
+    dirOffline(reason, "3.10", kPartitionMetadataFile);
 }
 
 } // namespace core

@@ -118,9 +118,8 @@ private:
     std::optional<Offset> recoveryPoint() const
     {
         for (const StartAction& action : partition_.actions) {
-            if (action.op == StartOp::RebuildIndexes && hasReason(action, kUnflushedReason) &&
-                action.reason.args.size() > 1) {
-                return Offset{action.reason.args[1].number};
+            if (action.op == StartOp::RebuildIndexes && hasReason(action, kUnflushedReason)) {
+                return partition_.checkpointedRecoveryPoint;
             }
         }
         return partition_.result ? std::optional(partition_.result->recoveryPoint) : std::nullopt;

@@ -120,11 +120,13 @@ private:
         if (!overlay_->hasRootFiles()) {
             return;
         }
-        const auto io = [&](Text reason) { fail(failureOf({std::move(reason), "2.2"}, rules_)); };
+        const auto io = [&](Text reason, const char* file = "") {
+            fail(failureOf({std::move(reason), "2.2", file}, rules_));
+        };
         if (!mayUseRoot(Access::Read | Access::Search)) {
             io({{CORE_TEXT("core", "The broker may not read the log dir.")}});
         } else if (!mayUse(kLockFile, Access::Write)) {
-            io({{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(kLockFile)}});
+            io({{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(kLockFile)}}, kLockFile);
         } else if (!mayUseRoot(Access::Write)) {
             std::vector<const char*> made = {kLockFile, kRecoveryPointFile};
             if (rules_.producerStates) {
@@ -132,10 +134,12 @@ private:
             }
             const auto missing = std::ranges::find_if(made, [&](const char* file) { return !exists(file); });
             if (missing != made.end()) {
-                io({{CORE_TEXT("core", "The broker may not make %1 in the log dir.")}, {arg::name(*missing)}});
+                io({{CORE_TEXT("core", "The broker may not make %1 in the log dir.")}, {arg::name(*missing)}},
+                   *missing);
             } else if (exists(kCleanShutdownFile)) {
                 io({{CORE_TEXT("core", "The broker may not remove %1 from the log dir.")},
-                    {arg::name(kCleanShutdownFile)}});
+                    {arg::name(kCleanShutdownFile)}},
+                   kCleanShutdownFile);
             }
         }
     }
@@ -185,7 +189,8 @@ private:
             return {};
         }
         if (!mayUse(name, Access::Read)) {
-            fail(failureOf({{{CORE_TEXT("core", "The broker may not read %1.")}, {arg::name(name)}}, "2.5"}, rules_));
+            fail(failureOf({{{CORE_TEXT("core", "The broker may not read %1.")}, {arg::name(name)}}, "2.5", name},
+                           rules_));
             return {};
         }
         const FileContent content = orThrow(overlay_->open(name));
@@ -196,7 +201,8 @@ private:
                 fail({StartFailure::Effect::DirOffline,
                       {{CORE_TEXT("core", "Line %1 of %2 is malformed.")},
                        {arg::number(checkpoint.fault->line), arg::name(name)}},
-                      "2.5"});
+                      "2.5",
+                      name});
             }
             return {};
         }
@@ -235,9 +241,10 @@ private:
             }
             if (!name) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "%1 is no name of a partition dir, and a broker loads every directory.")},
+                      {{CORE_TEXT("core", "%1 is not a valid partition directory name (expected TOPIC-PARTITION).")},
                        {arg::name(escapeName(entry.name))}},
-                      "2.3"});
+                      "2.3",
+                      entry.name});
                 continue;
             }
             const bool counted = name->state == PartitionDirState::Live || name->state == PartitionDirState::Future;
@@ -247,7 +254,8 @@ private:
                 fail({StartFailure::Effect::AbortStart,
                       {{CORE_TEXT("core", "Two directories hold partition %1 of topic %2.")},
                        {arg::number(name->partition), arg::name(name->topic)}},
-                      "2.2"});
+                      "2.2",
+                      entry.name});
                 continue;
             }
             if (wanted) {
@@ -316,7 +324,8 @@ private:
             const auto lineOf = [&](const OffsetCheckpoint& checkpoint) {
                 return metadataLog ? std::nullopt : checkpoint.find(name.topic, name.partition);
             };
-            PartitionLoad loading(model, role, lineOf(recoveryPoints_).value_or(Offset{0}), lineOf(logStarts_));
+            start.checkpointedRecoveryPoint = lineOf(recoveryPoints_).value_or(Offset{0});
+            PartitionLoad loading(model, role, start.checkpointedRecoveryPoint, lineOf(logStarts_));
             start.result = loading.run();
             if (metadataLog) {
                 cleanUpMetadataSnapshots(model, start.result->logStart);
@@ -413,9 +422,10 @@ private:
         if (!withoutTopicId_.empty()) {
             if (rules_.missingTopicId == ReleaseRules::MissingTopicId::StopsStart) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "%1 has no topic id, over which this release stops.")},
+                      {{CORE_TEXT("core", "%1 has no topic id, which this Kafka version requires.")},
                        {arg::name(escapeName(withoutTopicId_.front()))}},
-                      "3.10"});
+                      "3.10",
+                      kPartitionMetadataFile});
             }
             return; // else the clean-up fails, and nothing else happens
         }

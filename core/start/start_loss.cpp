@@ -20,6 +20,11 @@ std::uint64_t recordsOf(const BatchHeader& header)
                                                        static_cast<std::uint64_t>(header.baseOffset.value) + 1;
 }
 
+std::uint64_t offsetsBetween(Offset from, Offset to)
+{
+    return to > from ? static_cast<std::uint64_t>(to.value) - static_cast<std::uint64_t>(from.value) : 0;
+}
+
 /// The file and where it is cut; nothing for an action that leaves the log as it is.
 std::optional<StartLoss::Part> cutBy(const StartAction& action)
 {
@@ -50,11 +55,16 @@ std::optional<StartLoss::Part> cutBy(const StartAction& action)
     return part;
 }
 
-/// Records below `snapshotEnd` survive in a KRaft snapshot.
+/// Records below `snapshotEnd` survive, in a KRaft snapshot or in the log.
 Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offset> snapshotEnd,
-               const RunContext& context)
+               const std::vector<LostRange>& lost, const RunContext& context)
 {
     part.to = std::max(part.from, log.size());
+    const auto own = std::ranges::find(lost, part.firstOffset, &LostRange::from);
+    const Offset lostEnd = own != lost.end() ? own->to : part.firstOffset;
+    std::uint64_t previousEnd = part.from;
+    bool previousValid = true;
+    bool corruptTail = false;
     WalkOptions options;
     options.from = part.from;
     const auto walked = walkLog(log, options, context, [&](const WalkBlock& block) {
@@ -64,7 +74,19 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
                 part.firstOffset = batch.header.nextOffset();
                 continue;
             }
-            const std::uint64_t records = recordsOf(batch.header);
+            std::uint64_t records = recordsOf(batch.header);
+            // Offsets before a batch belong to it if it is a legacy wrapper, whose header has only the last one,
+            // or to the previous batch if that one's header cannot be trusted.
+            if (batch.header.end() - batch.header.size == previousEnd && batch.header.baseOffset < lostEnd) {
+                const std::uint64_t skipped = offsetsBetween(part.endOffset, batch.header.baseOffset);
+                if (batch.header.isLegacy() && batch.header.count < 0) {
+                    records += skipped;
+                } else if (!previousValid) {
+                    part.records += skipped;
+                }
+            }
+            previousEnd = batch.header.end();
+            previousValid = batch.crcValid();
             part.records += records;
             part.intact += batch.crcValid() ? records : 0;
             part.endOffset = std::max(part.endOffset, batch.header.nextOffset());
@@ -79,6 +101,8 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
             } else if (!range.expected && range.nextGood && *range.nextGood > part.firstOffset) {
                 part.records += static_cast<std::uint64_t>(range.nextGood->value) -
                                 static_cast<std::uint64_t>(part.firstOffset.value);
+            } else if (!range.nextGood) {
+                corruptTail = true;
             }
         }
         return true;
@@ -86,7 +110,35 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
     if (!walked && walked.error().code == Errc::Cancelled) {
         return walked.error();
     }
+    // A corrupt tail held the offsets up to the next segment.
+    part.records += corruptTail ? offsetsBetween(part.endOffset, lostEnd) : 0;
     return Done{};
+}
+
+std::vector<StartLoss::Part> removedParts(const PartitionStart& start)
+{
+    std::vector<StartLoss::Part> parts;
+    for (const StartAction& action : start.actions) {
+        if (std::optional<StartLoss::Part> part = cutBy(action)) {
+            part->to = std::max(part->from, action.fromBytes.value_or(part->from));
+            parts.push_back(std::move(*part));
+        }
+    }
+    // A segment that a .swap file replaces is deleted too, but its records are not lost.
+    std::erase_if(parts, [&](const StartLoss::Part& part) {
+        return part.deleted && !(start.result && start.result->fromSnapshot) &&
+               std::ranges::none_of(start.lost, [&](const LostRange& range) {
+                   return range.from == part.segment || (range.from < part.segment && part.segment < range.to);
+               });
+    });
+    const StartAction* const stray = strayAction(start);
+    if (stray != nullptr && stray->op == StartOp::Rename && start.result) {
+        std::erase_if(parts, [](const StartLoss::Part& part) { return !part.deleted; });
+        for (const auto& segment : start.result->segments) {
+            parts.push_back(*cutBy({.op = StartOp::RenameToDeleted, .segment = segment.base}));
+        }
+    }
+    return parts;
 }
 
 template <class Value>
@@ -112,6 +164,14 @@ std::uint64_t StartLoss::bytes() const
     return sumOf(parts, [](const Part& part) { return part.to - part.from; });
 }
 
+const StartAction* strayAction(const PartitionStart& start)
+{
+    const auto found = std::ranges::find_if(start.actions, [](const StartAction& action) {
+        return action.op == StartOp::MarkStray || (action.op == StartOp::Rename && action.to.ends_with("-delete"));
+    });
+    return found == start.actions.end() ? nullptr : &*found;
+}
+
 Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start, const RunContext& context)
 {
     StartLoss loss;
@@ -119,20 +179,32 @@ Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start
     if (start.result && start.result->fromSnapshot) {
         snapshotEnd = start.result->logStart;
     }
-    for (const StartAction& action : start.actions) {
-        std::optional<StartLoss::Part> part = cutBy(action);
-        if (!part) {
-            continue;
-        }
-        part->to = std::max(part->from, action.fromBytes.value_or(part->from));
-        if (const auto log = before.open(joinPath(start.dir, part->file))) {
-            const Status measured = measure(log.value(), *part, snapshotEnd, context);
+    for (StartLoss::Part& part : removedParts(start)) {
+        if (const auto log = before.open(joinPath(start.dir, part.file))) {
+            const Status measured = measure(log.value(), part, snapshotEnd, start.lost, context);
             if (!measured) {
                 return measured.error();
             }
         }
-        if (!snapshotEnd || part->records > 0) {
-            loss.parts.push_back(std::move(*part));
+        if (!snapshotEnd || part.records > 0) {
+            loss.parts.push_back(std::move(part));
+        }
+    }
+    if (loss.parts.empty() && !snapshotEnd && start.result && !start.result->segments.empty() && !start.lost.empty() &&
+        start.lost.front().to > start.result->logEnd) {
+        // The log end offset falls back although no byte is removed: the records above it become unreachable.
+        const Offset active = start.result->segments.back().base;
+        StartLoss::Part part{.segment = active,
+                             .file = segmentFileName(active, ".log"),
+                             .firstOffset = active,
+                             .endOffset = start.result->logEnd};
+        if (const auto log = before.open(joinPath(start.dir, part.file))) {
+            if (const Status measured = measure(log.value(), part, start.result->logEnd, start.lost, context);
+                !measured) {
+                return measured.error();
+            }
+            part.to = part.from;
+            loss.parts.push_back(std::move(part));
         }
     }
     std::ranges::stable_sort(loss.parts, {}, &StartLoss::Part::segment);

@@ -32,6 +32,9 @@ struct StartLoss {
     std::uint64_t bytes() const;
 };
 
+/// The action by which startup renames the partition directory to -stray or -delete; null if there is none.
+const StartAction* strayAction(const PartitionStart& start);
+
 /// Reads what the start cuts off or deletes of the partition dir `start.dir` in `before`, the log dir as it was.
 /// Error: Cancelled. A log that cannot be read counts with its bytes alone.
 Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start, const RunContext& context);

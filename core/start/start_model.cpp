@@ -13,15 +13,20 @@ constexpr std::int64_t kOverWhenLoaded = 1000; // ms; loading takes longer than 
 
 } // namespace
 
-void abortStart(Text reason, const char* section)
+void abortStart(Text reason, const char* section, const std::string& file)
 {
-    throw BrokerFailure{{StartFailure::Effect::AbortStart, std::move(reason), section}};
+    throw BrokerFailure{{StartFailure::Effect::AbortStart, std::move(reason), section, file, parseFileName(file).base}};
+}
+
+void abortStart(Text reason, const char* section, Offset segment)
+{
+    throw BrokerFailure{{StartFailure::Effect::AbortStart, std::move(reason), section, {}, segment}};
 }
 
 StartFailure failureOf(const BrokerIo& io, const ReleaseRules& rules)
 {
     return {rules.ioTakesDirOffline ? StartFailure::Effect::DirOffline : StartFailure::Effect::AbortStart, io.reason,
-            io.section};
+            io.section, io.file, parseFileName(io.file).base};
 }
 
 StartModel::StartModel(StartContext& context, std::string dir)
@@ -80,7 +85,8 @@ void StartModel::requireWritable(const std::string& file) const
     }
     const auto origin = orThrow(overlay().origin(path(file)));
     if (origin && origin->basePath && !may(*entry, Access::Write)) { // what the broker itself has made it may write
-        throw BrokerIo{{{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(escapeName(file))}}};
+        throw BrokerIo{
+            {{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(escapeName(file))}}, "2.6", file};
     }
 }
 
@@ -97,6 +103,7 @@ void StartModel::takeRoom(const std::string& file, std::uint64_t bytes)
                         {arg::name(escapeName(file)), arg::size(static_cast<std::int64_t>(needed)),
                          arg::size(static_cast<std::int64_t>(*context_.freeBytes))}},
                        "2.6",
+                       file,
                        true};
     }
     *context_.freeBytes -= needed;

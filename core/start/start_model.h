@@ -16,12 +16,14 @@ namespace core {
 struct BrokerFailure {
     StartFailure failure;
 };
-[[noreturn]] void abortStart(Text reason, const char* section);
+[[noreturn]] void abortStart(Text reason, const char* section, const std::string& file = {});
+[[noreturn]] void abortStart(Text reason, const char* section, Offset segment);
 
 /// An I/O exception: what comes of it, who catches it decides (start-up 2.6).
 struct BrokerIo {
     Text reason;
     const char* section = "2.6";
+    std::string file = {};
     bool diskFull = false;
 };
 /// What it comes to when nobody does.

@@ -175,12 +175,15 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
             replay.take(log.bytes(), *header);
             pos += header->size;
         }
+    } catch (BrokerFailure& thrown) {
+        thrown.failure.file = segment.logFile();
+        thrown.failure.segment = segment.base();
+        throw;
     } catch (const InvalidControlRecord& invalid) {
-        abortStart(
-            {{CORE_TEXT("core", "The control record of the batch at byte %1 of %2, offset %3, cannot be decoded.")},
-             {arg::byte(invalid.batch.pos.value), arg::name(segment.logFile()),
-              arg::offset(invalid.batch.baseOffset.value)}},
-            "4");
+        abortStart({{CORE_TEXT("core", "The control record at position %1 of %2 (offset %3) cannot be decoded.")},
+                    {arg::byte(invalid.batch.pos.value), arg::name(segment.logFile()),
+                     arg::offset(invalid.batch.baseOffset.value)}},
+                   "4", segment.logFile());
     }
     replay.finish();
 }

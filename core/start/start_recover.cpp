@@ -94,7 +94,9 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         }
     } catch (const InvalidControlRecord&) {
         stop = Stop::Damage; // behind the batch, which stays
-    } catch (const BrokerFailure&) {
+    } catch (BrokerFailure& thrown) {
+        thrown.failure.file = segment.logFile();
+        thrown.failure.segment = segment.base();
         if (learnt) {
             writeEpochs(*learnt);
         }
@@ -123,7 +125,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         leaveRecoveryByException(segment, built, txnEntries);
         abortStart({{CORE_TEXT("core", "An index of segment %1 is full: segment.index.bytes is too small for it.")},
                     {arg::offset(base.value)}},
-                   kRecoverSection);
+                   kRecoverSection, base);
     default:
         break;
     }

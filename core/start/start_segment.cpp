@@ -100,10 +100,9 @@ std::optional<BatchHeader> StartSegment::headerAt(const FileContent& log, std::u
 {
     const Frame frame = frameAt(log.bytes(), pos);
     if (frame.state == Frame::State::BadSize) {
-        abortStart({{CORE_TEXT("core", "Byte %1 of %2 should start a batch, but its size field says %3, which is less "
-                                       "than the least, 14.")},
+        abortStart({{CORE_TEXT("core", "The batch at position %1 of %2 has size %3, less than the minimum of 14.")},
                     {arg::byte(static_cast<std::int64_t>(pos)), arg::name(logFile()), arg::number(frame.sizeField)}},
-                   "5");
+                   "5", logFile());
     }
     if (frame.state != Frame::State::Whole) {
         return std::nullopt;
@@ -111,9 +110,9 @@ std::optional<BatchHeader> StartSegment::headerAt(const FileContent& log, std::u
     // The header is read whatever the size field says, as long as the file has its bytes.
     std::optional<BatchHeader> header = readTornHeader(log.bytes().subspan(static_cast<std::size_t>(pos)));
     if (!header) {
-        abortStart({{CORE_TEXT("core", "The batch at byte %1 of %2 is shorter than its header.")},
+        abortStart({{CORE_TEXT("core", "The batch at position %1 of %2 is shorter than its header.")},
                     {arg::byte(static_cast<std::int64_t>(pos)), arg::name(logFile())}},
-                   "5");
+                   "5", logFile());
     }
     header->pos = {static_cast<std::int64_t>(pos)};
     model_->walked(log, pos, header->size);
@@ -132,9 +131,9 @@ std::optional<std::uint64_t> StartSegment::locate(Offset target)
                                         : plainLowerBound(index, entries, target);
     const std::int32_t position = slot ? index.at(*slot).position : 0;
     if (position < 0) {
-        abortStart({{CORE_TEXT("core", "An entry of %1 points before the start of the log, to byte %2.")},
+        abortStart({{CORE_TEXT("core", "An entry of %1 has the negative position %2.")},
                     {arg::name(indexFile()), arg::number(position)}},
-                   "5");
+                   "5", indexFile());
     }
     const FileContent content = log();
     auto pos = static_cast<std::uint64_t>(position);

@@ -54,7 +54,7 @@ void PartitionLoad::openSegment(Offset base)
     if (log && log->size > kMostLogBytes) {
         abortStart({{CORE_TEXT("core", "%1 has %2 bytes, more than a segment can have.")},
                     {arg::name(segment.logFile()), arg::count(static_cast<std::int64_t>(log->size))}},
-                   kSegmentsSection);
+                   kSegmentsSection, segment.logFile());
     }
     const Note opened{{{CORE_TEXT("core", "Opening the segment makes index files that are missing.")}},
                       kSegmentsSection};
@@ -97,7 +97,7 @@ void PartitionLoad::recoverWhileOpening(StartSegment& segment, const Note& why)
     } catch (const InvalidOffset&) {
         abortStart({{CORE_TEXT("core", "An offset of segment %1 goes backwards, so its index cannot be built.")},
                     {arg::offset(segment.base().value)}},
-                   kSegmentsSection);
+                   kSegmentsSection, segment.base());
     }
 }
 
@@ -158,7 +158,7 @@ void PartitionLoad::checkTxnIndex(const StartSegment& segment) const
             abortStart({{CORE_TEXT("core", "Entry %1 of %2 has an unknown version, %3.")},
                         {arg::number(static_cast<std::int64_t>(slot)), arg::name(file),
                          arg::number(rules_.txnVersionIsTwoBytes ? entry.version : firstByte)}},
-                       kSegmentsSection);
+                       kSegmentsSection, file);
         }
         if (entry.lastOffset < segment.base()) {
             throw RejectedIndex{file};
@@ -174,7 +174,8 @@ void PartitionLoad::checkAllIndexes()
         const OffsetIndexView index(content.bytes(), base);
         const std::size_t entries = segment.offsetEntries();
         if ((entries > 0 && index.at(entries - 1).offset <= base) || index.surplusBytes() != 0) {
-            abortStart({{CORE_TEXT("core", "%1 fails the check that ends loading.")}, {arg::name(file)}}, "10");
+            abortStart({{CORE_TEXT("core", "%1 fails the sanity check after the log is loaded.")}, {arg::name(file)}},
+                       "10", file);
         }
     }
 }

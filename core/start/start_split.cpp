@@ -95,7 +95,7 @@ void PartitionLoad::splitSegment(Offset base)
         abortStart({{CORE_TEXT("core", "Segment %1 has an offset that does not fit it, but not as its last one, so it "
                                        "cannot be split.")},
                     {arg::offset(base.value)}},
-                   kSplitSection);
+                   kSplitSection, base);
     }
     const FileContent log = source.log();
     std::vector<NewSegment> parts;
@@ -114,9 +114,10 @@ void PartitionLoad::splitSegment(Offset base)
             pos += bytes;
         }
         if (pos == started || parts.back().full) {
-            abortStart({{CORE_TEXT("core", "Splitting segment %1 stops at byte %2, where no batch can be taken.")},
-                        {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
-                       kSplitSection);
+            abortStart(
+                {{CORE_TEXT("core", "Splitting segment %1 fails at position %2, where there is no valid batch.")},
+                 {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
+                kSplitSection, base);
         }
         parts.back().from = started;
     }

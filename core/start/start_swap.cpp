@@ -39,7 +39,8 @@ void requireReadable(const StartModel& model, const DirEntry& entry)
 {
     if (!model.mayRead(entry)) {
         throw BrokerIo{{{CORE_TEXT("core", "The broker may not read %1.")}, {arg::name(escapeName(entry.name))}},
-                       "3.1"};
+                       "3.1",
+                       entry.name};
     }
 }
 

@@ -74,62 +74,6 @@
             <numerusform>%Ln partitions · %1 · %2 of them checked</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %Ln partition(s) need you</source>
-        <translation>
-            <numerusform>%1 of %Ln partition needs you</numerusform>
-            <numerusform>%1 of %Ln partitions need you</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln stop(s) the start</source>
-        <translation>
-            <numerusform>%Ln stops the start</numerusform>
-            <numerusform>%Ln stop the start</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln lose(s) data</source>
-        <translation>
-            <numerusform>%Ln loses data</numerusform>
-            <numerusform>%Ln lose data</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln give(s) wrong answers</source>
-        <translation>
-            <numerusform>%Ln gives wrong answers</numerusform>
-            <numerusform>%Ln give wrong answers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln hold(s) something up</source>
-        <translation>
-            <numerusform>%Ln holds something up</numerusform>
-            <numerusform>%Ln hold something up</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) were checked.</source>
-        <translation>
-            <numerusform>%Ln partition was checked.</numerusform>
-            <numerusform>%Ln partitions were checked.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) are listed.</source>
-        <translation>
-            <numerusform>%Ln partition is listed.</numerusform>
-            <numerusform>%Ln partitions are listed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Log directory: %Ln findings. %1</source>
-        <translation>
-            <numerusform>Log directory: %Ln finding. %1</numerusform>
-            <numerusform>Log directory: %Ln findings. %1</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ui::Plan</name>
@@ -208,16 +152,6 @@
         <translation>
             <numerusform>%Ln file of %1 was changed</numerusform>
             <numerusform>%Ln files of %1 were changed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::PlanOutcome</name>
-    <message numerus="yes">
-        <source>Starts, then loses %Ln record(s)</source>
-        <translation>
-            <numerusform>Starts, then loses %Ln record</numerusform>
-            <numerusform>Starts, then loses %Ln records</numerusform>
         </translation>
     </message>
 </context>
@@ -337,70 +271,6 @@
 <context>
     <name>ui::StartWords</name>
     <message numerus="yes">
-        <source>Segment %1 and %Ln other(s) are deleted.</source>
-        <translation>
-            <numerusform>Segment %1 and %Ln other are deleted.</numerusform>
-            <numerusform>Segment %1 and %Ln others are deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1; %Ln later segment(s) are deleted.</source>
-        <translation>
-            <numerusform>%1; %Ln later segment is deleted.</numerusform>
-            <numerusform>%1; %Ln later segments are deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1; so are %Ln other segment(s).</source>
-        <translation>
-            <numerusform>%1; so is %Ln other segment.</numerusform>
-            <numerusform>%1; so are %Ln other segments.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The start after it loses %Ln record(s).</source>
-        <translation>
-            <numerusform>The start after it loses %Ln record.</numerusform>
-            <numerusform>The start after it loses %Ln records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Starts, then loses %Ln record(s)</source>
-        <translation>
-            <numerusform>Starts, then loses %Ln record</numerusform>
-            <numerusform>Starts, then loses %Ln records</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It starts, and %Ln damaged place(s) of the log stay as they are.</source>
-        <translation>
-            <numerusform>It starts, and %Ln damaged place of the log stays as it is.</numerusform>
-            <numerusform>It starts, and %Ln damaged places of the log stay as they are.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln byte(s) without a whole record go.</source>
-        <extracomment>what is cut off the end of a log</extracomment>
-        <translation>
-            <numerusform>%Ln byte without a whole record goes.</numerusform>
-            <numerusform>%Ln bytes without a whole record go.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Nothing is lost; the indexes of %Ln segment(s) are built anew.</source>
-        <translation>
-            <numerusform>Nothing is lost; the indexes of %Ln segment are built anew.</numerusform>
-            <numerusform>Nothing is lost; the indexes of %Ln segments are built anew.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>rebuilds %Ln index(es)</source>
-        <translation>
-            <numerusform>rebuilds %Ln index</numerusform>
-            <numerusform>rebuilds %Ln indexes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln record(s) lost</source>
         <extracomment>what an action of the broker costs</extracomment>
         <translation>
@@ -440,37 +310,6 @@
         <translation>
             <numerusform>%Ln segment</numerusform>
             <numerusform>%Ln segments</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::Verdict</name>
-    <message numerus="yes">
-        <source>Rebuild %Ln file(s), no loss</source>
-        <translation>
-            <numerusform>Rebuild %Ln file, no loss</numerusform>
-            <numerusform>Rebuild %Ln files, no loss</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s) are being checked.</source>
-        <translation>
-            <numerusform>%Ln segment is being checked.</numerusform>
-            <numerusform>%Ln segments are being checked.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s), %1 records read.</source>
-        <translation>
-            <numerusform>%Ln segment, %1 records read.</numerusform>
-            <numerusform>%Ln segments, %1 records read.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s), %1 batches read.</source>
-        <translation>
-            <numerusform>%Ln segment, %1 batches read.</numerusform>
-            <numerusform>%Ln segments, %1 batches read.</numerusform>
         </translation>
     </message>
 </context>

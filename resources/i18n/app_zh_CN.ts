@@ -917,69 +917,9 @@
         <source>Time index ends in zeros</source>
         <translation>时间索引以零结尾</translation>
     </message>
-    <message numerus="yes">
-        <source>%n findings keep the broker from starting.</source>
-        <translation>
-            <numerusform>%n 个问题阻止 broker 启动。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings keep the broker from starting; less severe: %1.</source>
-        <translation>
-            <numerusform>%n 个问题阻止 broker 启动；较轻的：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings take the log dir offline.</source>
-        <translation>
-            <numerusform>%n 个问题使日志目录离线。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings take the log dir offline; less severe: %1.</source>
-        <translation>
-            <numerusform>%n 个问题使日志目录离线；较轻的：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings lose data.</source>
-        <translation>
-            <numerusform>%n 个问题丢失数据。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings lose data; less severe: %1.</source>
-        <translation>
-            <numerusform>%n 个问题丢失数据；较轻的：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings give wrong answers.</source>
-        <translation>
-            <numerusform>%n 个问题给出错误结果。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings give wrong answers; less severe: %1.</source>
-        <translation>
-            <numerusform>%n 个问题给出错误结果；较轻的：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings hold something up.</source>
-        <translation>
-            <numerusform>%n 个问题造成阻滞。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No findings.</source>
         <translation>没有发现。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Nothing is wrong; %n states worth knowing are listed.</source>
-        <translation>
-            <numerusform>没有问题；列出了 %n 个值得了解的状态。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Write the offset index anew from the log</source>
@@ -1400,10 +1340,6 @@
         <translation>读到的记录</translation>
     </message>
     <message>
-        <source>The control record at offset %1 stands for an end marker, but has type %2.</source>
-        <translation>位移 %1 处的控制记录处在结束标记的位置，但类型为 %2。</translation>
-    </message>
-    <message>
         <source>The batch at offset %1 is not transactional, but its producer %2 has an open transaction.</source>
         <translation>位移 %1 处的批次不是事务性的，但其生产者 %2 有打开的事务。</translation>
     </message>
@@ -1460,10 +1396,6 @@
         <translation>%2 第 %1 行格式有误。</translation>
     </message>
     <message>
-        <source>%1 is no name of a partition dir, and a broker loads every directory.</source>
-        <translation>%1 不是分区目录名，而 broker 会加载每个目录。</translation>
-    </message>
-    <message>
         <source>Two directories hold partition %1 of topic %2.</source>
         <translation>有两个目录都是主题 %2 的分区 %1。</translation>
     </message>
@@ -1490,10 +1422,6 @@
     <message>
         <source>The producer snapshot is damaged; the next older one is used.</source>
         <translation>生产者快照已损坏，改用前一个较旧的。</translation>
-    </message>
-    <message>
-        <source>The control record of the batch at byte %1 of %2, offset %3, cannot be decoded.</source>
-        <translation>%2 第 %1 字节处批次（位移 %3）的控制记录无法解码。</translation>
     </message>
     <message>
         <source>The producer snapshot belongs to no segment and is not the newest one.</source>
@@ -1536,18 +1464,6 @@
         <translation>位移索引缺失，在首次使用时按预分配大小创建。</translation>
     </message>
     <message>
-        <source>Byte %1 of %2 should start a batch, but its size field says %3, which is less than the least, 14.</source>
-        <translation>%2 第 %1 字节处应有批次，但其长度字段为 %3，小于最小值 14。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 of %2 is shorter than its header.</source>
-        <translation>%2 第 %1 字节处的批次比其头部还短。</translation>
-    </message>
-    <message>
-        <source>An entry of %1 points before the start of the log, to byte %2.</source>
-        <translation>%1 的某个条目指向日志起点之前：第 %2 字节。</translation>
-    </message>
-    <message>
         <source>There is no %1 for this index.</source>
         <translation>该索引没有对应的 %1。</translation>
     </message>
@@ -1588,16 +1504,8 @@
         <translation>%2 的条目 %1 版本未知：%3。</translation>
     </message>
     <message>
-        <source>%1 fails the check that ends loading.</source>
-        <translation>%1 未通过加载结束时的检查。</translation>
-    </message>
-    <message>
         <source>Segment %1 has an offset that does not fit it, but not as its last one, so it cannot be split.</source>
         <translation>段 %1 有放不下的位移，但不在最后，因此无法拆分。</translation>
-    </message>
-    <message>
-        <source>Splitting segment %1 stops at byte %2, where no batch can be taken.</source>
-        <translation>段 %1 的拆分停在第 %2 字节，那里取不到批次。</translation>
     </message>
     <message>
         <source>Segment %1 holds offsets that do not fit it and is split.</source>
@@ -1632,54 +1540,16 @@
         <translation>主题 id</translation>
     </message>
     <message>
-        <source>The next start renames the directory to -stray, and the replica starts empty.</source>
-        <translation>下次启动会把该目录改名为 -stray，副本从空开始。</translation>
-    </message>
-    <message>
         <source>The broker will not start.</source>
-        <translation>broker 将无法启动。</translation>
+        <translation>Broker 将无法启动。</translation>
     </message>
     <message>
         <source>The log dir will go offline.</source>
         <translation>日志目录将离线。</translation>
     </message>
     <message>
-        <source>Nothing found keeps the broker from starting. Without the log dir&apos;s root files it is not known whether the start is a clean one.</source>
-        <translation>没有发现会阻止 broker 启动的问题。缺少日志目录根下的文件，无法判断启动是否干净。</translation>
-    </message>
-    <message>
-        <source>The broker will start, and believe the marker: nothing is verified.</source>
-        <translation>broker 将启动并相信标记：不做任何校验。</translation>
-    </message>
-    <message>
-        <source>The broker will start, and recover what it had not flushed.</source>
-        <translation>broker 将启动，并恢复尚未刷盘的内容。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The start drops up to %n records, of which %1 are intact on disk.</source>
-        <translation>
-            <numerusform>启动最多丢弃 %n 条记录，其中 %1 条在磁盘上完好。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The start itself drops no record, but %n findings tell of data that is lost or will be.</source>
-        <translation>
-            <numerusform>启动本身不丢弃记录，但有 %n 项发现表明数据已经或将会丢失。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No data is lost.</source>
-        <translation>没有数据丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n findings give readers wrong answers, and the start does not put them right.</source>
-        <translation>
-            <numerusform>%n 项发现会让读取者得到错误结果，启动不会纠正它们。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Readers get no wrong answers after the start.</source>
-        <translation>启动后读取者不会得到错误结果。</translation>
+        <translation>不会丢失数据。</translation>
     </message>
     <message>
         <source>Delete horizon</source>
@@ -1692,58 +1562,6 @@
     <message>
         <source>Attributes</source>
         <translation>属性</translation>
-    </message>
-    <message>
-        <source>The next start deletes all segments, %2 intact records with them, and goes on empty at offset %1.</source>
-        <translation>下次启动会删除所有段，连同 %2 条完好的记录，并在位移 %1 处从空日志继续。</translation>
-    </message>
-    <message>
-        <source>The next start cuts the log from %1 to %2 bytes; %3 intact records go with what it drops.</source>
-        <translation>下次启动会把日志从 %1 字节截断到 %2 字节；丢弃的内容中有 %3 条完好的记录。</translation>
-    </message>
-    <message>
-        <source>The next start cuts the log from %1 to %2 bytes, and no intact record is lost.</source>
-        <translation>下次启动会把日志从 %1 字节截断到 %2 字节，不丢失完好的记录。</translation>
-    </message>
-    <message>
-        <source>The next start splits segment %1 into %2 segments.</source>
-        <translation>下次启动会把段 %1 拆分为 %2 个段。</translation>
-    </message>
-    <message>
-        <source>The next start recovers segment %1 and cuts its log at the damage in it; %2 intact records go with what it drops.</source>
-        <translation>下次启动会恢复段 %1，并在损坏处截断其日志；丢弃的内容中有 %2 条完好的记录。</translation>
-    </message>
-    <message>
-        <source>The next start recovers segment %1 and rebuilds its indexes.</source>
-        <translation>下次启动会恢复段 %1，并重建其索引。</translation>
-    </message>
-    <message>
-        <source>The next start writes the leader epochs anew.</source>
-        <translation>下次启动会重写 leader 纪元。</translation>
-    </message>
-    <message>
-        <source>The next start deletes %1.</source>
-        <translation>下次启动会删除 %1。</translation>
-    </message>
-    <message>
-        <source>The next start renames %1 to %2.</source>
-        <translation>下次启动会把 %1 改名为 %2。</translation>
-    </message>
-    <message>
-        <source>The next start writes %1 anew.</source>
-        <translation>下次启动会重写 %1。</translation>
-    </message>
-    <message>
-        <source>The next start drops segment %1 with all that stands behind a damaged batch; %2 intact records go.</source>
-        <translation>下次启动会丢弃段 %1 中损坏批次之后的全部内容；失去 %2 条完好的记录。</translation>
-    </message>
-    <message>
-        <source>The next start fails before it does anything about this.</source>
-        <translation>下次启动在处理此问题之前就会失败。</translation>
-    </message>
-    <message>
-        <source>The next start does nothing about this.</source>
-        <translation>下次启动不处理此问题。</translation>
     </message>
     <message>
         <source>Log end</source>
@@ -1924,10 +1742,6 @@
     <message>
         <source>Keep the snapshot: never empty or reformat a single controller. Start the other controllers first; if there are none, restore the missing segments from a backup if you have one.</source>
         <translation>请保留快照：切勿清空或重新格式化唯一的控制器。先启动其他控制器；若没有其他控制器且有备份，请从备份恢复缺失的日志段。</translation>
-    </message>
-    <message>
-        <source>Fetch from a replica first, if there is one: acknowledged records are missing or corrupt here. Do not let this replica become leader until then.</source>
-        <translation>如有其他副本，请先从副本拉取：此处已确认的记录缺失或损坏。在此之前不要让此副本成为 leader。</translation>
     </message>
     <message>
         <source>Control batch without exactly one record</source>
@@ -2648,10 +2462,6 @@
         <translation>broker 的另一个日志目录也含有 %1 的分区，即 %2。</translation>
     </message>
     <message>
-        <source>%1 has no topic id, over which this release stops.</source>
-        <translation>%1 没有主题 id，此版本会因此停止启动。</translation>
-    </message>
-    <message>
         <source>A snapshot that was not written to its end.</source>
         <translation>没有写完的快照。</translation>
     </message>
@@ -2716,10 +2526,6 @@
         <translation>日志目录的所有分区</translation>
     </message>
     <message>
-        <source>The next start</source>
-        <translation>下次启动</translation>
-    </message>
-    <message>
         <source>No file is changed.</source>
         <translation>不更改任何文件。</translation>
     </message>
@@ -2732,40 +2538,12 @@
         <translation>各段文件的大小</translation>
     </message>
     <message>
-        <source>What was not looked at</source>
-        <translation>未检查的内容</translation>
-    </message>
-    <message>
         <source>How this report was made</source>
         <translation>报告的生成方式</translation>
     </message>
     <message>
         <source>Settings that were used</source>
         <translation>使用的设置</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>%1 无法读取：%2。</translation>
-    </message>
-    <message>
-        <source>The next start cannot be predicted: %1.</source>
-        <translation>无法预测下次启动：%1。</translation>
-    </message>
-    <message>
-        <source>The logs were not read, only names, sizes, heads of files and ends of indexes.</source>
-        <translation>未读取日志，只读取了名称、大小、文件开头和索引结尾。</translation>
-    </message>
-    <message>
-        <source>Headers and checksums of all batches were read, the records in them were not.</source>
-        <translation>已读取所有批次的头部与校验和，未读取其中的记录。</translation>
-    </message>
-    <message>
-        <source>The root files of the log dir are not here: recovery point, high watermark, log start and the clean-shutdown marker are unknown.</source>
-        <translation>此处没有日志目录的根文件：恢复点、高水位、日志起点和正常关闭标记均未知。</translation>
-    </message>
-    <message>
-        <source>%1 in %2 cannot be read by this user.</source>
-        <translation>当前用户无法读取 %2 中的 %1。</translation>
     </message>
     <message>
         <source>Timeline of %1</source>
@@ -2854,42 +2632,6 @@
     <message>
         <source>default</source>
         <translation>默认</translation>
-    </message>
-    <message>
-        <source>The start after it fails too: %1</source>
-        <translation>再次启动也失败：%1</translation>
-    </message>
-    <message>
-        <source>The start after it takes the log dir offline: %1</source>
-        <translation>再次启动会使日志目录离线：%1</translation>
-    </message>
-    <message>
-        <source>The start after it succeeds.</source>
-        <translation>再次启动成功。</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 does not start (clean start): %2</source>
-        <translation>%1 版本的 broker 无法启动（干净启动）：%2</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 does not start (unclean start): %2</source>
-        <translation>%1 版本的 broker 无法启动（不干净启动）：%2</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 takes the log dir offline (clean start): %2</source>
-        <translation>%1 版本的 broker 使日志目录离线（干净启动）：%2</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 takes the log dir offline (unclean start): %2</source>
-        <translation>%1 版本的 broker 使日志目录离线（不干净启动）：%2</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 starts (clean start).</source>
-        <translation>%1 版本的 broker 可启动（干净启动）。</translation>
-    </message>
-    <message>
-        <source>A broker of release %1 starts (unclean start).</source>
-        <translation>%1 版本的 broker 可启动（不干净启动）。</translation>
     </message>
     <message>
         <source>Broker will not start</source>
@@ -3114,10 +2856,6 @@
     <message>
         <source>Findings in %1</source>
         <translation>%1 中的发现</translation>
-    </message>
-    <message>
-        <source>This could not be read to its end: %1.</source>
-        <translation>未能完整读取：%1。</translation>
     </message>
     <message>
         <source>Goes: it ends below the log start %1.</source>
@@ -3805,7 +3543,7 @@
     </message>
     <message>
         <source>Startup leaves this unchanged.</source>
-        <translation>启动不会改变此状态。</translation>
+        <translation>启动时不会改动此处。</translation>
     </message>
     <message>
         <source>Startup repairs this.</source>
@@ -7719,6 +7457,458 @@
         <source>The broker does not need snapshots at or below the log start offset. It deletes them at startup.</source>
         <translation>Broker 不需要小于或等于日志起始偏移量的快照，会在启动时将其删除。</translation>
     </message>
+    <message>
+        <source>Startup renames the directory to -stray, and the replica starts empty.</source>
+        <translation>启动时目录被重命名为 -stray，副本从空日志开始。</translation>
+    </message>
+    <message>
+        <source>Startup deletes the directory as a stray partition.</source>
+        <translation>启动时该目录被当作游离分区删除。</translation>
+    </message>
+    <message>
+        <source>Startup deletes all segments and continues with an empty log at offset %1. Intact records lost: %2.</source>
+        <translation>启动时删除所有日志段，并从偏移量 %1 以空日志继续。丢失的完好记录：%2 条。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates the segment from %1 to %2 bytes. Intact records lost: %3.</source>
+        <translation>日志恢复将日志段从 %1 字节截断到 %2 字节。丢失的完好记录：%3 条。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates the segment from %1 to %2 bytes. No intact record is lost.</source>
+        <translation>日志恢复将日志段从 %1 字节截断到 %2 字节。不会丢失完好的记录。</translation>
+    </message>
+    <message>
+        <source>Startup splits segment %1 into %2 segments.</source>
+        <translation>启动时将日志段 %1 拆分为 %2 个日志段。</translation>
+    </message>
+    <message>
+        <source>Startup recovers segment %1 and truncates it at the first corrupt batch. Intact records lost: %2.</source>
+        <translation>启动时恢复日志段 %1，并在第一个损坏的批次处截断。丢失的完好记录：%2 条。</translation>
+    </message>
+    <message>
+        <source>Startup recovers segment %1 and rebuilds its indexes.</source>
+        <translation>启动时恢复日志段 %1 并重建其索引。</translation>
+    </message>
+    <message>
+        <source>Startup rewrites leader-epoch-checkpoint.</source>
+        <translation>启动时重写 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Startup deletes %1.</source>
+        <translation>启动时删除 %1。</translation>
+    </message>
+    <message>
+        <source>Startup renames %1 to %2.</source>
+        <translation>启动时将 %1 重命名为 %2。</translation>
+    </message>
+    <message>
+        <source>Startup rewrites %1.</source>
+        <translation>启动时重写 %1。</translation>
+    </message>
+    <message>
+        <source>Startup deletes segment %1. Intact records lost in the partition: %2.</source>
+        <translation>启动时删除日志段 %1。该分区丢失的完好记录：%2 条。</translation>
+    </message>
+    <message>
+        <source>Startup fails before it gets to this.</source>
+        <translation>启动在处理到此问题之前就已失败。</translation>
+    </message>
+    <message>
+        <source>%1 is not readable by this user.</source>
+        <translation>当前用户无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>Fetch from a replica first</source>
+        <translation>先从其他副本获取数据</translation>
+    </message>
+    <message>
+        <source>Acknowledged records are missing or corrupt here. If another replica has them, do not let this one become leader until it has caught up.</source>
+        <translation>此处已确认的记录缺失或损坏。如果其他副本有这些记录，在本副本追上之前不要让它成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker is running: do not modify files</source>
+        <translation>Broker 正在运行：不要修改文件</translation>
+    </message>
+    <message>
+        <source>Repair before the broker starts</source>
+        <translation>在 Broker 启动前修复</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rebuild %n index files, no loss</source>
+        <translation>
+            <numerusform>重建 %n 个索引文件，不丢数据</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Let startup repair it</source>
+        <translation>交给启动过程修复</translation>
+    </message>
+    <message>
+        <source>Review the findings</source>
+        <translation>查看检查结果</translation>
+    </message>
+    <message>
+        <source>Changing these files does not fix the problem.</source>
+        <translation>修改这些文件无法解决该问题。</translation>
+    </message>
+    <message>
+        <source>Nothing urgent</source>
+        <translation>没有紧急问题</translation>
+    </message>
+    <message>
+        <source>Nothing to do</source>
+        <translation>无需处理</translation>
+    </message>
+    <message>
+        <source>Run a complete check</source>
+        <translation>执行完整检查</translation>
+    </message>
+    <message>
+        <source>Open a log dir or a partition</source>
+        <translation>打开日志目录或分区</translation>
+    </message>
+    <message>
+        <source>Wait for the check to finish</source>
+        <translation>等待检查完成</translation>
+    </message>
+    <message>
+        <source>The files are still being read.</source>
+        <translation>仍在读取文件。</translation>
+    </message>
+    <message>
+        <source>The check did not finish.</source>
+        <translation>检查未完成。</translation>
+    </message>
+    <message>
+        <source>There is no partition directory to check.</source>
+        <translation>没有可检查的分区目录。</translation>
+    </message>
+    <message>
+        <source>Only the selected checks or files are covered.</source>
+        <translation>仅涵盖所选的检查项或文件。</translation>
+    </message>
+    <message>
+        <source>Batches were not read, only file names, sizes and the ends of files.</source>
+        <translation>未读取批次，仅读取了文件名、大小和文件首尾。</translation>
+    </message>
+    <message>
+        <source>Records were not decoded, only batch headers and checksums were read.</source>
+        <translation>未解码记录，仅读取了批次头和校验和。</translation>
+    </message>
+    <message>
+        <source>The root files of the log dir are not here: checkpoints and the clean shutdown file were not checked.</source>
+        <translation>缺少日志目录的根文件：未检查检查点和正常关闭文件。</translation>
+    </message>
+    <message>
+        <source>No problems found so far</source>
+        <translation>目前未发现问题</translation>
+    </message>
+    <message>
+        <source>Not fully checked</source>
+        <translation>未完整检查</translation>
+    </message>
+    <message>
+        <source>No Kafka partitions here</source>
+        <translation>此处没有 Kafka 分区</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>No problems found in a partial check</source>
+        <translation>部分检查未发现问题</translation>
+    </message>
+    <message>
+        <source>Startup failure</source>
+        <translation>启动失败</translation>
+    </message>
+    <message>
+        <source>Data loss at startup</source>
+        <translation>启动时丢失数据</translation>
+    </message>
+    <message>
+        <source>Read error: %1.</source>
+        <translation>读取错误：%1。</translation>
+    </message>
+    <message>
+        <source>%1 in segment %2</source>
+        <translation>日志段 %2：%1</translation>
+    </message>
+    <message>
+        <source>%1 in segment %2 of %3</source>
+        <translation>%3 的日志段 %2：%1</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more findings</source>
+        <translation>
+            <numerusform>%1，另有 %n 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>目前：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n informational findings).</source>
+        <translation>
+            <numerusform>%1（%n 条提示信息）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>Fails to start</source>
+        <translation>无法启动</translation>
+    </message>
+    <message>
+        <source>fails</source>
+        <translation>启动失败</translation>
+    </message>
+    <message>
+        <source>Takes the log dir offline</source>
+        <translation>日志目录将离线</translation>
+    </message>
+    <message>
+        <source>dir offline</source>
+        <translation>目录离线</translation>
+    </message>
+    <message>
+        <source>A second startup fails too.</source>
+        <translation>再次启动同样会失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A second startup loses %n records.</source>
+        <translation>
+            <numerusform>再次启动会丢失 %n 条记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A second startup loads this partition.</source>
+        <translation>再次启动可以加载此分区。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starts, then loses %n records</source>
+        <translation>
+            <numerusform>可以启动，但会丢失 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>loses %1</source>
+        <translation>丢失 %1 条</translation>
+    </message>
+    <message>
+        <source>Starts without a stray partition</source>
+        <translation>可以启动，但会移除游离分区</translation>
+    </message>
+    <message>
+        <source>marked stray</source>
+        <translation>标记为游离</translation>
+    </message>
+    <message>
+        <source>Can fail after an unclean shutdown</source>
+        <translation>非正常关闭后可能启动失败</translation>
+    </message>
+    <message>
+        <source>can fail</source>
+        <translation>可能失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>Can lose %n records</source>
+        <translation>
+            <numerusform>可能丢失 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>can lose %1</source>
+        <translation>可能丢失 %1 条</translation>
+    </message>
+    <message>
+        <source>Starts, but records are missing</source>
+        <translation>可以启动，但记录缺失</translation>
+    </message>
+    <message>
+        <source>records missing</source>
+        <translation>记录缺失</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starts, but %n problems remain</source>
+        <translation>
+            <numerusform>可以启动，但仍有 %n 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not repaired</source>
+        <translation>不会修复</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>可以启动</translation>
+    </message>
+    <message>
+        <source>starts</source>
+        <translation>可以启动</translation>
+    </message>
+    <message>
+        <source>truncates tail</source>
+        <translation>截断末尾</translation>
+    </message>
+    <message>
+        <source>The removed bytes hold no complete batch.</source>
+        <translation>被移除的字节中没有完整的批次。</translation>
+    </message>
+    <message>
+        <source>rebuilds indexes</source>
+        <translation>重建索引</translation>
+    </message>
+    <message numerus="yes">
+        <source>The indexes of %n segments are rebuilt.</source>
+        <translation>
+            <numerusform>将重建 %n 个日志段的索引。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not known yet</source>
+        <translation>尚未确定</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The result of the next startup is unknown because the check is incomplete.</source>
+        <translation>检查不完整，因此无法确定下次启动的结果。</translation>
+    </message>
+    <message>
+        <source>Without the log dir&apos;s root files it is unknown whether the next startup runs log recovery.</source>
+        <translation>缺少日志目录的根文件，无法确定下次启动是否执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>The broker will start. It skips log recovery because the last shutdown was clean.</source>
+        <translation>Broker 可以启动。上次为正常关闭，因此跳过日志恢复。</translation>
+    </message>
+    <message>
+        <source>The broker will start. It runs log recovery because the last shutdown was unclean.</source>
+        <translation>Broker 可以启动。上次为非正常关闭，因此执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>The first affected partition is %1.</source>
+        <translation>第一个受影响的分区是 %1。</translation>
+    </message>
+    <message>
+        <source>Segments are deleted, starting with segment %1.</source>
+        <translation>从日志段 %1 开始删除日志段。</translation>
+    </message>
+    <message>
+        <source>Segment %1 is truncated at position %2.</source>
+        <translation>日志段 %1 在物理位置 %2 处被截断。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Startup discards %n records (%1 intact on disk).</source>
+        <translation>
+            <numerusform>启动时丢弃 %n 条记录（其中 %1 条在磁盘上完好）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker no longer serves the records of a stray partition.</source>
+        <translation>Broker 不再提供游离分区中的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>After an unclean shutdown, log recovery can discard %n records.</source>
+        <translation>
+            <numerusform>非正常关闭后，日志恢复可能丢弃 %n 条记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n findings report data that is lost or at risk.</source>
+        <translation>
+            <numerusform>%n 项检查结果表明数据已丢失或有丢失风险。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data loss cannot be ruled out.</source>
+        <translation>不能排除数据丢失。</translation>
+    </message>
+    <message>
+        <source>The next startup discards no records.</source>
+        <translation>下次启动不会丢弃记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problems can give consumers errors or wrong results, and startup does not repair them.</source>
+        <translation>
+            <numerusform>%n 个问题可能使消费者出错或得到错误结果，且启动时不会修复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Consumers may be affected.</source>
+        <translation>消费者可能受到影响。</translation>
+    </message>
+    <message>
+        <source>Nothing found gives consumers wrong results after startup.</source>
+        <translation>未发现启动后会使消费者得到错误结果的问题。</translation>
+    </message>
+    <message>
+        <source>Next startup</source>
+        <translation>下次启动</translation>
+    </message>
+    <message>
+        <source>What was not checked</source>
+        <translation>未检查的内容</translation>
+    </message>
+    <message>
+        <source>The next startup cannot be predicted: %1.</source>
+        <translation>无法预测下次启动：%1。</translation>
+    </message>
+    <message>
+        <source>The control record at offset %1 should be a transaction marker, but has type %2.</source>
+        <translation>偏移量 %1 处的控制记录应为事务标记，但类型为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid partition directory name (expected TOPIC-PARTITION).</source>
+        <translation>%1 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
+    </message>
+    <message>
+        <source>%1 has no topic id, which this Kafka version requires.</source>
+        <translation>%1 没有主题 ID，而此 Kafka 版本要求必须有。</translation>
+    </message>
+    <message>
+        <source>The control record at position %1 of %2 (offset %3) cannot be decoded.</source>
+        <translation>%2 中物理位置 %1 处（偏移量 %3）的控制记录无法解码。</translation>
+    </message>
+    <message>
+        <source>The batch at position %1 of %2 has size %3, less than the minimum of 14.</source>
+        <translation>%2 中物理位置 %1 处的批次大小为 %3，小于最小值 14。</translation>
+    </message>
+    <message>
+        <source>The batch at position %1 of %2 is shorter than its header.</source>
+        <translation>%2 中物理位置 %1 处的批次比批次头还短。</translation>
+    </message>
+    <message>
+        <source>An entry of %1 has the negative position %2.</source>
+        <translation>%1 的一个索引项的物理位置为负数 %2。</translation>
+    </message>
+    <message>
+        <source>%1 fails the sanity check after the log is loaded.</source>
+        <translation>日志加载后，%1 未通过完整性检查。</translation>
+    </message>
+    <message>
+        <source>Splitting segment %1 fails at position %2, where there is no valid batch.</source>
+        <translation>拆分日志段 %1 在物理位置 %2 处失败，该处没有有效批次。</translation>
+    </message>
+    <message>
+        <source>Acknowledged records are missing or corrupt.</source>
+        <translation>已确认的记录缺失或损坏。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>
@@ -8933,10 +9123,6 @@ Uses Qt %1.</source>
         <translation>停止</translation>
     </message>
     <message>
-        <source>The check did not end: %1. What was read until then is below.</source>
-        <translation>检查未完成：%1。下面是在此之前读到的内容。</translation>
-    </message>
-    <message>
         <source>Try again</source>
         <translation>重试</translation>
     </message>
@@ -8993,7 +9179,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Takes the log dir offline</source>
-        <translation>使日志目录离线</translation>
+        <translation>日志目录将离线</translation>
     </message>
     <message>
         <source>Loses data</source>
@@ -9999,10 +10185,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>文件夹名不是分区名：broker 无法启动</translation>
     </message>
     <message>
-        <source>Nothing to do</source>
-        <translation>无需处理</translation>
-    </message>
-    <message>
         <source>%1 – %2</source>
         <extracomment>first and last offset of a partition</extracomment>
         <translation>%1 – %2</translation>
@@ -10028,7 +10210,7 @@ what is wrong with index files, and the way out</extracomment>
         <translation>位移</translation>
     </message>
     <message>
-        <source>Next start</source>
+        <source>Next startup</source>
         <translation>下次启动</translation>
     </message>
 </context>
@@ -10044,64 +10226,6 @@ what is wrong with index files, and the way out</extracomment>
             <numerusform>%Ln 个分区 · %1 · 已检查 %2 个</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %Ln partition(s) need you</source>
-        <translation>
-            <numerusform>%Ln 个分区中有 %1 个需要处理</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln stop(s) the start</source>
-        <translation>
-            <numerusform>%Ln 个阻止启动</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln lose(s) data</source>
-        <translation>
-            <numerusform>%Ln 个丢失数据</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln give(s) wrong answers</source>
-        <translation>
-            <numerusform>%Ln 个给出错误结果</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln hold(s) something up</source>
-        <translation>
-            <numerusform>%Ln 个造成阻滞</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing is wrong</source>
-        <translation>没有问题</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) were checked.</source>
-        <translation>
-            <numerusform>已检查 %Ln 个分区。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not checked to the end</source>
-        <translation>检查未完成</translation>
-    </message>
-    <message>
-        <source>Nothing wrong so far</source>
-        <translation>目前没有问题</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) are listed.</source>
-        <translation>
-            <numerusform>列出了 %Ln 个分区。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Open the worst partition first</source>
-        <translation>先打开问题最严重的分区</translation>
-    </message>
     <message>
         <source>Filter by topic or partition</source>
         <translation>按主题或分区筛选</translation>
@@ -10111,31 +10235,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>分区</translation>
     </message>
     <message>
-        <source>Log directory: %1</source>
-        <extracomment>what is wrong with the log directory itself; %1 is a whole sentence</extracomment>
-        <translation>日志目录：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Log directory: %Ln findings. %1</source>
-        <translation>
-            <numerusform>日志目录：%Ln 项发现。%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The log directory needs you</source>
-        <translation>日志目录需要处理</translation>
-    </message>
-    <message>
-        <source>See to the log directory first</source>
-        <translation>先处理日志目录</translation>
-    </message>
-    <message>
-        <source>Not predicted</source>
-        <translation>未预测</translation>
-    </message>
-    <message>
-        <source>Being predicted</source>
-        <translation>正在预测</translation>
+        <source>Partitions with problems: %1 of %2.</source>
+        <translation>有问题的分区：%1 个，共 %2 个。</translation>
     </message>
 </context>
 <context>
@@ -10462,31 +10563,6 @@ what is wrong with index files, and the way out</extracomment>
     </message>
 </context>
 <context>
-    <name>ui::PlanOutcome</name>
-    <message>
-        <source>Nothing is wrong</source>
-        <translation>没有问题</translation>
-    </message>
-    <message>
-        <source>Takes the log dir offline</source>
-        <translation>使日志目录离线</translation>
-    </message>
-    <message>
-        <source>Refuses to start</source>
-        <translation>拒绝启动</translation>
-    </message>
-    <message>
-        <source>Starts</source>
-        <translation>可启动</translation>
-    </message>
-    <message numerus="yes">
-        <source>Starts, then loses %Ln record(s)</source>
-        <translation>
-            <numerusform>启动，随后丢失 %Ln 条记录</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::PlanPartitions</name>
     <message>
         <source>Partition</source>
@@ -10659,12 +10735,8 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Checked again: %1</source>
-        <extracomment>%1 is &quot;Starts · Nothing is wrong&quot;</extracomment>
+        <extracomment>%1 is &quot;Starts · No problems found&quot;</extracomment>
         <translation>重新检查：%1</translation>
-    </message>
-    <message>
-        <source>Checked again: nothing is wrong.</source>
-        <translation>重新检查：没有问题。</translation>
     </message>
     <message>
         <source>Putting the files of %1 back</source>
@@ -10814,22 +10886,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>若由 broker 处理</translation>
     </message>
     <message>
-        <source>It does not start</source>
-        <translation>无法启动</translation>
-    </message>
-    <message>
-        <source>Loses %1 records</source>
-        <translation>丢失 %1 条记录</translation>
-    </message>
-    <message>
-        <source>Cuts off %1</source>
-        <translation>截去 %1</translation>
-    </message>
-    <message>
-        <source>Loses nothing</source>
-        <translation>不丢失任何数据</translation>
-    </message>
-    <message>
         <source>Put in place…</source>
         <translation>放到原位…</translation>
     </message>
@@ -10923,10 +10979,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>nothing to do</source>
-        <translation>无需处理</translation>
     </message>
     <message>
         <source>%1 · %2 · %3</source>
@@ -11469,160 +11521,6 @@ what is wrong with index files, and the way out</extracomment>
 <context>
     <name>ui::StartWords</name>
     <message>
-        <source>Segment %1 is deleted.</source>
-        <translation>段 %1 被删除。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 and %Ln other(s) are deleted.</source>
-        <translation>
-            <numerusform>段 %1 和另外 %Ln 个段被删除。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Segment %1 is emptied</source>
-        <translation>段 %1 被清空</translation>
-    </message>
-    <message>
-        <source>Segment %1 is cut at byte %2</source>
-        <translation>段 %1 在第 %2 字节处被截断</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <extracomment>%1 is &quot;Segment 49 is cut at byte 1,990&quot;</extracomment>
-        <translation>%1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1; %Ln later segment(s) are deleted.</source>
-        <translation>
-            <numerusform>%1；之后的 %Ln 个段被删除。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1; so are %Ln other segment(s).</source>
-        <translation>
-            <numerusform>%1；另有 %Ln 个段也是如此。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>None of them is whole on disk any more.</source>
-        <translation>它们在磁盘上都已不完整。</translation>
-    </message>
-    <message>
-        <source>All of them are intact on disk.</source>
-        <translation>它们在磁盘上全部完好。</translation>
-    </message>
-    <message>
-        <source>%1 of them are intact on disk.</source>
-        <translation>其中 %1 条在磁盘上完好。</translation>
-    </message>
-    <message>
-        <source>Takes the log dir offline</source>
-        <translation>使日志目录离线</translation>
-    </message>
-    <message>
-        <source>Refuses to start</source>
-        <translation>拒绝启动</translation>
-    </message>
-    <message>
-        <source>So does the start after it.</source>
-        <translation>再次启动也是如此。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The start after it loses %Ln record(s).</source>
-        <translation>
-            <numerusform>再次启动会丢失 %Ln 条记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The start after it works.</source>
-        <translation>再次启动成功。</translation>
-    </message>
-    <message>
-        <source>Sets the partition aside as a stray</source>
-        <translation>将分区作为 stray 隔离</translation>
-    </message>
-    <message numerus="yes">
-        <source>Starts, then loses %Ln record(s)</source>
-        <translation>
-            <numerusform>启动，随后丢失 %Ln 条记录</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Does not notice</source>
-        <translation>不会发现</translation>
-    </message>
-    <message numerus="yes">
-        <source>It starts, and %Ln damaged place(s) of the log stay as they are.</source>
-        <translation>
-            <numerusform>可以启动，但日志的 %Ln 处损坏保持原样。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Consumers and followers fail there.</source>
-        <translation>消费者和 follower 会在那里失败。</translation>
-    </message>
-    <message>
-        <source>Starts</source>
-        <translation>可启动</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln byte(s) without a whole record go.</source>
-        <extracomment>what is cut off the end of a log</extracomment>
-        <translation>
-            <numerusform>去掉 %Ln 字节，其中没有完整记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It begins an empty log.</source>
-        <translation>它会从空日志开始。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Nothing is lost; the indexes of %Ln segment(s) are built anew.</source>
-        <translation>
-            <numerusform>没有丢失；重建 %Ln 个段的索引。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing is lost.</source>
-        <translation>没有丢失。</translation>
-    </message>
-    <message>
-        <source>refuses</source>
-        <extracomment>a cell of the matrix of releases: the broker does not start</extracomment>
-        <translation>拒绝启动</translation>
-    </message>
-    <message>
-        <source>dir offline</source>
-        <translation>目录离线</translation>
-    </message>
-    <message>
-        <source>set aside</source>
-        <translation>隔离</translation>
-    </message>
-    <message>
-        <source>loses %1</source>
-        <extracomment>a cell of the matrix of releases: so many records are lost</extracomment>
-        <translation>丢失 %1</translation>
-    </message>
-    <message>
-        <source>does not notice</source>
-        <translation>不会发现</translation>
-    </message>
-    <message>
-        <source>cuts torn tail</source>
-        <translation>截掉不完整尾部</translation>
-    </message>
-    <message numerus="yes">
-        <source>rebuilds %Ln index(es)</source>
-        <translation>
-            <numerusform>重建 %Ln 个索引</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>starts</source>
-        <translation>可启动</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>删除</translation>
     </message>
@@ -11957,10 +11855,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>正在检查批次</translation>
     </message>
     <message>
-        <source>Not checked to the end</source>
-        <translation>检查未完成</translation>
-    </message>
-    <message>
         <source>All records read · %1</source>
         <translation>已读取全部记录 · %1</translation>
     </message>
@@ -11975,6 +11869,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Progress</source>
         <translation>进度</translation>
+    </message>
+    <message>
+        <source>Not fully checked</source>
+        <translation>未完整检查</translation>
     </message>
 </context>
 <context>
@@ -12230,97 +12128,17 @@ what is wrong with index files, and the way out</extracomment>
 <context>
     <name>ui::Verdict</name>
     <message>
-        <source>A broker is running here: look, don&apos;t touch</source>
-        <translation>这里有 broker 在运行：只看，不要改动</translation>
-    </message>
-    <message>
-        <source>Repair before the broker starts</source>
-        <translation>在 broker 启动之前修复</translation>
-    </message>
-    <message>
-        <source>Fetch from a replica first</source>
-        <translation>先从其他副本拉取</translation>
-    </message>
-    <message>
-        <source>Let the broker do it</source>
-        <translation>交给 broker 处理</translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuild %Ln file(s), no loss</source>
-        <translation>
-            <numerusform>重建 %Ln 个文件，无损失</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing urgent</source>
-        <translation>不紧急</translation>
-    </message>
-    <message>
-        <source>Nothing to do</source>
-        <translation>无需处理</translation>
-    </message>
-    <message>
-        <source>Check again</source>
-        <translation>重新检查</translation>
-    </message>
-    <message>
-        <source>Wait for the check to end</source>
-        <translation>等待检查结束</translation>
-    </message>
-    <message>
-        <source>So far: %1</source>
-        <translation>目前：%1</translation>
-    </message>
-    <message>
-        <source>Nothing wrong so far</source>
-        <translation>目前没有问题</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s) are being checked.</source>
-        <translation>
-            <numerusform>正在检查 %Ln 个段。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not checked to the end</source>
-        <translation>检查未完成</translation>
-    </message>
-    <message>
-        <source>Nothing is wrong</source>
-        <translation>没有问题</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s), %1 records read.</source>
-        <translation>
-            <numerusform>读取了 %Ln 个段、%1 条记录。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln segment(s), %1 batches read.</source>
-        <translation>
-            <numerusform>读取了 %Ln 个段、%1 个批次。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The check stopped: %1.</source>
-        <translation>检查中断：%1。</translation>
-    </message>
-    <message>
-        <source>NEXT START: BROKER %1, CLEAN</source>
+        <source>NEXT STARTUP: KAFKA %1</source>
         <extracomment>captions of a cell, in capitals where the language has them</extracomment>
-        <translation>下次启动：broker %1，干净</translation>
+        <translation>下次启动：Kafka %1</translation>
     </message>
     <message>
-        <source>NEXT START: BROKER %1, UNCLEAN</source>
-        <translation>下次启动：broker %1，不干净</translation>
+        <source>NEXT STARTUP: KAFKA %1, CLEAN</source>
+        <translation>下次启动：Kafka %1，正常关闭后</translation>
     </message>
     <message>
-        <source>Not predicted</source>
-        <translation>未预测</translation>
-    </message>
-    <message>
-        <source>Being predicted</source>
-        <translation>正在预测</translation>
+        <source>NEXT STARTUP: KAFKA %1, UNCLEAN</source>
+        <translation>下次启动：Kafka %1，非正常关闭后</translation>
     </message>
 </context>
 <context>
@@ -12351,10 +12169,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>结论：%1。%2 %3</translation>
     </message>
     <message>
-        <source>Preview start</source>
-        <translation>预览启动</translation>
-    </message>
-    <message>
         <source>%1 · not as found</source>
         <translation>%1 · 非现状</translation>
     </message>
@@ -12376,6 +12190,10 @@ what is wrong with index files, and the way out</extracomment>
         <translation>
             <numerusform>计划修复 %Ln 个分区…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Preview startup</source>
+        <translation>预览启动</translation>
     </message>
 </context>
 <context>

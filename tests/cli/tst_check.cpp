@@ -126,6 +126,9 @@ void TestCliCheck::whatFollowsTheStartIsThePreview()
     }
     QVERIFY(lost > 0);
     QCOMPARE(document["verdict"]["loss"]["offsets"], Json(lost));
+    QCOMPARE(document["verdict"]["loss"]["records"], Json(lost));
+    QCOMPARE(document["verdict"]["action"]["kind"], Json("fetch-from-replica"));
+    QCOMPARE(document["verdict"]["complete"], Json(true));
     for (const Json& finding : document["findings"]) {
         if (finding["id"] == "batch-crc-mismatch") {
             QCOMPARE(finding["effect"], Json("makes-worse"));

@@ -143,7 +143,12 @@ std::vector<Question> aboutIndexes()
           " bytes of logs before it serves the partition, to rebuild indexes of segments: 3"}},
         known({16}, "negative entry in an offset index"),
         known({17}, "offsets too far apart for one segment"),
-        {{18, 19}, "the dump tool's mismatches in a sound index", sound, check("1700000100000"), "No findings.", {}},
+        {{18, 19},
+         "the dump tool's mismatches in a sound index",
+         sound,
+         check("1700000100000"),
+         "No problems found.",
+         {}},
         {{20},
          "a time index that falls",
          timeIndexThatFalls,
@@ -179,7 +184,7 @@ std::vector<Question> aboutIndexes()
          "offsets of the largest timestamp by two rules",
          timeIndexOfAnOldLeader,
          check("1700000100000"),
-         "No findings.",
+         "No problems found.",
          {}},
     };
 }

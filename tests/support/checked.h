@@ -4,8 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/health/broker_agreement.h"
-#include "core/health/check.h"
+#include "core/health/verdict.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

@@ -10,6 +10,7 @@
 #include "ui/health/health_list.h"
 #include "ui/health/log_dir_panel.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/report/report_work.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
@@ -32,6 +33,8 @@ private Q_SLOTS:
     void onlyNormalFindingsStayFolded();
     void theNextStartOfTheLogDirIsTold();
     void aFolderOfAnotherNameIsOneRow();
+    void eachPartitionIsPredictedOnce();
+    void nothingToReadIsNotHealthy();
 
 private:
     QString path(const QString& name) const { return bench_->demo() + u'/' + name; }
@@ -71,8 +74,8 @@ void TestPartitionsView::aLogDirInOrderShowsItsPartitionsAlone()
     const ui::PartitionsView& view = open();
     QVERIFY2(listed(view).isEmpty(), qPrintable(listed(view).join(u' ')));
     QCOMPARE(view.logDir().isVisible(), view.logDir().model().allCount() > 0);
-    QVERIFY2(verdict().contains(u"1 of 5 partitions need"_s), qPrintable(verdict()));
-    QVERIFY(!verdict().contains(u"Log directory"_s));
+    QVERIFY2(verdict().contains(u"Partitions with problems: 1 of 5."_s), qPrintable(verdict()));
+    QVERIFY(verdict().contains(u"in segment 1,700 of orders-0. "_s));
 }
 
 void TestPartitionsView::rootFindingsStandAboveThePartitions()
@@ -102,7 +105,8 @@ void TestPartitionsView::rootFindingsStandAboveThePartitions()
     QVERIFY2(text.contains(u"Recreate the file"_s), qPrintable(text));
     // Its bytes are one step away.
     QCOMPARE(bench_->workspace().selection().current().file, u"replication-offset-checkpoint"_s);
-    QVERIFY2(verdict().contains(u"Log directory: 3 findings. lost+found is not a valid"_s), qPrintable(verdict()));
+    QVERIFY2(verdict().contains(u"(lost+found), and 3 more findings. lost+found is not a valid"_s),
+             qPrintable(verdict()));
 }
 
 void TestPartitionsView::directoriesAreToldOf()
@@ -202,16 +206,17 @@ void TestPartitionsView::onlyNormalFindingsStayFolded()
     QVERIFY(!view.logDir().list().isExpanded(view.logDir().model().index(0, 0)));
     QVERIFY(!view.logDir().detail().isVisible());
     QTRY_VERIFY2(view.logDir().height() < 80, qPrintable(QString::number(view.logDir().height())));
-    QVERIFY(!verdict().contains(u"Log directory"_s));
+    QVERIFY(verdict().contains(u"in segment 1,700 of orders-0. "_s));
 }
 
 void TestPartitionsView::theNextStartOfTheLogDirIsTold()
 {
     open();
-    QVERIFY2(verdict().contains(u"NEXT START: BROKER 4.4, CLEAN: Starts."_s), qPrintable(verdict()));
+    QVERIFY2(verdict().contains(u"NEXT STARTUP: KAFKA 4.4, CLEAN: Starts, but 1 problem remains."_s),
+             qPrintable(verdict()));
     QVERIFY(QDir(bench_->demo()).mkdir(u"lost+found"_s));
     open();
-    QVERIFY2(verdict().contains(u"Refuses to start. lost+found"_s), qPrintable(verdict()));
+    QVERIFY2(verdict().contains(u"Fails to start. lost+found"_s), qPrintable(verdict()));
 }
 
 void TestPartitionsView::aFolderOfAnotherNameIsOneRow()
@@ -229,6 +234,38 @@ void TestPartitionsView::aFolderOfAnotherNameIsOneRow()
         }
     }
     QCOMPARE(rows, 1);
+}
+
+void TestPartitionsView::eachPartitionIsPredictedOnce()
+{
+    const ui::ReportRequest request{ui::ReportForm::Json, u"en"_s, false, bench_->demo() + u".json"_s};
+    for (const auto& [opened, partitions] : {std::pair(bench_->demo(), 5U), std::pair(bench_->orders(), 1U)}) {
+        bench_->open(opened);
+        const auto cache = bench_->document().starts().cache();
+        QCOMPARE(cache->misses(), partitions);
+        const std::size_t hits = cache->hits();
+        QCOMPARE(hits, partitions == 1 ? 1U : 0U); // the startup page shares it with the check
+        QVERIFY(ui::writeReport(ui::reportSourceOf(bench_->document(), request), request, {}));
+        QCOMPARE(cache->misses(), partitions);
+        QCOMPARE(cache->hits(), hits + 2 * partitions);
+    }
+    bench_->document().starts().setLine(15);
+    bench_->settle();
+    QCOMPARE(bench_->document().starts().cache()->misses(), 2U);
+}
+
+void TestPartitionsView::nothingToReadIsNotHealthy()
+{
+    bench_->open(bench_->orders());
+    QVERIFY(QDir(bench_->demo()).removeRecursively());
+    bench_->document().reload();
+    QTRY_VERIFY(verdict().contains(u"Not fully checked"_s));
+    QVERIFY(bench_->document().findings().empty());
+    QVERIFY(QDir().mkdir(bench_->demo()));
+    const ui::VerdictWords words = open().words();
+    QCOMPARE(words.headline, u"No Kafka partitions here"_s);
+    QCOMPARE(words.look, ui::Look::Info);
+    QCOMPARE(words.start.look, ui::Look::Info);
 }
 
 QTEST_MAIN(TestPartitionsView)

@@ -203,17 +203,7 @@ void TestRepairActions::outcomeComesTrue()
     QTRY_VERIFY(broken.isIn(State::Done));
     QVERIFY(broken.plan()->withPlan().headline.isEmpty()); // now it is no longer a plan
     QVERIFY(!bar->accessibleName().contains(u"With this plan"_s));
-    ui::PlanOutcome now;
-    for (const core::Finding& finding : broken.shown->document().findings()) {
-        if (!finding.harmless && finding.severity != core::Severity::Info) {
-            now.findings.push_back(finding);
-        }
-    }
-    const ui::StartHandle start = broken.shown->document().starts().current();
-    QVERIFY(start != nullptr);
-    now.start.known = true;
-    now.start.failure = start->prediction->failure;
-    now.start.lostOffsets = start->loss.records();
+    const ui::PlanOutcome now{broken.shown->document().verdict()};
     const auto lost = broken.plan()->plan()->lost;
     QCOMPARE(said.headline, ui::wordOutcome(now, lost).headline);
     QCOMPARE(said.look, ui::wordOutcome(now, lost).look);

@@ -152,7 +152,7 @@ void TestShellDocument::findsWhatIsWrong()
     settle(document);
     QVERIFY(findings.count() >= 1);
     // resources/demo.md: the position of the third entry of this index is wrong, nothing else.
-    QCOMPARE(document.verdict().severity, core::Severity::Wrong);
+    QCOMPARE(document.verdict().problem.severity, core::Severity::Wrong);
     QCOMPARE(document.findings().front().file, "00000000000000001700.index");
     QVERIFY(std::is_sorted(document.findings().begin(), document.findings().end(),
                            [](const core::Finding& a, const core::Finding& b) { return a.severity < b.severity; }));
@@ -162,8 +162,10 @@ void TestShellDocument::severityOnlyRises()
 {
     Document document(copyOfDemo() + u"/orders-0"_s);
     std::vector<int> seen;
-    connect(&document, &Document::verdictChanged, this,
-            [&] { seen.push_back(document.verdict().severity ? static_cast<int>(*document.verdict().severity) : 99); });
+    connect(&document, &Document::verdictChanged, this, [&] {
+        seen.push_back(document.verdict().problem.severity ? static_cast<int>(*document.verdict().problem.severity)
+                                                           : 99);
+    });
     settle(document);
     document.check(core::Depth::Walk); // once more: what is known stays until it ends
     QCOMPARE(document.stage(), Document::Stage::Checking);
@@ -171,7 +173,7 @@ void TestShellDocument::severityOnlyRises()
     settle(document);
     seen.erase(seen.begin()); // the glance: nothing known
     QVERIFY(std::is_sorted(seen.rbegin(), seen.rend()));
-    QCOMPARE(document.verdict().severity, core::Severity::Wrong);
+    QCOMPARE(document.verdict().problem.severity, core::Severity::Wrong);
 }
 
 void TestShellDocument::bothStepsTellWhatOneReadingTells_data()

@@ -150,7 +150,7 @@ void TestShellModels::partitions()
     foreign.foreign = true;
     PartitionRow bad;
     bad.shown = u"b-1"_s;
-    bad.read = bad.checked = true;
+    bad.read = true;
     bad.bytes = 1'048'576;
     bad.segments = 3;
     bad.start = core::Offset{5};
@@ -158,7 +158,7 @@ void TestShellModels::partitions()
     core::Finding loss;
     loss.severity = core::Severity::Loss;
     loss.sentence = {{"Zeros inside the log."}, {}, {}};
-    bad.findings = {loss};
+    bad.verdict = std::make_shared<core::Verdict>(core::verdictOf({&loss, 1}));
     model.setRows({unread, foreign, bad});
     QCOMPARE(model.index(0, PartitionsModel::kSize).data().toString(), u"…"_s);
     QVERIFY(!model.index(0, PartitionsModel::kGlyph).data(Qt::DecorationRole).isValid());
@@ -168,10 +168,11 @@ void TestShellModels::partitions()
     QCOMPARE(model.index(2, PartitionsModel::kOffsets).data().toString(), u"5 – 11"_s);
     QCOMPARE(model.index(2, PartitionsModel::kSize).data(PartitionsModel::kSortRole).toULongLong(), 1'048'576ULL);
     PartitionRow fine = unread;
-    fine.read = fine.checked = true;
+    fine.read = true;
+    fine.verdict = std::make_shared<core::Verdict>(core::verdictOf({}));
     model.setRow(0, fine);
     QCOMPARE(fine.look(), std::optional(Look::Ok));
-    QCOMPARE(model.index(0, PartitionsModel::kWorst).data().toString(), u"Nothing to do"_s);
+    QCOMPARE(model.index(0, PartitionsModel::kWorst).data().toString(), u"No problems found"_s);
     model.setRow(77, fine); // nothing happens
     QCOMPARE(model.rowCount(), 3);
 }

@@ -69,17 +69,20 @@ void TestShellRecent::remembersTheVerdict()
 {
     Recent recent;
     recent.opened(u"/a"_s);
-    QVERIFY(!recent.entries()[0].checked);
+    QVERIFY(!recent.entries()[0].problem);
     core::Finding loss;
+    loss.id = "batch-crc-mismatch";
+    loss.segment = core::Offset{49};
     loss.severity = core::Severity::Loss;
     core::Finding normal;
     normal.harmless = true;
-    recent.judged(u"/a"_s, {loss, loss, normal});
-    const RecentEntry entry = recent.entries()[0];
-    QVERIFY(entry.checked);
-    QCOMPARE(entry.harm[2], 2);
-    QCOMPARE(entry.verdict().severity, core::Severity::Loss);
-    QCOMPARE(entry.verdict().sentence, core::verdictOf(std::vector<core::Finding>{loss, loss}).sentence);
+    const core::Problem problem = core::verdictOf(std::vector{loss, loss, normal}).problem;
+    recent.judged(u"/a"_s, problem);
+    const core::Problem stored = recent.entries()[0].problem.value();
+    QCOMPARE(stored.rating, core::Rating::Loss);
+    QCOMPARE(core::headlineOf(stored), core::headlineOf(problem));
+    recent.judged(u"/a"_s, core::verdictOf({}, {}, {.progress = core::Coverage::Progress::Stopped}).problem);
+    QVERIFY(!recent.entries()[0].problem);
     recent.judged(u"/never opened"_s, {});
     QCOMPARE(recent.entries().size(), 1);
 }

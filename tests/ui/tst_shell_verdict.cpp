@@ -15,7 +15,9 @@ namespace {
 core::Finding finding(Severity severity, BrokerEffect effect = BrokerEffect::LeavesIt)
 {
     core::Finding made;
-    made.id = "some-check";
+    made.id = "batch-crc-mismatch";
+    made.segment = core::Offset{1700};
+    made.repair.verb = core::RepairVerb::Salvage;
     made.severity = severity;
     made.effect = effect;
     made.dir = "orders-3";
@@ -36,14 +38,10 @@ core::Finding rebuildable(const char* file)
 VerdictWords words(const std::vector<core::Finding>& findings, bool checking = false, bool live = false,
                    bool canPlan = true)
 {
-    VerdictFacts facts;
-    facts.findings = findings;
-    facts.checking = checking;
-    facts.live = live;
-    facts.canPlan = canPlan;
-    facts.segments = 6;
-    facts.scanned = {1'000, 20, 1'097'547};
-    return wordVerdict(facts);
+    using Progress = core::Coverage::Progress;
+    return wordVerdict(core::verdictOf(findings, {.known = true},
+                                       {.progress = checking ? Progress::Reading : Progress::Done, .live = live}),
+                       canPlan);
 }
 
 } // namespace
@@ -62,25 +60,27 @@ private Q_SLOTS:
     void buttonWaitsForTheEnd();
     void noPlanPageNoRebuild();
     void endedEarly();
+    void noRepairIsAdvisedWithoutAFix();
 };
 
 void TestShellVerdict::nothingIsWrong()
 {
     const VerdictWords said = words({});
     QCOMPARE(said.look, Look::Ok);
-    QCOMPARE(said.headline, u"Nothing is wrong"_s);
+    QCOMPARE(said.headline, u"No problems found"_s);
     QCOMPARE(said.adviceText, u"Nothing to do"_s);
-    QVERIFY(said.details.value(0).contains(u"1,097,547 records"_s));
+    QCOMPARE(said.start.look, Look::Ok);
+    QVERIFY(said.notChecked.isEmpty());
     QVERIFY(!said.hasFinding);
     // What is normal changes nothing.
     core::Finding normal = finding(Severity::Info);
     normal.harmless = true;
-    QCOMPARE(words({normal}).headline, u"Nothing is wrong"_s);
+    QCOMPARE(words({normal}).headline, u"No problems found"_s);
 }
 
 void TestShellVerdict::stillChecking()
 {
-    QCOMPARE(words({}, true).headline, u"Nothing wrong so far"_s);
+    QCOMPARE(words({}, true).headline, u"No problems found so far"_s);
     QCOMPARE(words({}, true).advice, Advice::Wait);
     const VerdictWords said = words({finding(Severity::Wrong)}, true);
     QVERIFY(said.headline.startsWith(u"So far: "_s));
@@ -91,7 +91,7 @@ void TestShellVerdict::worstClassAndCount()
 {
     const VerdictWords said = words({finding(Severity::Loss), finding(Severity::Loss), finding(Severity::Degraded)});
     QCOMPARE(said.look, Look::Loss);
-    QVERIFY2(said.headline.startsWith(u"2 findings lose data"_s), qPrintable(said.headline));
+    QVERIFY2(said.headline.endsWith(u" in segment 1,700, and 2 more findings"_s), qPrintable(said.headline));
     QVERIFY(!said.headline.endsWith(u'.'));
 }
 
@@ -155,12 +155,23 @@ void TestShellVerdict::noPlanPageNoRebuild()
 
 void TestShellVerdict::endedEarly()
 {
-    VerdictFacts facts;
-    facts.failure = u"cannot read a.log"_s;
-    const VerdictWords said = wordVerdict(facts);
-    QVERIFY(said.headline != u"Nothing is wrong"_s);
+    core::Coverage coverage;
+    coverage.addUnreadable({core::Errc::Io, "cannot read a.log"});
+    const VerdictWords said = wordVerdict(core::verdictOf({}, {.known = true}, coverage));
+    QVERIFY(said.headline != u"No problems found"_s);
     QVERIFY(said.details.value(0).contains(u"cannot read a.log"_s));
     QVERIFY(said.advice != Advice::NothingToDo);
+}
+
+void TestShellVerdict::noRepairIsAdvisedWithoutAFix()
+{
+    core::Finding unfixable = finding(Severity::Wrong, BrokerEffect::DoesNotNotice);
+    unfixable.repair = {};
+    unfixable.broker = core::sentence("Lookups by time miss a record.");
+    const VerdictWords said = words({unfixable});
+    QCOMPARE(said.advice, Advice::Review);
+    QCOMPARE(said.start.look, Look::Wrong);
+    QCOMPARE(said.start.details, QStringList{u"Lookups by time miss a record."_s});
 }
 
 QTEST_MAIN(TestShellVerdict)

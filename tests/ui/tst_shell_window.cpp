@@ -88,7 +88,7 @@ void TestShellWindow::startPageOffersEverything()
     bench_->settle();
     QCOMPARE(bench_->document().title(), u"orders-0"_s);
     QVERIFY(bench_->document().path() != bench_->orders());
-    QCOMPARE(bench_->document().verdict().severity, core::Severity::Wrong);
+    QCOMPARE(bench_->document().verdict().problem.severity, core::Severity::Wrong);
 }
 
 void TestShellWindow::recentListOpens()
@@ -98,7 +98,7 @@ void TestShellWindow::recentListOpens()
     QVERIFY(window().workspace() == nullptr);
     QListView* list = window().startPage()->recentList();
     QTRY_COMPARE(list->model()->rowCount(), 1);
-    QVERIFY(list->model()->index(0, 0).data(RecentModel::kLineRole).toString().contains(u"wrong answers"_s));
+    QVERIFY(list->model()->index(0, 0).data(RecentModel::kLineRole).toString().contains(u"in segment 1,700"_s));
     list->setFocus();
     list->setCurrentIndex(list->model()->index(0, 0));
     key(Qt::Key_Return);
@@ -121,7 +121,7 @@ void TestShellWindow::openingShowsTheVerdict()
     QVERIFY(window().windowTitle().startsWith(u"orders-0"_s));
     QVERIFY(window().verdictBar()->isVisible());
     QVERIFY(!window().verdictBar()->isCompact());
-    QVERIFY2(window().verdictBar()->accessibleName().contains(u"1 finding gives wrong answers"_s),
+    QVERIFY2(window().verdictBar()->accessibleName().contains(u"in segment 1,700."_s),
              qPrintable(window().verdictBar()->accessibleName()));
     QVERIFY(window().verdictBar()->primaryButton()->isVisible());
     QVERIFY(window().statusLine()->depthText().startsWith(u"All records read"_s));
@@ -367,8 +367,7 @@ void TestShellWindow::logDirAndBack()
     auto* partitions = qobject_cast<PartitionsView*>(bench_->workspace().view(u"overview"_s));
     QVERIFY(partitions != nullptr);
     QCOMPARE(partitions->table()->model()->rowCount(), 5); // resources/demo.md
-    QVERIFY2(window().verdictBar()->accessibleName().contains(u"1 of 5 partitions needs you"_s) ||
-                 window().verdictBar()->accessibleName().contains(u"1 of 5 partitions need you"_s),
+    QVERIFY2(window().verdictBar()->accessibleName().contains(u"Partitions with problems: 1 of 5."_s),
              qPrintable(window().verdictBar()->accessibleName()));
     QVERIFY(!dockShown("files"));
     // The worst stands first and is current: Enter opens it.
@@ -424,12 +423,12 @@ void TestShellWindow::languageSwitchesLive()
     window().actions().action(u"view.language.zh_CN"_s)->trigger();
     QTRY_VERIFY(window().menuBar()->actions().constFirst()->text().contains(u"文件"_s));
     QCOMPARE(currentLanguage(), u"zh_CN"_s);
-    QVERIFY(window().verdictBar()->accessibleName().contains(u"错误结果"_s));
+    QVERIFY(window().verdictBar()->accessibleName().contains(u"仍有 1 个问题"_s));
     QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"健康"_s));
     QVERIFY(window().statusLine()->depthText().contains(u"记录"_s));
     window().actions().action(u"view.language.en"_s)->trigger();
     QTRY_VERIFY(window().menuBar()->actions().constFirst()->text().contains(u"File"_s));
-    QVERIFY(window().verdictBar()->accessibleName().contains(u"wrong answers"_s));
+    QVERIFY(window().verdictBar()->accessibleName().contains(u"1 problem remains"_s));
 }
 
 void TestShellWindow::themeSwitchesLive()

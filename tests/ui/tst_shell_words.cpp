@@ -150,7 +150,7 @@ void TestShellWords::durations()
 void TestShellWords::chineseSentence()
 {
     ui::setLanguage(u"zh_CN"_s);
-    const core::Text verdict{{"%n findings lose data.", "%n finding loses data."}, {}, 12'345};
+    const core::Text verdict{{"Can lose %n records", "Can lose %n record"}, {}, 12'345};
     const QString said = localized(verdict);
     ui::setLanguage(u"en"_s);
     QVERIFY2(said.contains(u"12,345"_s), qPrintable(said));

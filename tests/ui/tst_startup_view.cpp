@@ -173,13 +173,13 @@ void TestStartupView::tornTailIsTheBrokersWork()
     Bench bench("torn-30-unclean");
     std::ofstream(bench.logDir().toStdString() + "/replication-offset-checkpoint") << "0\n1\ntorn-30-unclean 0 147\n";
     bench.open();
-    const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
+    const StartWords words = wordStart(bench.document().verdict().startup);
     QCOMPARE(words.headline, u"Starts"_s);
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
-    QVERIFY(bench.spoken().contains(u"Let the broker do it"_s));
+    QVERIFY(bench.spoken().contains(u"Let startup repair it"_s));
     bench.window->showPage(u"health"_s);
-    QTRY_COMPARE(bench.window->verdictBar()->primaryButton()->text(), u"Preview start"_s);
+    QTRY_COMPARE(bench.window->verdictBar()->primaryButton()->text(), u"Preview startup"_s);
     QTest::mouseClick(bench.window->verdictBar()->primaryButton(), Qt::LeftButton);
     QCOMPARE(bench.window->workspace()->page(), u"startup"_s);
     // Where it is looked at, it is not offered.
@@ -191,8 +191,8 @@ void TestStartupView::refusalShowsTheStartAfterIt()
     const Bench bench("zeros-18-clean");
     QVERIFY(bench.json["broker"].get<std::string>() == "start aborted");
     QVERIFY(bench.json["secondStart"]["broker"].get<std::string>() == "started");
-    const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
-    QCOMPARE(words.headline, u"Refuses to start"_s);
+    const StartWords words = wordStart(bench.document().verdict().startup);
+    QCOMPARE(words.headline, u"Fails to start"_s);
     QCOMPARE(words.look, Look::Block);
     const auto stop = bench.rowOf(core::StartOp::AbortStart);
     QVERIFY(stop);
@@ -211,7 +211,7 @@ void TestStartupView::offline()
 {
     const Bench bench("lepoch-text-unclean");
     QVERIFY(bench.json["broker"].get<std::string>() == "log dir offline");
-    const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
+    const StartWords words = wordStart(bench.document().verdict().startup);
     QCOMPARE(words.headline, u"Takes the log dir offline"_s);
     QVERIFY(bench.rowOf(core::StartOp::DirOffline));
 }
@@ -221,9 +221,9 @@ void TestStartupView::cleanStartDoesNotNotice()
     const Bench bench("crc-active-last-clean");
     QCOMPARE(bench.json["result"]["logEndOffset"].get<int>(), 181); // the damaged batch is still there
     QVERIFY(bench.starts().foundClean());
-    const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
-    QCOMPARE(words.headline, u"Does not notice"_s);
-    QCOMPARE(words.look, Look::Wrong);
+    const StartWords words = wordStart(bench.document().verdict().startup);
+    QCOMPARE(words.headline, u"Starts, but records are missing"_s); // it is below the high watermark
+    QCOMPARE(words.look, Look::Loss);
     // The same files without the marker: the batch, offsets 177 to 180, is cut off.
     bench.press(Qt::Key_C);
     QVERIFY(!bench.starts().isClean());
@@ -242,7 +242,7 @@ void TestStartupView::keysChangeTheContext()
     bench.press(Qt::Key_Left);
     QCOMPARE(bench.starts().releaseName(), u"4.3"_s);
     QCOMPARE(bench.window->startSelectors()->releaseButton()->text(), u"4.3"_s);
-    QVERIFY(bench.spoken().contains(u"BROKER 4.3"_s));
+    QVERIFY(bench.spoken().contains(u"KAFKA 4.3"_s));
     bench.press(Qt::Key_Right);
     QCOMPARE(bench.starts().releaseName(), u"4.4"_s);
     bench.press(Qt::Key_Right); // there is no newer one
@@ -400,9 +400,9 @@ void TestStartupView::nothingToChange()
     const Bench bench("base-plain-clean");
     bench.settle();
     QVERIFY(bench.starts().foundClean());
-    const StartWords words = wordStart(*bench.starts().current(), bench.document().findings());
+    const StartWords words = wordStart(bench.document().verdict().startup);
     QCOMPARE(words.headline, u"Starts"_s);
-    QCOMPARE(words.details, QStringList{u"Nothing is lost."_s});
+    QCOMPARE(words.details, QStringList{u"No data is lost."_s});
     QCOMPARE(bench.view->side().matrix().matrix().chosen().data().toString(), u"starts"_s);
     QVERIFY(bench.view->side().factsText().contains(u"Lost: nothing"_s));
 }
@@ -424,7 +424,9 @@ void TestStartupView::failureOffersAnotherTry()
     bench.starts().setKind(Starts::Kind::Auto);
     bench.settle();
     auto lost = LogDirAfter{core::memoryDirectory({}), "gone-0"};
-    const auto failed = predictOne(lost.directory, lost.dir, {}, {}, core::StartOptions::Kind::Unclean, {});
+    core::PartitionDir gone = *bench.document().partition();
+    gone.directory = lost.directory;
+    const auto failed = core::StartCache(lost.directory).ofPartition(gone, {}, {});
     QVERIFY(!failed || failed.value()->partition() == nullptr || failed.value()->loss.parts.empty());
 }
 

@@ -10,8 +10,7 @@ namespace ui {
 
 namespace {
 
-core::Result<CheckedOnce> judged(const core::PartitionDir& partition, CheckedFiles files,
-                                 const core::RunContext& context)
+CheckedOnce judged(CheckedFiles files)
 {
     CheckedOnce once;
     once.findings = files.walked;
@@ -19,10 +18,7 @@ core::Result<CheckedOnce> judged(const core::PartitionDir& partition, CheckedFil
         std::ranges::copy(*files.records, std::back_inserter(once.findings));
     }
     if (files.start != nullptr) {
-        const auto outlook = core::agreeOnPartition(once.findings, partition, *files.start, context);
-        if (!outlook) {
-            return outlook.error();
-        }
+        core::agreeOnPartition(once.findings, *files.start);
     }
     std::ranges::copy(files.roots, std::back_inserter(once.findings));
     core::sortFindings(once.findings);
@@ -33,7 +29,7 @@ core::Result<CheckedOnce> judged(const core::PartitionDir& partition, CheckedFil
 } // namespace
 
 core::Result<CheckedOnce> checkFiles(const std::shared_ptr<const core::PartitionDir>& partition,
-                                     const core::CheckOptions& options,
+                                     const core::CheckOptions& options, const std::shared_ptr<core::StartCache>& starts,
                                      const std::optional<std::vector<core::Finding>>& records,
                                      const core::RunContext& context, const EarlyFinding& early)
 {
@@ -52,26 +48,24 @@ core::Result<CheckedOnce> checkFiles(const std::shared_ptr<const core::Partition
         }
     };
     events.rootsChecked = [&inRoot] { inRoot = false; };
-    events.predicted = [&files](std::size_t, const core::PartitionDir* dir, const core::StartPrediction& prediction) {
-        if (dir != nullptr) {
-            auto start = std::make_shared<core::StartPrediction>(prediction);
-            start->after.reset(); // it would keep files in memory
-            start->next.reset();
-            files.start = std::move(start);
-        }
+    events.summary = [&files](const core::PartitionDir&, const core::PartitionChecked& one) {
+        files.start = one.start;
     };
-    const std::vector<core::LogDirToCheck> logDir{{partition->directory, std::vector<std::string>{partition->dir}}};
+    const std::vector<core::LogDirToCheck> logDir{
+        {partition->directory, std::vector<std::string>{partition->dir}, starts}};
     const core::LogDirsChecked checked = core::checkLogDirs(logDir, options, context, events);
-    if (checked.error) {
-        return *checked.error;
+    if (checked.coverage.progress == core::Coverage::Progress::Stopped) {
+        return core::Error{core::Errc::Cancelled, "check stopped"};
     }
+    files.outlook = checked.outlook;
+    files.coverage = checked.coverage;
     files.scanned = checked.scanned;
     if (options.depth == core::Depth::Decode) {
         files.records.emplace(); // among the walked ones
     } else if (files.scanned.wrappers == 0) {
         files.records = records;
     }
-    return judged(*partition, std::move(files), context);
+    return judged(std::move(files));
 }
 
 core::Result<CheckedOnce> checkRecords(const std::shared_ptr<const core::PartitionDir>& partition,
@@ -87,11 +81,14 @@ core::Result<CheckedOnce> checkRecords(const std::shared_ptr<const core::Partiti
         early(finding);
         files.records->push_back(std::move(finding));
     });
-    if (!scanned) {
+    if (scanned) {
+        files.scanned = scanned.value();
+    } else if (scanned.error().code == core::Errc::Cancelled) {
         return scanned.error();
+    } else if (files.coverage.unreadable.empty()) {
+        files.coverage.addUnreadable(scanned.error());
     }
-    files.scanned = scanned.value();
-    return judged(*partition, std::move(files), context);
+    return judged(std::move(files));
 }
 
 } // namespace ui

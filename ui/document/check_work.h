@@ -7,18 +7,19 @@
 #include <optional>
 #include <vector>
 
-#include "core/health/check.h"
-#include "core/start/start.h"
+#include "core/health/verdict.h"
 
 namespace ui {
 
 /// What was read, before a start has its say.
 struct CheckedFiles {
     core::CheckScanned scanned;
-    std::vector<core::Finding> roots;                        // agree already with the start
-    std::vector<core::Finding> walked;                       // in the checks' own words
-    std::shared_ptr<const core::StartPrediction> start = {}; // null: it cannot be predicted
-    std::optional<std::vector<core::Finding>> records = {};  // nothing: they were not read
+    std::vector<core::Finding> roots;  // agree already with the start
+    std::vector<core::Finding> walked; // in the checks' own words
+    core::StartOutlook outlook;
+    core::Coverage coverage;
+    core::StartHandle start = {};                           // null: it cannot be predicted
+    std::optional<std::vector<core::Finding>> records = {}; // nothing: they were not read
 };
 
 /// A step of a check and all findings so far, as the start leaves them.
@@ -30,9 +31,9 @@ struct CheckedOnce {
 using EarlyFinding = std::function<void(const core::Finding&)>;
 
 /// Reads as deep as `options` say. `records`: what they told before, when they need not be read again. Error:
-/// Cancelled, or Io when a file could not be read.
+/// Cancelled. Unreadable files are listed in the coverage.
 core::Result<CheckedOnce> checkFiles(const std::shared_ptr<const core::PartitionDir>& partition,
-                                     const core::CheckOptions& options,
+                                     const core::CheckOptions& options, const std::shared_ptr<core::StartCache>& starts,
                                      const std::optional<std::vector<core::Finding>>& records,
                                      const core::RunContext& context, const EarlyFinding& early);
 

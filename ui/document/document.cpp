@@ -110,6 +110,7 @@ void Document::begin()
 {
     // A long check must never keep a page of bytes waiting.
     pool_.setMaxThreadCount(std::max(4, QThread::idealThreadCount() + 2));
+    connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
     findingTimer_.setInterval(kFindingIntervalMs);
     connect(&findingTimer_, &QTimer::timeout, this, &Document::takeFindings);
     changeTimer_.setInterval(kChangeIntervalMs);
@@ -181,13 +182,18 @@ void Document::reload()
 void Document::setStage(Stage stage)
 {
     stage_ = stage;
+    refreshVerdict();
     emit stageChanged();
 }
 
 void Document::fail(const core::Error& error)
 {
     failure_ = tr("Can't open %1: %2.").arg(path_, QString::fromStdString(error.detail));
+    error_ = error;
+    checked_.reset();
+    findings_.clear(); // they describe files that can no longer be read
     setStage(Stage::Failed);
+    emit findingsChanged();
 }
 
 std::optional<core::Opened> Document::openedArchive() const
@@ -230,10 +236,10 @@ void Document::adoptGlance(std::shared_ptr<const Glance> glance)
 {
     glance_ = std::move(glance);
     findings_.clear();
-    verdict_ = {};
+    hasSettings_ = false;
     scanned_ = {};
     checkMs_ = 0;
-    checkFailure_.clear();
+    error_.reset();
     checked_.reset();
     records_.reset();
     depth_ = core::Depth::Walk;
@@ -245,6 +251,7 @@ void Document::adoptGlance(std::shared_ptr<const Glance> glance)
     cluster_.reset();
     stage_ = partition() != nullptr ? Stage::Checking : Stage::Ready;
     starts_->adopt(*glance_);
+    verdict_ = core::verdictOf({}, {}, coverage());
     emit glanceReady();
     emit findingsChanged();
     emit verdictChanged();
@@ -268,21 +275,27 @@ void Document::readCluster()
             }
             return read.value() ? std::make_shared<const core::ClusterState>(*std::move(read).value()) : State();
         },
-        [this](const core::Result<State>& result) { adoptCluster(result ? result.value() : nullptr); });
+        [this](const core::Result<State>& result) {
+            if (stage_ != Stage::Opening && stage_ != Stage::Failed) {
+                adoptCluster(result ? result.value() : nullptr);
+            }
+        });
 }
 
 void Document::adoptCluster(std::shared_ptr<const core::ClusterState> cluster)
 {
     cluster_ = std::move(cluster);
+    hasSettings_ = true;
     if (cluster_ != nullptr) {
         if (partition() != nullptr && partition()->name) {
             const std::optional<core::MetaProperties>& meta = glance_->root->meta;
             settings_ = core::settingsOfTopic(settings_, *cluster_, partition()->name->topic,
                                               meta ? core::nodeIdOf(*meta) : std::nullopt);
         }
-        starts_->settingsChanged();
         emit settingsChanged();
     }
+    starts_->settingsChanged();
+    emit settingsReady();
     if (partition() != nullptr) {
         check(core::Depth::Walk);
     }

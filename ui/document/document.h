@@ -72,6 +72,9 @@ public:
     const core::PartitionDir* partition() const { return hasGlance() ? glance_->partition.get() : nullptr; }
     /// Of the partition: Kafka's defaults, and what the cluster's metadata says once it has been read.
     const core::Settings& settings() const { return settings_; }
+    /// The cluster's metadata has been read, or there is none.
+    bool hasSettings() const { return hasSettings_; }
+    core::CheckOptions checkOptions() const;
     bool isPrediction() const { return after_.directory != nullptr; }
     /// The broker in mind and what its next start does here.
     Starts& starts() const { return *starts_; }
@@ -84,8 +87,8 @@ public:
     const core::CheckScanned& scanned() const { return scanned_; }
     qint64 checkMs() const { return checkMs_; } // how long the check took
 
-    QString checkFailure() const { return checkFailure_; } // why it ended early; empty: it did not
-    core::Depth depth() const { return depth_; }           // of the check that runs or ran last
+    core::Coverage coverage() const;
+    core::Depth depth() const { return depth_; } // of the check that runs or ran last
 
     /// A broker holds .lock: the files may change under us.
     bool isLive() const;
@@ -127,6 +130,7 @@ signals:
     void stageChanged();
     void glanceReady();
     void settingsChanged(); // the cluster's metadata has been read
+    void settingsReady();   // hasSettings() became true
     void findingsChanged();
     void verdictChanged();
     void batchIndexReady(core::Offset segment);
@@ -142,6 +146,7 @@ private:
     void startWalk();
     void startRecords();
     void publishFindings();
+    void refreshVerdict();
     void begin();
     std::optional<core::Opened> openedArchive() const; // to go on with: nothing is unpacked again
     void startGlance(std::optional<core::Opened> known = {});
@@ -177,7 +182,8 @@ private:
     bool withRecords_ = false;                          // asked for, whatever the size
     std::shared_ptr<const CheckedFiles> checked_;       // by the walk, as long as the files and the judge are the same
     std::optional<std::vector<core::Finding>> records_; // what records told, whoever judges
-    QString checkFailure_;
+    std::optional<core::Error> error_;                  // why opening or checking ended early
+    bool hasSettings_ = false;
     bool changeReported_ = false;
     QThreadPool pool_;
     std::vector<JobHandle*> jobs_;

@@ -64,23 +64,21 @@ void Document::startPass(Pass pass)
     const core::Depth depth = pass == Pass::Walk ? core::Depth::Walk : core::Depth::Decode;
     depth_ = records_ ? core::Depth::Decode : depth; // what records told is known
     queue_ = std::make_shared<FindingQueue>();
-    core::CheckOptions options;
+    core::CheckOptions options = checkOptions();
     options.depth = depth;
-    options.settings = settings_;
-    options.cluster = cluster_;
-    options.cleanStart = starts_->cleanOverride();
+    error_.reset();
     setStage(Stage::Checking);
     findingTimer_.start();
     run<CheckedOnce>(
         this, QStringLiteral("check"), pass == Pass::Walk ? tr("Checking batches") : tr("Checking records"),
-        [pass, partition = sharedPartition(), options, walked = checked_, records = records_,
+        [pass, partition = sharedPartition(), options, starts = starts_->cache(), walked = checked_, records = records_,
          queue = queue_](const core::RunContext& context) {
             const EarlyFinding early = [&queue](const core::Finding& finding) {
                 const std::scoped_lock lock(queue->mutex);
                 queue->waiting.push_back(finding);
             };
             return pass == Pass::Records ? checkRecords(partition, options, *walked, context, early)
-                                         : checkFiles(partition, options, records, context, early);
+                                         : checkFiles(partition, options, starts, records, context, early);
         },
         [this, pass, queue = queue_](const core::Result<CheckedOnce>& result) {
             if (queue == queue_) { // it is about the files that are shown
@@ -115,7 +113,7 @@ void Document::endPass(Pass pass, const core::Result<CheckedOnce>& result)
     }
     collecting_ = false;
     checkMs_ = checkClock_.elapsed();
-    checkFailure_ = result ? QString() : QString::fromStdString(result.error().detail);
+    error_ = result ? std::nullopt : std::optional(result.error());
     setStage(Stage::Ready);
 }
 
@@ -138,8 +136,40 @@ void Document::takeFindings()
 
 void Document::publishFindings()
 {
-    verdict_ = core::verdictOf(findings_);
+    refreshVerdict();
     emit findingsChanged();
+}
+
+core::CheckOptions Document::checkOptions() const
+{
+    return {.settings = settings_, .cluster = cluster_, .cleanStart = starts_->cleanOverride()};
+}
+
+core::Coverage Document::coverage() const
+{
+    core::Coverage covered = checked_ != nullptr ? checked_->coverage : core::Coverage{};
+    covered.depth = depth_;
+    covered.live = isLive();
+    if (stage_ == Stage::Opening || stage_ == Stage::Checking) {
+        covered.progress = core::Coverage::Progress::Reading;
+    } else if (error_) {
+        covered.progress = core::Coverage::Progress::Stopped;
+        covered.addUnreadable(*error_);
+    } else if (partition() == nullptr) {
+        covered.progress = core::Coverage::Progress::Reading; // the page of a log dir checks it
+    }
+    return covered;
+}
+
+void Document::refreshVerdict()
+{
+    core::StartOutlook outlook;
+    if (checked_ != nullptr) {
+        outlook = checked_->outlook;
+    } else if (const StartHandle start = starts_->current(); start != nullptr && stage_ == Stage::Checking) {
+        outlook = core::startOutlook(*start, partition()->highWatermark, starts_->isKindKnown());
+    }
+    verdict_ = core::verdictOf(findings_, outlook, coverage());
     emit verdictChanged();
 }
 

@@ -4,6 +4,7 @@
 #include <QStringList>
 
 #include "core/base/escape.h"
+#include "core/health/verdict.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -26,7 +27,7 @@ QString fileOf(const core::Finding& finding)
 
 bool needsSomeone(const core::Finding& finding)
 {
-    return !finding.harmless && finding.severity != core::Severity::Info;
+    return core::isProblem(finding);
 }
 
 HarmGroup harmGroupOf(const core::Finding& finding)

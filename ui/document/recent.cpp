@@ -10,6 +10,28 @@ namespace {
 
 constexpr qsizetype kMostEntries = 20; // without the pinned ones
 
+/// `stored`: finding id, rating, segment and number of other findings. No text, because the language can change.
+std::optional<core::Problem> storedProblem(const QStringList& stored)
+{
+    if (stored.size() != 4 || stored[1].toUInt() > static_cast<uint>(core::Rating::Healthy)) {
+        return std::nullopt;
+    }
+    const auto rating = static_cast<core::Rating>(stored[1].toUInt());
+    if (rating == core::Rating::Healthy) {
+        return core::verdictOf({}).problem;
+    }
+    const core::CheckInfo* const info = core::findCheck(stored[0].toStdString());
+    if (info == nullptr) {
+        return std::nullopt;
+    }
+    core::Problem problem{
+        .rating = rating, .title = core::sentence(info->title), .id = info->id, .more = stored[3].toLongLong()};
+    if (!stored[2].isEmpty()) {
+        problem.segment = core::Offset{stored[2].toLongLong()};
+    }
+    return problem;
+}
+
 QList<RecentEntry> load()
 {
     QSettings settings;
@@ -21,11 +43,7 @@ QList<RecentEntry> load()
         entry.path = settings.value(QStringLiteral("path")).toString();
         entry.opened = QDateTime::fromMSecsSinceEpoch(settings.value(QStringLiteral("opened")).toLongLong(), Qt::UTC);
         entry.pinned = settings.value(QStringLiteral("pinned")).toBool();
-        const QStringList harm = settings.value(QStringLiteral("harm")).toStringList();
-        entry.checked = harm.size() == static_cast<qsizetype>(entry.harm.size());
-        for (qsizetype j = 0; entry.checked && j < harm.size(); ++j) {
-            entry.harm[static_cast<std::size_t>(j)] = std::max(0, harm[j].toInt());
-        }
+        entry.problem = storedProblem(settings.value(QStringLiteral("problem")).toStringList());
         if (!entry.path.isEmpty()) {
             entries.push_back(entry);
         }
@@ -41,21 +59,6 @@ RecentEntry* find(QList<RecentEntry>& entries, const QString& path)
 }
 
 } // namespace
-
-core::Verdict RecentEntry::verdict() const
-{
-    if (!checked) {
-        return {};
-    }
-    // The sentence is core's own, made from as many findings of each kind as there were.
-    std::vector<core::Finding> findings;
-    for (std::size_t i = 0; i < harm.size(); ++i) {
-        core::Finding finding;
-        finding.severity = static_cast<core::Severity>(i);
-        findings.insert(findings.end(), static_cast<std::size_t>(std::min(harm[i], 10'000)), finding);
-    }
-    return core::verdictOf(findings);
-}
 
 Recent::Recent(QObject* parent)
     : QObject(parent)
@@ -94,12 +97,12 @@ void Recent::keep(QList<RecentEntry> entries)
         settings.setValue(QStringLiteral("path"), entry.path);
         settings.setValue(QStringLiteral("opened"), entry.opened.toMSecsSinceEpoch());
         settings.setValue(QStringLiteral("pinned"), entry.pinned);
-        if (entry.checked) {
-            QStringList harm;
-            for (const int count : entry.harm) {
-                harm.push_back(QString::number(count));
-            }
-            settings.setValue(QStringLiteral("harm"), harm);
+        if (const auto& problem = entry.problem) {
+            settings.setValue(QStringLiteral("problem"),
+                              QStringList{QString::fromStdString(problem->id),
+                                          QString::number(static_cast<int>(problem->rating)),
+                                          problem->segment ? QString::number(problem->segment->value) : QString(),
+                                          QString::number(problem->more)});
         }
     }
     settings.endArray();
@@ -125,21 +128,14 @@ void Recent::opened(const QString& path)
     keep(std::move(entries));
 }
 
-void Recent::judged(const QString& path, const std::vector<core::Finding>& findings)
+void Recent::judged(const QString& path, const core::Problem& problem)
 {
     QList<RecentEntry> entries = load();
     RecentEntry* entry = find(entries, path);
     if (entry == nullptr) {
         return; // taken off the list meanwhile
     }
-    entry->checked = true;
-    entry->harm = {};
-    for (const core::Finding& finding : findings) {
-        const auto severity = static_cast<std::size_t>(finding.severity);
-        if (!finding.harmless && severity < entry->harm.size()) {
-            ++entry->harm[severity];
-        }
-    }
+    entry->problem = problem;
     keep(std::move(entries));
 }
 

@@ -6,9 +6,9 @@
 #include <QObject>
 #include <QString>
 
-#include <array>
+#include <optional>
 
-#include "core/health/check.h"
+#include "core/health/verdict.h"
 
 namespace ui {
 
@@ -16,13 +16,9 @@ struct RecentEntry {
     QString path;
     QDateTime opened; // UTC
     bool pinned = false;
-    bool checked = false;         // the counts are those of a finished check
-    std::array<int, 5> harm = {}; // findings of F, O, L, W, D
-    bool missing = false;         // not kept: looked up when shown
+    std::optional<core::Problem> problem = {}; // headline of the last check, if it had a result
+    bool missing = false;                      // not kept: looked up when shown
     friend bool operator==(const RecentEntry&, const RecentEntry&) = default;
-
-    /// In the language of now; empty when it was never checked.
-    core::Verdict verdict() const;
 };
 
 /// Kept in QSettings, shared by all windows.
@@ -34,7 +30,7 @@ public:
     QList<RecentEntry> entries() const; // pinned ones first
     QString last() const;               // opened last; empty: nothing
     void opened(const QString& path);
-    void judged(const QString& path, const std::vector<core::Finding>& findings);
+    void judged(const QString& path, const core::Problem& problem);
     void setPinned(const QString& path, bool pinned);
     bool isPinned(const QString& path) const;
     void remove(const QString& path);

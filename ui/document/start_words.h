@@ -20,33 +20,17 @@ struct StartWords {
     friend bool operator==(const StartWords&, const StartWords&) = default;
 };
 
-/// `findings`: worst first; what the start leaves unnoticed is known from them.
-StartWords wordStart(const PredictedStart& start, std::span<const core::Finding> findings);
-
-/// Of a whole log dir.
-StartWords wordStart(const core::ThreeAnswers& answers);
-
-/// What tells one start from another at a glance.
-struct StartBrief {
-    core::StartPrediction::Outcome outcome = core::StartPrediction::Outcome::Started;
-    bool clean = false;
-    bool stray = false;
-    std::uint64_t records = 0; // lost
-    std::uint64_t bytes = 0;   // cut off or deleted
-    int rebuilt = 0;           // segments whose indexes are built anew
-    qsizetype unnoticed = 0;   // damaged places of the log that stay
-    friend bool operator==(const StartBrief&, const StartBrief&) = default;
-};
-/// Places where the log is damaged, by the findings.
-qsizetype damagedPlaces(std::span<const core::Finding> findings);
-StartBrief briefOf(const PredictedStart& start, qsizetype damaged);
+Look lookOf(core::Rating rating);
+QStringList localizedAll(std::span<const core::Text> texts);
+QString wordProblem(const core::Problem& problem);
+StartWords wordStart(const core::NextStartup& startup);
 
 struct StartCell {
     Look look = Look::Info;
     QString text; // "loses 34"
     friend bool operator==(const StartCell&, const StartCell&) = default;
 };
-StartCell startCell(const StartBrief& brief);
+StartCell startCell(const core::NextStartup& startup);
 
 struct ActionWords {
     QString does; // "Truncate"

@@ -18,28 +18,10 @@ constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more
 constexpr std::uint64_t kLargeBytes = std::uint64_t{1} << 30;
 constexpr int kMostRemembered = 50;
 
-const core::PartitionStart* partitionOf(const core::StartPrediction* prediction)
-{
-    return prediction == nullptr || prediction->partitions.empty() ? nullptr : &prediction->partitions.front();
-}
-
 /// Whether both start alike whatever they find.
 bool startAlike(const core::Release& a, const core::Release& b)
 {
     return core::rulesOf(a) == core::rulesOf(b);
-}
-
-core::StartOptions optionsFor(const core::Directory& logDir, const std::string& dir, const core::Settings& settings,
-                              std::shared_ptr<const core::ClusterState> cluster, core::StartOptions::Kind kind)
-{
-    core::StartOptions options;
-    options.cluster = std::move(cluster);
-    options.place = core::placeOf(logDir);
-    options.settings = settings;
-    options.kind = kind;
-    options.onlyDir = dir;
-    options.now = core::systemTime();
-    return options;
 }
 
 } // namespace
@@ -47,59 +29,6 @@ core::StartOptions optionsFor(const core::Directory& logDir, const std::string& 
 core::Release releaseOfLine(std::size_t line)
 {
     return line == 0 ? core::kNewestRelease : *core::parseRelease(kReleaseLines[line]);
-}
-
-const core::PartitionStart* PredictedStart::partition() const
-{
-    return partitionOf(prediction.get());
-}
-
-const core::PartitionStart* PredictedStart::nextPartition() const
-{
-    return partitionOf(prediction->next.get());
-}
-
-core::Result<StartHandle> keptStart(const core::Directory& before, core::StartPrediction made,
-                                    const core::RunContext& context)
-{
-    auto prediction = std::make_shared<core::StartPrediction>(std::move(made));
-    auto start = std::make_shared<PredictedStart>();
-    const auto measure = [&context](const core::Directory& logDir, const core::PartitionStart* partition,
-                                    core::StartLoss& loss) -> core::Status {
-        if (partition == nullptr) {
-            return core::Done{};
-        }
-        auto measured = core::startLoss(logDir, *partition, context);
-        if (!measured) {
-            return measured.error();
-        }
-        loss = std::move(measured).value();
-        return core::Done{};
-    };
-    if (const core::Status lost = measure(before, partitionOf(prediction.get()), start->loss); !lost) {
-        return lost.error();
-    }
-    if (prediction->next != nullptr) {
-        if (const core::Status lost = measure(*prediction->after, partitionOf(prediction->next.get()), start->nextLoss);
-            !lost) {
-            return lost.error();
-        }
-        auto next = std::make_shared<core::StartPrediction>(*prediction->next);
-        next->after.reset();
-        prediction->next = std::move(next);
-    }
-    prediction->after.reset();
-    start->prediction = std::move(prediction);
-    return StartHandle(std::move(start));
-}
-
-core::Result<StartHandle> predictOne(const std::shared_ptr<const core::Directory>& logDir, const std::string& dir,
-                                     const core::Settings& settings,
-                                     const std::shared_ptr<const core::ClusterState>& cluster,
-                                     core::StartOptions::Kind kind, const core::RunContext& context)
-{
-    auto made = core::predictStart(logDir, optionsFor(*logDir, dir, settings, cluster, kind), context);
-    return made ? keptStart(*logDir, std::move(made).value(), context) : core::Result<StartHandle>(made.error());
 }
 
 Starts::Starts(Document& document)
@@ -113,11 +42,12 @@ std::optional<bool> Starts::cleanOverride() const
     return kind_ == Kind::Auto ? std::nullopt : std::optional(kind_ == Kind::Clean);
 }
 
-core::Settings Starts::settingsFor(std::size_t line) const
+core::CheckOptions Starts::optionsFor(const Key& key) const
 {
-    core::Settings settings = document_.settings();
-    settings.release = releaseOfLine(line);
-    return settings;
+    core::CheckOptions options = document_.checkOptions();
+    options.settings.release = releaseOfLine(key.first);
+    options.cleanStart = key.second;
+    return options;
 }
 
 void Starts::adopt(const Glance& glance)
@@ -128,6 +58,9 @@ void Starts::adopt(const Glance& glance)
     predicting_ = false;
     predictingAll_ = false;
     foundClean_ = glance.root->cleanMarker;
+    rootFiles_ = glance.root->known;
+    cache_ = std::make_shared<core::StartCache>(glance.opened.directory,
+                                                core::StartOptions{.place = core::placeOf(*glance.opened.directory)});
     const QString place = QString::fromStdString(glance.opened.directory->diskPath().value_or(std::string()));
     if (place != place_) {
         place_ = place;
@@ -166,7 +99,8 @@ void Starts::change(std::size_t line, Kind kind)
     if (line == line_ && kind == kind_) {
         return;
     }
-    const bool sameStart = line == line_ && (kind == Kind::Auto ? foundClean_ : kind == Kind::Clean) == isClean();
+    const bool sameStart =
+        line == line_ && rootFiles_ && (kind == Kind::Auto ? foundClean_ : kind == Kind::Clean) == isClean();
     line_ = line;
     kind_ = kind;
     remember();
@@ -214,14 +148,16 @@ void Starts::predictCurrent()
         return;
     }
     predicting_ = true;
+    if (!document_.hasSettings()) {
+        return;
+    }
     const Key key{line_, isClean()};
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<StartHandle>(
         this, QStringLiteral("start"), listed ? tr("Predicting the next start") : QString(),
-        [directory = document_.glance().opened.directory, dir = document_.partition()->dir,
-         settings = settingsFor(line_), cluster = document_.cluster(),
-         clean = key.second](const core::RunContext& context) {
-            return predictOne(directory, dir, settings, cluster, clean ? Kind::Clean : Kind::Unclean, context);
+        [cache = cache_, partition = document_.sharedPartition(),
+         options = optionsFor(key)](const core::RunContext& context) {
+            return cache->ofLogDir({&partition, 1}, options, context);
         },
         [this, key, round = round_](const core::Result<StartHandle>& result) {
             if (round != round_) {
@@ -252,7 +188,7 @@ void Starts::predictAll()
     }
     struct Wanted {
         Key key;
-        core::Settings settings;
+        core::CheckOptions options;
     };
     std::vector<Wanted> wanted;
     for (const bool clean : {true, false}) { // clean ones cost next to nothing
@@ -260,12 +196,15 @@ void Starts::predictAll()
         for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
             const bool alike = before < kReleaseLines.size() && startAlike(releaseOfLine(before), releaseOfLine(line));
             if (!alike && at(line, clean) == nullptr) {
-                wanted.push_back({{line, clean}, settingsFor(line)});
+                wanted.push_back({{line, clean}, optionsFor({line, clean})});
             }
             before = line;
         }
     }
     predictingAll_ = true;
+    if (!document_.hasSettings()) {
+        return;
+    }
     const QPointer<Starts> self(this);
     const quint64 round = round_;
     const auto deliver = [self, round](const Key& key, const StartHandle& start) {
@@ -280,14 +219,13 @@ void Starts::predictAll()
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<core::Done>(
         this, QStringLiteral("starts"), listed ? tr("Predicting the start of every release") : QString(),
-        [wanted = std::move(wanted), directory = document_.glance().opened.directory, dir = document_.partition()->dir,
-         cluster = document_.cluster(), deliver](const core::RunContext& context) -> core::Status {
+        [wanted = std::move(wanted), cache = cache_, partition = document_.sharedPartition(),
+         deliver](const core::RunContext& context) -> core::Status {
             core::RunContext inner = context;
             inner.progress = {};
             for (std::size_t i = 0; i < wanted.size(); ++i) {
                 context.report(i, wanted.size());
-                const auto start = predictOne(directory, dir, wanted[i].settings, cluster,
-                                              wanted[i].key.second ? Kind::Clean : Kind::Unclean, inner);
+                const auto start = cache->ofLogDir({&partition, 1}, wanted[i].options, inner);
                 if (start) {
                     deliver(wanted[i].key, start.value());
                 } else if (start.error().code == core::Errc::Cancelled) {
@@ -311,16 +249,16 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
     }
     document_.run<LogDirAfter>(
         receiver, QStringLiteral("after"), tr("Making the directory as it will be"),
-        [directory = document_.glance().opened.directory, dir = document_.partition()->dir,
-         settings = settingsFor(line_), cluster = document_.cluster(),
-         clean = isClean()](const core::RunContext& context) -> core::Result<LogDirAfter> {
-            const Kind kind = clean ? Kind::Clean : Kind::Unclean;
-            auto made = core::predictStart(directory, optionsFor(*directory, dir, settings, cluster, kind), context);
+        [directory = document_.glance().opened.directory, dir = document_.partition()->dir, cache = cache_,
+         options = document_.checkOptions()](const core::RunContext& context) -> core::Result<LogDirAfter> {
+            core::StartOptions start = cache->startOptions(options, context); // the cache keeps no files
+            start.onlyDir = dir;
+            auto made = core::predictStart(directory, start, context);
             if (!made) {
                 return made.error();
             }
-            const core::PartitionStart* const partition = partitionOf(&made.value());
-            return LogDirAfter{made.value().after, partition == nullptr ? dir : partition->dirAfter};
+            const auto& partitions = made.value().partitions;
+            return LogDirAfter{made.value().after, partitions.empty() ? dir : partitions.front().dirAfter};
         },
         std::move(done));
 }

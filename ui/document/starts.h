@@ -11,9 +11,8 @@
 #include <optional>
 #include <utility>
 
+#include "core/health/start_cache.h"
 #include "core/payload/cluster_state.h"
-#include "core/start/start.h"
-#include "core/start/start_loss.h"
 
 namespace ui {
 
@@ -26,34 +25,14 @@ inline constexpr auto kReleaseLines = std::to_array<const char*>(
      "2.8", "2.7", "2.6", "2.5", "2.4", "2.3", "2.2", "2.1", "2.0", "1.1", "1.0", "0.11", "0.10", "0.9", "0.8"});
 core::Release releaseOfLine(std::size_t line);
 
-/// A prediction without the log dir that it leaves, which would keep files in memory.
-struct PredictedStart {
-    std::shared_ptr<const core::StartPrediction> prediction; // never null
-    core::StartLoss loss;                                    // of the opened partition
-    core::StartLoss nextLoss;                                // of the start after an aborted one
-
-    const core::PartitionStart* partition() const; // the opened one; null when the start came to an end before it
-    const core::PartitionStart* nextPartition() const;
-    bool clean() const { return prediction->clean; }
-    core::StartPrediction::Outcome outcome() const { return prediction->outcome; }
-};
-using StartHandle = std::shared_ptr<const PredictedStart>;
+using core::PredictedStart;
+using core::StartHandle;
 
 /// The log dir as a start would leave it.
 struct LogDirAfter {
     std::shared_ptr<const core::Directory> directory;
     std::string dir; // the opened partition, as it is called then
 };
-
-/// A prediction on `before` as it is kept, with what it loses. Reads what is lost: for a job.
-core::Result<StartHandle> keptStart(const core::Directory& before, core::StartPrediction prediction,
-                                    const core::RunContext& context);
-
-/// Predicts the start of one partition dir. Blocks: for a job.
-core::Result<StartHandle> predictOne(const std::shared_ptr<const core::Directory>& logDir, const std::string& dir,
-                                     const core::Settings& settings,
-                                     const std::shared_ptr<const core::ClusterState>& cluster,
-                                     core::StartOptions::Kind kind, const core::RunContext& context);
 
 class Starts : public QObject {
     Q_OBJECT
@@ -72,6 +51,11 @@ public:
     bool isChanged() const { return isClean() != foundClean_; }
     /// What a check is told: nothing as long as the marker decides.
     std::optional<bool> cleanOverride() const;
+
+    /// The root files or the user say whether the last shutdown was clean.
+    bool isKindKnown() const { return rootFiles_ || kind_ != Kind::Auto; }
+    /// Shared with the checks and the report of the opened path.
+    std::shared_ptr<core::StartCache> cache() const { return cache_; }
 
     void setLine(std::size_t line);
     void setKind(Kind kind);
@@ -93,7 +77,7 @@ public:
     /// Makes the log dir as the chosen start leaves it.
     void makeAfter(QObject* receiver, std::function<void(const core::Result<LogDirAfter>&)> done);
 
-    /// The document's settings are others now: all is predicted anew.
+    /// The topic's settings are known now. Predictions wait for them.
     void settingsChanged();
     /// The document has other files now. Before anybody hears of them.
     void adopt(const Glance& glance);
@@ -109,12 +93,14 @@ private:
     void change(std::size_t line, Kind kind);
     void remember() const;
     void recall();
-    core::Settings settingsFor(std::size_t line) const;
+    core::CheckOptions optionsFor(const Key& key) const;
 
     Document& document_;
     std::size_t line_ = 0;
     Kind kind_ = Kind::Auto;
     bool foundClean_ = false;
+    bool rootFiles_ = false;
+    std::shared_ptr<core::StartCache> cache_;
     QString place_; // the log dir on disk; empty: nothing is remembered
     std::map<Key, StartHandle> known_;
     QString failure_;

@@ -13,35 +13,7 @@
 
 namespace ui {
 
-struct VerdictFacts {
-    std::span<const core::Finding> findings; // worst first
-    bool checking = false;
-    bool live = false;    // a broker holds .lock
-    bool canPlan = false; // there is a page that plans a rebuild
-    std::size_t segments = 0;
-    core::CheckScanned scanned = {};
-    QString failure = {}; // the check ended early
-
-    bool hasStarts = false; // starts are predicted here
-    QString release = {};
-    bool clean = false;        // the kind of start ...
-    bool notAsFound = false;   // ... which is not what the files say
-    StartHandle start = {};    // null: not known yet, or
-    QString startFailure = {}; // why there is none
-    std::optional<core::Offset> highWatermark = {};
-};
-
-enum class Advice {
-    LookOnly,
-    FetchFirst,
-    RepairFirst,
-    LetTheBroker,
-    Rebuild,
-    NothingUrgent,
-    NothingToDo,
-    CheckAgain,
-    Wait
-};
+using core::Advice;
 
 struct VerdictWords {
     Look look = Look::Info;
@@ -49,9 +21,11 @@ struct VerdictWords {
     QStringList details; // at most two sentences
     Advice advice = Advice::Wait;
     QString adviceText;
+    QString adviceDetail;
+    QStringList notChecked;
     qsizetype filesToRebuild = 0; // > 0: the primary button plans their rebuild
     bool hasFinding = false;      // there is one to show
-    QString startCaption = {};    // "NEXT START: BROKER 4.4, UNCLEAN"; empty: the cell is not there
+    QString startCaption = {};    // "NEXT STARTUP: KAFKA 4.4, UNCLEAN"; empty: the cell is not there
     bool notAsFound = false;      // the start is another one than the files say
     StartWords start = {};
     bool previewFirst = false; // the primary button previews the start
@@ -60,11 +34,8 @@ struct VerdictWords {
     StartWords withPlan = {};  // how things stand after the plan that is shown; no headline: none is
 };
 
-/// "NEXT START: BROKER 4.4, UNCLEAN".
-QString startCaption(const QString& release, bool clean);
-/// What to do, in a few words; `files` to rebuild.
-QString adviceText(Advice advice, qsizetype files = 0);
-
-VerdictWords wordVerdict(const VerdictFacts& facts);
+/// `canPlan`: the files are on disk, so buttons may offer repairs.
+VerdictWords wordVerdict(const core::Verdict& verdict, bool canPlan = true);
+QString startCaption(const Starts& starts);
 
 } // namespace ui

@@ -13,6 +13,7 @@
 #include "ui/document/document.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
+#include "ui/document/start_words.h"
 #include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_list.h"
@@ -101,7 +102,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
         if (opened.stage() == Document::Stage::Checking) {
             opened.stopAll();
         } else {
-            opened.check(opened.checkFailure().isEmpty() ? core::Depth::Decode : opened.depth());
+            opened.check(opened.verdict().complete ? core::Depth::Decode : opened.depth());
         }
     });
     connect(list_, &FindingList::chosen, this, &HealthView::choose);
@@ -358,15 +359,17 @@ void HealthView::refreshState()
     if (!checking) {
         progress_.stop();
     }
-    const bool failed = !checking && !document.checkFailure().isEmpty();
+    const bool failed =
+        document.stage() == Document::Stage::Ready && document.partition() != nullptr && !document.verdict().complete;
     const bool partial =
         document.stage() == Document::Stage::Ready && !failed && document.depth() != core::Depth::Decode;
     if (checking) {
         strip_->setState(late_ ? checkingSentence() : QString(), tr("Stop"), false);
     } else if (failed) {
-        strip_->setState(
-            tr("The check did not end: %1. What was read until then is below.").arg(document.checkFailure()),
-            tr("Try again"), true);
+        constexpr std::size_t kMostListed = 10;
+        const std::span gaps(document.verdict().notChecked);
+        strip_->setState(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))).join(QLatin1Char(' ')),
+                         tr("Try again"), true);
     } else if (partial) {
         strip_->setState(tr("Headers and checksums are checked; records not yet."), tr("Check records"), false);
     } else {

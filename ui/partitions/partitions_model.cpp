@@ -11,10 +11,12 @@ std::optional<Look> PartitionRow::look() const
     if (foreign) {
         return Look::Block;
     }
-    if (!findings.empty() && !findings.front().harmless && findings.front().severity != core::Severity::Info) {
-        return lookOf(findings.front().severity);
+    if (verdict == nullptr) {
+        return std::nullopt;
     }
-    return checked ? std::optional(Look::Ok) : std::nullopt;
+    // A root file that fails the startup of every partition is listed once, for the log dir.
+    const bool blockedByRoot = !verdict->problem.severity && verdict->problem.rating == core::Rating::Blocked;
+    return blockedByRoot ? Look::Info : lookOf(verdict->problem.rating);
 }
 
 int PartitionsModel::rowCount(const QModelIndex& parent) const
@@ -50,18 +52,20 @@ QString PartitionsModel::worstOf(const PartitionRow& row) const
     if (!row.failure.isEmpty()) {
         return row.failure;
     }
-    if (!row.findings.empty()) {
-        return localized(row.findings.front().sentence);
+    if (row.verdict == nullptr) {
+        return QStringLiteral("…");
     }
-    return row.checked ? tr("Nothing to do") : QStringLiteral("…");
+    const core::Problem& problem = row.verdict->problem;
+    return problem.rating == core::Rating::Healthy || problem.details.empty() ? wordProblem(problem)
+                                                                              : localized(problem.details.front());
 }
 
 QString PartitionsModel::nextStartOf(const PartitionRow& row) const
 {
-    if (row.nextStart) {
-        return startCell(*row.nextStart).text;
+    if (row.verdict) {
+        return startCell(row.verdict->startup).text;
     }
-    return row.foreign || row.checked || !row.failure.isEmpty() ? QString() : QStringLiteral("…");
+    return row.foreign || !row.failure.isEmpty() ? QString() : QStringLiteral("…");
 }
 
 QVariant PartitionsModel::data(const QModelIndex& index, int role) const
@@ -94,8 +98,8 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
             return {};
         }
     case Qt::DecorationRole:
-        if (index.column() == kNextStart && row.nextStart) {
-            return glyphIcon(startCell(*row.nextStart).look);
+        if (index.column() == kNextStart && row.verdict) {
+            return glyphIcon(startCell(row.verdict->startup).look);
         }
         if (index.column() == kGlyph) {
             const std::optional<Look> look = row.look();
@@ -131,7 +135,7 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
         case kOffsets:
             return static_cast<qlonglong>(row.end.value_or(core::Offset{}).value);
         case kNextStart:
-            return row.nextStart ? static_cast<int>(startCell(*row.nextStart).look) : static_cast<int>(Look::Info);
+            return row.verdict ? static_cast<int>(startCell(row.verdict->startup).look) : static_cast<int>(Look::Info);
         default:
             return row.shown;
         }
@@ -164,7 +168,7 @@ QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, i
     case kOffsets:
         return tr("Offsets");
     case kNextStart:
-        return tr("Next start");
+        return tr("Next startup");
     default:
         return {};
     }

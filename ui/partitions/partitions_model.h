@@ -18,15 +18,12 @@ struct PartitionRow {
     QString shown;
     bool foreign = false; // a directory that a broker refuses to start over
     bool read = false;
-    bool checked = false;
     QString failure = {};
     std::uint64_t bytes = 0;
     std::size_t segments = 0;
     std::optional<core::Offset> start = {};
     std::optional<core::Offset> end = {};
-    std::vector<core::Finding> findings = {}; // the worst one, if any
-    std::size_t harm = 0;                     // findings that are not normal
-    std::optional<StartBrief> nextStart = {};
+    std::shared_ptr<const core::Verdict> verdict = {}; // null until it is checked
     std::optional<Look> look() const;
 };
 

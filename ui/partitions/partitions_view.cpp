@@ -94,7 +94,7 @@ PartitionsView::PartitionsView(const ViewContext& context, QWidget* parent)
     refresh_.setInterval(kRefreshMs);
     connect(&refresh_, &QTimer::timeout, this, &PartitionsView::takeFindings);
     connect(&context.document, &Document::glanceReady, this, &PartitionsView::load);
-    connect(&context.document, &Document::settingsChanged, this, &PartitionsView::load);
+    connect(&context.document, &Document::settingsReady, this, &PartitionsView::load);
     connect(&context.preferences, &Preferences::changed, this, &PartitionsView::takeFindings);
     connect(panel_, &LogDirPanel::chosen, this, [this](const core::Finding& finding, std::size_t place) {
         context_.selection.select(selectionOf(finding, place), this);
@@ -119,7 +119,6 @@ void PartitionsView::load()
         row.dir = QFile::decodeName(QByteArray::fromStdString(dir));
         row.shown = QString::fromStdString(core::escapeName(dir));
         row.foreign = foreign;
-        row.checked = foreign;
         rows.push_back(std::move(row));
     };
     std::set<std::string> dirs(document.glance().partitionDirs.begin(), document.glance().partitionDirs.end());
@@ -139,15 +138,17 @@ void PartitionsView::load()
     }
     panel_->setPartitions(std::move(dirs));
     findings_.clear();
-    answers_.reset();
+    problems_.clear();
     takeFindings();
+    const quint64 round = ++round_;
+    if (!document.hasSettings()) {
+        return;
+    }
     PartitionsWork work;
     work.glance = document.sharedGlance();
     work.rows = std::move(rows);
-    work.options.settings = document.settings();
-    work.options.cluster = document.cluster();
-    work.options.cleanStart = document.starts().cleanOverride();
-    const quint64 round = ++round_;
+    work.options = document.checkOptions();
+    work.starts = document.starts().cache();
     // Posted to the application and not to the view: the view may go while the job still runs.
     const auto post = [self = QPointer<PartitionsView>(this), round](std::function<void(PartitionsView&)> take) {
         QMetaObject::invokeMethod(qApp, [self, round, take = std::move(take)] {
@@ -168,14 +169,23 @@ void PartitionsView::load()
             view.refreshSoon();
         });
     };
-    document.run<core::ThreeAnswers>(
+    work.problems = [post](std::vector<core::Finding> problems) {
+        post([problems = std::move(problems)](PartitionsView& view) {
+            view.problems_.insert(view.problems_.end(), problems.begin(), problems.end());
+        });
+    };
+    document.run<core::Verdict>(
         this, QStringLiteral("partitions"), tr("Checking partitions"),
         [work = std::move(work)](const core::RunContext& context) { return readPartitions(work, context); },
-        [this](const core::Result<core::ThreeAnswers>& result) {
+        [this, round](const core::Result<core::Verdict>& result) {
+            if (round != round_) {
+                return;
+            }
             loaded_ = true;
             stopped_ = !result;
             if (result) {
-                answers_ = result.value();
+                verdict_ = result.value();
+                problems_.clear();
             }
             sortByWorst();
             takeFindings();
@@ -196,6 +206,13 @@ void PartitionsView::takeFindings()
     refresh_.stop();
     core::sortFindings(findings_);
     panel_->setFindings(findings_);
+    if (!loaded_ || stopped_) {
+        using Progress = core::Coverage::Progress;
+        verdict_ = core::verdictOf(problems_, {},
+                                   {.progress = stopped_ ? Progress::Stopped : Progress::Reading,
+                                    .partitions = model_->rows().size(),
+                                    .live = context_.document.isLive()});
+    }
     refreshSummary();
 }
 
@@ -289,7 +306,7 @@ void PartitionsView::refreshSummary()
     qsizetype partitions = 0;
     for (const PartitionRow& row : model_->rows()) {
         bytes += row.bytes;
-        checked += row.checked && !row.foreign ? 1 : 0;
+        checked += row.verdict != nullptr && row.verdict->complete ? 1 : 0;
         partitions += row.foreign ? 0 : 1;
     }
     summary_->setText(tr("%Ln partition(s) · %1 · %2 of them checked", nullptr, static_cast<int>(partitions))
@@ -297,88 +314,21 @@ void PartitionsView::refreshSummary()
     emit wordsChanged();
 }
 
-QString PartitionsView::logDirSentence() const
-{
-    const auto harm = std::ranges::count_if(findings_, needsSomeone);
-    if (harm == 0) {
-        return {};
-    }
-    const QString worst = localized(findings_.front().sentence);
-    //: what is wrong with the log directory itself; %1 is a whole sentence
-    return harm == 1 ? tr("Log directory: %1").arg(worst)
-                     : tr("Log directory: %Ln findings. %1", nullptr, static_cast<int>(harm)).arg(worst);
-}
-
 VerdictWords PartitionsView::words() const
 {
-    VerdictWords words;
-    std::array<int, 6> byLook = {};
-    int needy = 0;
-    int total = 0;
-    for (const PartitionRow& row : model_->rows()) {
-        if (row.foreign) {
-            continue; // a finding of the log dir
-        }
-        ++total;
-        if (const auto look = row.look(); look && *look < Look::Ok) {
-            ++byLook[static_cast<std::size_t>(*look)];
-            ++needy;
-        }
+    VerdictWords words = wordVerdict(verdict_, false);
+    const auto& rows = model_->rows();
+    const auto affected = std::ranges::count_if(
+        rows, [](const PartitionRow& row) { return !row.foreign && row.look().value_or(Look::Info) < Look::Ok; });
+    if (affected > 0 && verdict_.complete) {
+        words.details = {
+            words.details.value(0),
+            tr("Partitions with problems: %1 of %2.")
+                .arg(formatCount(affected), formatCount(std::ranges::count(rows, false, &PartitionRow::foreign)))};
     }
-    const QString ofLogDir = logDirSentence();
-    if (needy > 0) {
-        const auto worst = std::find_if(byLook.begin(), byLook.end(), [](int count) { return count > 0; });
-        words.look = static_cast<Look>(worst - byLook.begin());
-        words.headline = tr("%1 of %Ln partition(s) need you", nullptr, total).arg(formatCount(needy));
-        QStringList parts;
-        const std::array<QString, 4> named = {
-            tr("%Ln stop(s) the start", nullptr, byLook[0]), tr("%Ln lose(s) data", nullptr, byLook[1]),
-            tr("%Ln give(s) wrong answers", nullptr, byLook[2]), tr("%Ln hold(s) something up", nullptr, byLook[3])};
-        for (std::size_t i = 0; i < named.size(); ++i) {
-            if (byLook[i] > 0) {
-                parts.push_back(named[i]);
-            }
-        }
-        words.details.push_back(QLocale().createSeparatedList(parts));
-    } else if (!ofLogDir.isEmpty()) {
-        words.look = Look::Ok;
-        words.headline = tr("The log directory needs you");
-    } else if (loaded_ && !stopped_) {
-        words.look = Look::Ok;
-        words.headline = tr("Nothing is wrong");
-        words.details.push_back(tr("%Ln partition(s) were checked.", nullptr, total));
-    } else {
-        words.headline = stopped_ ? tr("Not checked to the end") : tr("Nothing wrong so far");
-        words.details.push_back(tr("%Ln partition(s) are listed.", nullptr, total));
-    }
-    if (!ofLogDir.isEmpty()) {
-        words.look = std::min(words.look, lookOf(findings_.front().severity));
-        words.details.push_back(ofLogDir);
-    }
-    words.hasFinding = needy > 0 || !ofLogDir.isEmpty();
-    const bool live = context_.document.isLive();
-    words.advice = live               ? Advice::LookOnly
-                   : !loaded_         ? Advice::Wait
-                   : words.hasFinding ? Advice::RepairFirst
-                                      : Advice::NothingToDo;
-    words.adviceText = live || !words.hasFinding ? adviceText(words.advice)
-                       : isLogDirWorse()         ? tr("See to the log directory first")
-                                                 : tr("Open the worst partition first");
-    if (!live && answers_ && answers_->fetchFirst) {
-        words.advice = Advice::FetchFirst;
-        words.adviceText = adviceText(words.advice);
-    }
-    const Starts& starts = context_.document.starts();
-    const auto several = static_cast<int>(dirsToPlan().size());
-    words.planFirst = loaded_ && several > 0 && !live && !context_.document.isPrediction();
-    words.partitionsToPlan = several;
-    words.startCaption = startCaption(starts.releaseName(), starts.isClean());
-    words.notAsFound = starts.isChanged();
-    if (answers_) {
-        words.start = wordStart(*answers_);
-    } else {
-        words.start.headline = stopped_ ? tr("Not predicted") : tr("Being predicted");
-    }
+    words.partitionsToPlan = static_cast<int>(dirsToPlan().size());
+    words.planFirst =
+        loaded_ && words.partitionsToPlan > 0 && !context_.document.isLive() && !context_.document.isPrediction();
     return words;
 }
 

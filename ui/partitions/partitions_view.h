@@ -53,7 +53,6 @@ private:
     void takeFindings();
     /// Nothing in a partition is worse than what is wrong with the log dir itself.
     bool isLogDirWorse() const;
-    QString logDirSentence() const;
 
     LogDirPanel* panel_;
     PartitionsModel* model_;
@@ -62,7 +61,8 @@ private:
     QLabel* summary_;
     QTableView* table_;
     std::vector<core::Finding> findings_; // of the log dir itself
-    std::optional<core::ThreeAnswers> answers_;
+    std::vector<core::Finding> problems_; // of everything read so far
+    core::Verdict verdict_;
     QTimer refresh_;
     bool loaded_ = false;
     bool stopped_ = false;

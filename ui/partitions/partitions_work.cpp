@@ -35,7 +35,7 @@ public:
         };
     }
 
-    core::Result<core::ThreeAnswers> run()
+    core::Result<core::Verdict> run()
     {
         for (std::size_t i = 0; i < rows_.size(); ++i) {
             if (context_.stopRequested()) {
@@ -45,34 +45,21 @@ public:
                 glanceAt(i);
             }
         }
-        const std::vector<core::LogDirToCheck> logDirs{{work_.glance->opened.directory}};
+        const std::vector<core::LogDirToCheck> logDirs{
+            {.directory = work_.glance->opened.directory, .starts = work_.starts}};
         core::LogDirEvents events;
         events.finding = [this](std::size_t, core::Finding finding) { found_.push_back(std::move(finding)); };
         events.rootsChecked = [this] { takeRoots(); };
-        events.predicted = [this](std::size_t, const core::PartitionDir* partition,
-                                  const core::StartPrediction& prediction) {
-            if (partition != nullptr) {
-                keep(*partition, prediction);
-            }
-        };
-        events.failed = [this](const std::string& dir, const core::Error& error) {
-            const auto place = places_.find(dir);
-            if (place != places_.end() && error.code != core::Errc::Cancelled) {
-                rows_[place->second].failure = QString::fromStdString(error.detail);
-            }
-        };
-        events.checked = [this](std::size_t, const core::PartitionDir& partition) {
+        events.summary = [this](const core::PartitionDir& partition, const core::PartitionChecked& one) {
             if (!context_.stopRequested()) {
-                takePartition(partition);
+                takePartition(partition, one);
             }
-            return !context_.stopRequested();
         };
         const core::LogDirsChecked checked = core::checkLogDirs(logDirs, work_.options, inner_, events);
         if (context_.stopRequested()) {
             return core::Error{core::Errc::Cancelled, "stopped"};
         }
-        core::sortFindings(harm_);
-        return core::answersOf(harm_, checked.outlook);
+        return core::verdictOf(harm_, checked.outlook, checked.coverage);
     }
 
 private:
@@ -97,55 +84,39 @@ private:
         work_.row(i, row);
     }
 
-    /// All that an answer to the whole needs of a finding.
-    void remember(const core::Finding& finding)
+    /// Keeps what the verdict on the log dir needs of the new findings.
+    void remember()
     {
-        if (needsSomeone(finding)) {
-            core::Finding brief;
-            brief.severity = finding.severity;
-            brief.effect = finding.effect;
-            brief.sentence = finding.sentence;
-            harm_.push_back(std::move(brief));
+        std::vector<core::Finding> problems;
+        for (core::Finding finding : found_) {
+            if (!finding.harmless) {
+                finding.places.resize(std::min<std::size_t>(finding.places.size(), 1));
+                finding.evidence.clear();
+                finding.repair.patches.clear();
+                problems.push_back(finding); // a copy has no spare capacity
+            }
         }
-    }
-
-    static void count(PartitionRow& row, const core::Finding& finding)
-    {
-        if (!needsSomeone(finding)) {
-            return;
-        }
-        ++row.harm;
-        if (row.findings.empty() || finding.severity < row.findings.front().severity) {
-            row.findings.assign(1, finding);
-        }
+        harm_.insert(harm_.end(), problems.begin(), problems.end());
+        work_.problems(std::move(problems));
     }
 
     void takeRoots()
     {
+        remember();
         for (const core::Finding& finding : found_) {
-            remember(finding);
             // A directory with a wrong name is a file of the root to its check.
             const std::string& dir = finding.dir.empty() ? finding.file : finding.dir;
-            if (const auto place = places_.find(dir); place != places_.end()) {
-                count(rows_[place->second], finding); // told when the partition is checked
+            if (places_.contains(dir)) {
+                fromRoot_[dir].push_back(finding); // told when the partition is checked
             }
         }
         work_.findings(std::move(found_));
         found_.clear();
     }
 
-    void keep(const core::PartitionDir& partition, const core::StartPrediction& prediction)
+    void takePartition(const core::PartitionDir& partition, const core::PartitionChecked& one)
     {
-        start_.reset();
-        core::RunContext quiet = context_;
-        quiet.progress = {};
-        if (const auto kept = keptStart(*partition.directory, prediction, quiet)) {
-            start_ = kept.value();
-        }
-    }
-
-    void takePartition(const core::PartitionDir& partition)
-    {
+        remember();
         const auto place = places_.find(partition.dir);
         if (place == places_.end()) { // it came after the list was made
             found_.clear();
@@ -154,19 +125,14 @@ private:
         PartitionRow& row = rows_[place->second];
         std::vector<core::Finding> ofLogDir;
         for (core::Finding& finding : found_) {
-            remember(finding);
-            count(row, finding);
             if (isOfLogDir(finding)) {
                 ofLogDir.push_back(finding);
             }
         }
-        if (start_ != nullptr) {
-            row.nextStart = briefOf(*start_, damagedPlaces(found_));
-        }
-        row.checked = true;
+        std::ranges::move(fromRoot_[partition.dir], std::back_inserter(found_));
+        row.verdict = std::make_shared<const core::Verdict>(core::verdictOf(found_, one.outlook, one.coverage));
         done_ += partition.logBytes();
         found_.clear();
-        start_.reset();
         if (!ofLogDir.empty()) {
             work_.findings(std::move(ofLogDir));
         }
@@ -178,10 +144,10 @@ private:
     std::vector<PartitionRow> rows_;
     const core::RunContext& context_;
     core::RunContext inner_;
-    std::map<std::string, std::size_t> places_; // rows of partition dirs
-    std::vector<core::Finding> found_;          // since the partition before
-    std::vector<core::Finding> harm_;           // of all, as far as remember() keeps them
-    StartHandle start_;
+    std::map<std::string, std::size_t> places_;                  // rows of partition dirs
+    std::vector<core::Finding> found_;                           // since the partition before
+    std::vector<core::Finding> harm_;                            // of all, as far as remember() keeps them
+    std::map<std::string, std::vector<core::Finding>> fromRoot_; // by the partition dir that they are about
     std::uint64_t total_ = 0;
     std::uint64_t done_ = 0;    // bytes of partitions that are checked
     std::uint64_t reached_ = 0; // as it was reported
@@ -189,7 +155,7 @@ private:
 
 } // namespace
 
-core::Result<core::ThreeAnswers> readPartitions(const PartitionsWork& work, const core::RunContext& context)
+core::Result<core::Verdict> readPartitions(const PartitionsWork& work, const core::RunContext& context)
 {
     return Reading(work, context).run();
 }

@@ -18,14 +18,17 @@ struct PartitionsWork {
     std::shared_ptr<const Glance> glance;
     std::vector<PartitionRow> rows;
     core::CheckOptions options;
+    std::shared_ptr<core::StartCache> starts;
 
     /// Called on the job's thread. A row is told when it was glanced at, and when it was checked.
     std::function<void(std::size_t row, PartitionRow)> row;
     /// What is about the log dir itself: root files, and directories as a whole.
     std::function<void(std::vector<core::Finding>)> findings;
+    /// New problems anywhere in the log dir, without evidence, for a verdict while reading goes on.
+    std::function<void(std::vector<core::Finding>)> problems;
 };
 
-/// What the next start of the log dir does, by all findings and predictions.
-core::Result<core::ThreeAnswers> readPartitions(const PartitionsWork& work, const core::RunContext& context);
+/// The verdict on the whole log dir.
+core::Result<core::Verdict> readPartitions(const PartitionsWork& work, const core::RunContext& context);
 
 } // namespace ui

@@ -16,15 +16,14 @@ namespace ui {
 struct PlanSource;
 
 struct PlanOutcome {
-    std::vector<core::Finding> findings; // that ask for somebody, worst first
-    core::StartOutlook start;
+    core::Verdict verdict;
 };
 /// Takes the steps in memory, checks the partition dirs of the source there and predicts their start. Blocks: for a
 /// job.
 core::Result<PlanOutcome> planOutcome(const PlanSource& source, const core::RepairPlan& plan,
                                       const core::RunContext& context);
 
-/// "Starts · Loses nothing · Nothing is wrong"; details: the findings that stay. `ahead`: what the plan loses is told.
+/// "Starts · Loses nothing · No problems found"; details: the findings that stay. `ahead`: what the plan loses is told.
 StartWords wordOutcome(const PlanOutcome& outcome, const std::vector<core::LostRange>& lost, bool ahead = true);
 
 } // namespace ui

@@ -44,7 +44,7 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent)
     connect(&document, &Document::settingsChanged, this, &PlanView::takeSettings);
     connect(&document, &Document::stageChanged, this, &PlanView::takeStage);
     connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings);
-    connect(&document.starts(), &Starts::predicted, this, &PlanView::refreshStrips);
+    connect(&document, &Document::verdictChanged, this, &PlanView::refreshStrips);
     connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
     connect(&document, &Document::filesChanged, this, &PlanView::lookAhead);
     connect(&document, &Document::jobStarted, this, [this](JobHandle* job) {

@@ -241,16 +241,14 @@ void PlanView::refreshAnswer()
             detail = tr("It lies in %1; %2 is as it was.")
                          .arg(QString::fromStdString(core::escapeName(copied_)), partitionName());
         } else if (isOfSeveral() && outcome_ && *outcome_) {
-            //: %1 is "Starts · Nothing is wrong"
+            //: %1 is "Starts · No problems found"
             detail = tr("Checked again: %1").arg(wordOutcome(outcome_->value(), {}, false).headline);
         } else if (isOfSeveral()) {
             detail = tr("The partitions are being checked again.");
         } else if (document.stage() != Document::Stage::Ready) {
             detail = tr("The partition is being checked again.");
-        } else if (document.verdict().severity && *document.verdict().severity != core::Severity::Info) {
-            detail = tr("Checked again: %1").arg(localized(document.verdict().sentence));
         } else {
-            detail = tr("Checked again: nothing is wrong.");
+            detail = tr("Checked again: %1").arg(wordProblem(document.verdict().problem));
         }
         break;
     }
@@ -416,25 +414,16 @@ void PlanView::refreshStrips()
             {tr("After this plan"), planned_.after, wordLoss(lost), lost.empty() ? Look::Ok : Look::Loss, lost});
         const StartHandle start = document.starts().current();
         if (start != nullptr && start->partition() != nullptr) {
-            PlanStrips::Row broker{tr("If the broker does it"), {}, {}, {}, {}};
+            const StartWords words = wordStart(document.verdict().startup);
+            PlanStrips::Row broker{tr("If the broker does it"), {}, words.headline, words.look, {}};
             const bool started = start->outcome() == core::StartPrediction::Outcome::Started;
             if (start->partition()->result) {
                 for (const auto& size : start->partition()->result->segments) {
                     broker.segments.push_back({size.base, size.bytes});
                 }
             }
-            const auto records = static_cast<std::int64_t>(start->loss.records());
             if (!started) {
-                broker.words = tr("It does not start");
-                broker.look = Look::Block;
                 broker.segments = rows.front().segments;
-            } else if (records > 0) {
-                broker.words = tr("Loses %1 records").arg(formatCount(records));
-                broker.look = Look::Loss;
-            } else {
-                broker.words = start->loss.bytes() > 0 ? tr("Cuts off %1").arg(formatBytes(start->loss.bytes()))
-                                                       : tr("Loses nothing");
-                broker.look = Look::Ok;
             }
             rows.push_back(std::move(broker));
         }

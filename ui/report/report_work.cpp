@@ -53,8 +53,7 @@ ReportSource reportSourceOf(const Document& document, const ReportRequest& reque
     options.check.depth = document.depth();
     options.start.kind = document.starts().kind();
     options.start.cluster = document.cluster();
-    options.start.now = core::systemTime();
-    options.start.place = core::placeOf(*document.glance().opened.directory);
+    options.starts = document.starts().cache();
     options.payload = request.payloads ? core::PayloadForm::Text : core::PayloadForm::Hidden;
     if (!request.dirs.empty()) {
         options.onlyDirs = request.dirs;

@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 
+#include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 
@@ -81,9 +82,10 @@ public:
 
 } // namespace
 
-void StartMatrixModel::refresh(const Starts& starts, std::span<const core::Finding> findings)
+void StartMatrixModel::refresh(const Document& document)
 {
-    const qsizetype damaged = damagedPlaces(findings);
+    const Starts& starts = document.starts();
+    const core::Coverage coverage = document.coverage();
     std::vector<Row> rows;
     for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
         const bool same = line > 0 && sameResult(starts.at(line, false), starts.at(line - 1, false)) &&
@@ -95,7 +97,8 @@ void StartMatrixModel::refresh(const Starts& starts, std::span<const core::Findi
         Row row{line, line, {}};
         for (const bool clean : {false, true}) {
             if (const StartHandle start = starts.at(line, clean)) {
-                row.cells[clean ? 1 : 0] = startCell(briefOf(*start, damaged));
+                row.cells[clean ? 1 : 0] = startCell(
+                    core::whatIfStartup(document.findings(), *start, document.partition()->highWatermark, coverage));
             }
         }
         rows.push_back(std::move(row));

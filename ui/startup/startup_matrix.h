@@ -21,7 +21,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     /// Takes over what is known now.
-    void refresh(const Starts& starts, std::span<const core::Finding> findings);
+    void refresh(const Document& document);
     std::optional<int> rowOfLine(std::size_t line) const;
     /// The newest line of a row.
     std::size_t lineOfRow(int row) const { return rows_[static_cast<std::size_t>(row)].first; }

@@ -154,7 +154,7 @@ void StartupSide::refresh(const Document& document)
     const Starts& starts = document.starts();
     title_->setText(tr("Every release line, both kinds of start"));
     matrix_->setAccessibleName(title_->text());
-    matrix_->matrix().refresh(starts, document.findings());
+    matrix_->matrix().refresh(document);
     matrix_->showChosen();
     all_->setText(tr("Predict every release"));
     all_->setVisible(!starts.hasAll() && !starts.isPredictingAll() && document.partition() != nullptr);

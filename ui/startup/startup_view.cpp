@@ -83,8 +83,7 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
         }
         refresh();
     });
-    connect(&document, &Document::findingsChanged, this, &StartupView::refresh);
-    connect(&document.starts(), &Starts::predicted, this, &StartupView::refresh);
+    connect(&document, &Document::verdictChanged, this, &StartupView::refresh);
     connect(&document.starts(), &Starts::contextChanged, this, &StartupView::refresh);
     refresh();
 }

@@ -230,7 +230,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     go_->setNavigator(&workspace_->navigator());
     status_->setDocument(&document, &workspace_->selection());
     selectors_->setDocument(&document);
-    connect(&document.starts(), &Starts::predicted, this, &MainWindow::refreshVerdict);
     connect(&document.starts(), &Starts::contextChanged, this, [this] {
         refreshVerdict();
         refreshChecks();
@@ -261,7 +260,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         refreshState();
         const Document& read = workspace_->document();
         if (read.stage() == Document::Stage::Ready && read.partition() != nullptr && !read.isPrediction()) {
-            recent_.judged(workspace_->document().path(), workspace_->document().findings());
+            recent_.judged(read.path(), read.verdict().problem);
         }
     });
     connect(&document, &Document::glanceReady, this, &MainWindow::focusPage);
@@ -315,39 +314,19 @@ void MainWindow::refreshVerdict()
     const Document& document = workspace_->document();
     verdict_->setReportOffered(!document.isPrediction());
     const auto* plan = qobject_cast<PlanView*>(workspace_->view(workspace_->page()));
-    if (const PartitionsView* partitions = overview()) {
-        verdict_->setPreviewOffered(false); // a start is previewed partition by partition
-        VerdictWords words = partitions->words();
-        if (plan != nullptr) {
-            words.planFirst = false;
-            words.withPlan = plan->withPlan();
-        }
-        verdict_->setWords(words);
-        return;
-    }
-    VerdictFacts facts;
-    facts.findings = document.findings();
-    facts.checking = document.stage() == Document::Stage::Opening || document.stage() == Document::Stage::Checking;
-    facts.live = document.isLive();
-    facts.canPlan = findView(QStringLiteral("plan")) != nullptr && !document.isPrediction();
-    facts.segments = document.partition() == nullptr ? 0 : document.partition()->segments.size();
-    facts.scanned = document.scanned();
-    facts.failure = document.checkFailure();
-    const Starts& starts = document.starts();
-    facts.hasStarts = document.partition() != nullptr;
-    facts.release = starts.releaseName();
-    facts.clean = starts.isClean();
-    facts.notAsFound = starts.isChanged();
-    facts.start = starts.current();
-    facts.startFailure = starts.failure();
-    facts.highWatermark = facts.hasStarts ? document.partition()->highWatermark : std::nullopt;
-    VerdictWords words = wordVerdict(facts);
+    const PartitionsView* const partitions = overview();
+    VerdictWords words = partitions != nullptr && document.stage() == Document::Stage::Ready
+                             ? partitions->words()
+                             : wordVerdict(document.verdict(), !document.isPrediction());
+    words.startCaption = startCaption(document.starts());
+    words.notAsFound = document.starts().isChanged();
     if (plan != nullptr) {
         words.filesToRebuild = 0; // the plan is what is looked at
         words.planFirst = false;
         words.withPlan = plan->withPlan();
     }
-    verdict_->setPreviewOffered(workspace_->page() != QLatin1String("startup"));
+    // A startup is previewed partition by partition.
+    verdict_->setPreviewOffered(partitions == nullptr && workspace_->page() != QLatin1String("startup"));
     verdict_->setWords(words);
 }
 

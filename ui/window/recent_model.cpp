@@ -2,6 +2,7 @@
 #include <QFileInfo>
 #include <QLocale>
 
+#include "ui/document/start_words.h"
 #include "ui/look/tints.h"
 #include "ui/look/words.h"
 #include "ui/window/start_page.h"
@@ -87,14 +88,10 @@ QString RecentModel::lineOf(const RecentEntry& entry) const
         //: a recent path that is no longer there
         return tr("%1 · not found").arg(where);
     }
-    const core::Verdict verdict = entry.verdict();
-    if (!entry.checked) {
+    if (!entry.problem) {
         return tr("%1 · %2").arg(where, whenOf(entry.opened));
     }
-    QString said = verdict.severity ? localized(verdict.sentence) : tr("nothing to do");
-    while (said.endsWith(QLatin1Char('.')) || said.endsWith(QChar(0x3002))) {
-        said.chop(1);
-    }
+    const QString said = wordProblem(*entry.problem);
     //: a recent path, its last verdict, when it was opened
     return tr("%1 · %2 · %3").arg(where, said, whenOf(entry.opened));
 }
@@ -122,11 +119,10 @@ QVariant RecentModel::data(const QModelIndex& index, int role) const
     case kPinnedRole:
         return entry.pinned;
     case kLookRole: {
-        if (!entry.checked || entry.missing) {
+        if (!entry.problem || entry.missing) {
             return {};
         }
-        const core::Verdict verdict = entry.verdict();
-        return static_cast<int>(verdict.severity ? lookOf(*verdict.severity) : Look::Ok);
+        return static_cast<int>(lookOf(entry.problem->rating));
     }
     default:
         return {};

@@ -129,8 +129,8 @@ QString StatusLine::depthText() const
         return document_->depth() == core::Depth::Decode ? tr("Headers checked; reading records")
                                                          : tr("Checking batches");
     }
-    if (!document_->checkFailure().isEmpty()) {
-        return tr("Not checked to the end");
+    if (!document_->verdict().complete) {
+        return tr("Not fully checked");
     }
     const QString took = formatDuration(document_->checkMs());
     return document_->depth() == core::Depth::Decode ? tr("All records read · %1").arg(took)

@@ -18,6 +18,7 @@ namespace {
 constexpr int kFullHeight = 92;
 constexpr int kCompactHeight = 42;
 constexpr int kEdge = 4;
+constexpr int kMostGapsShown = 20;
 
 } // namespace
 
@@ -175,7 +176,7 @@ void VerdictBar::retranslate()
     //: caption of a cell, in capitals where the language has them
     todo_->caption_->setText(tr("WHAT TO DO"));
     show_->setText(tr("Show finding"));
-    preview_->setText(tr("Preview start"));
+    preview_->setText(tr("Preview startup"));
     setWords(words_);
 }
 
@@ -195,7 +196,8 @@ void VerdictBar::setWords(const VerdictWords& words)
     //: before what would be after the repair plan: "With this plan: Starts · Loses nothing"
     todo_->lead_->setText(planned ? tr("With this plan:") : QString());
     todo_->headline_->setText(planned ? words.withPlan.headline : words.adviceText);
-    todo_->setToolTip(words.withPlan.details.join(QLatin1Char('\n')));
+    todo_->setToolTip(planned ? words.withPlan.details.join(QLatin1Char('\n')) : words.adviceDetail);
+    wrong_->setToolTip(words.notChecked.mid(0, kMostGapsShown).join(QLatin1Char('\n')));
     refreshButtons();
     arrange();
     //: the verdict as a screen reader speaks it: what is wrong, details, what to do
@@ -232,7 +234,7 @@ void VerdictBar::refreshButtons()
                       : words_.planFirst && words_.partitionsToPlan > 0
                           ? tr("Plan repair of %Ln partition(s)…", nullptr, words_.partitionsToPlan)
                       : plan ? tr("Plan repair…")
-                             : tr("Preview start"));
+                             : tr("Preview startup"));
     primary_->setIcon(rebuild || plan ? icon(QStringLiteral("wrench"), Tint::OnAccent)
                       : reportFirst_  ? icon(QStringLiteral("report"), Tint::OnAccent)
                                       : QIcon());
@@ -290,9 +292,9 @@ void VerdictBar::arrange()
     // On one line the button says what there is to do.
     todo_->headline_->setVisible(!compact_ || planned || primary_->isHidden());
     auto* row = static_cast<QHBoxLayout*>(layout());
-    row->setStretchFactor(wrong_, compact_ ? 1 : 5);
-    row->setStretchFactor(start_, compact_ ? 1 : 5);
-    row->setStretchFactor(todo_, planned ? 2 : compact_ ? 0 : 3);
+    row->setStretchFactor(wrong_, compact_ ? 3 : 7);
+    row->setStretchFactor(start_, compact_ ? 2 : 4);
+    row->setStretchFactor(todo_, planned ? 5 : compact_ ? 0 : 3);
 }
 
 void VerdictBar::paintEvent(QPaintEvent*)

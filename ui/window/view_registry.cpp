@@ -64,12 +64,8 @@ Badge indexBadge(const Document& document)
 /// What the next start does, where somebody has to see to it.
 Badge startBadge(const Document& document)
 {
-    const StartHandle start = document.starts().current();
-    if (start == nullptr) {
-        return {};
-    }
-    const StartWords words = wordStart(*start, document.findings());
-    return words.look < Look::Ok ? Badge{words.look, 0} : Badge{};
+    const Look look = lookOf(document.verdict().startup.rating);
+    return look < Look::Ok ? Badge{look, 0} : Badge{};
 }
 
 std::vector<ViewSpec> makeViews()

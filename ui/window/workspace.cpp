@@ -70,7 +70,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         selectFirst();
     });
     connect(document_.get(), &Document::stageChanged, this, &Workspace::refreshState);
-    connect(&document_->starts(), &Starts::predicted, this, &Workspace::refreshBadges);
+    connect(&*document_, &Document::verdictChanged, this, &Workspace::refreshBadges);
     connect(&document_->starts(), &Starts::contextChanged, this, &Workspace::refreshBadges);
     connect(state_, &StatePage::pressed, document_.get(), &Document::reload);
     connect(pages_.get(), &Pages::showRequested, this, &Workspace::showPage);

@@ -248,21 +248,32 @@ private:
 
     void writeVerdict(double seconds)
     {
-        const core::Verdict verdict = core::verdictOf(findings_);
-        const core::ThreeAnswers answers = core::answersOf(findings_, checked_.outlook);
+        core::Coverage coverage = checked_.coverage;
+        if (paths_.size() < session_.arguments().paths.size()) {
+            coverage.progress = core::Coverage::Progress::Stopped;
+        }
+        if (std::ranges::any_of(paths_,
+                                [](const Path& path) { return path.path.opened.what == core::Opened::What::File; })) {
+            coverage.filtered = true;
+            coverage.partitions = std::max<std::size_t>(coverage.partitions, 1); // a root file belongs to none
+        }
+        const core::Verdict verdict = core::verdictOf(findings_, checked_.outlook, coverage);
         const bool judged = !session_.failed() || !findings_.empty();
-        document_.member("verdict", [&](core::JsonWriter& json) {
-            judged ? core::writeVerdict(json, verdict, answers) : json.null();
-        });
+        document_.member("verdict",
+                         [&](core::JsonWriter& json) { judged ? core::writeVerdict(json, verdict) : json.null(); });
         document_.member("scanned",
                          [&](core::JsonWriter& json) { core::writeScanned(json, checked_.scanned, seconds); });
         document_.member("settings", [&](core::JsonWriter& json) { writeSettings(json); });
         if (!judged) {
             return; // that nothing was found in what could be read would be taken for a clean bill
         }
-        document_.line(core::english(verdict.sentence), core::Tone::Strong);
-        for (const std::string& line : core::answerLines(answers)) {
-            document_.line(line);
+        document_.line(core::english(core::sentenceOf(verdict.problem)), core::Tone::Strong);
+        for (const core::Text& text : core::verdictSentences(verdict)) {
+            document_.line(core::english(text));
+        }
+        for (const core::Text& text : verdict.notChecked) {
+            document_.line("not checked: " + core::english(text),
+                           verdict.complete ? core::Tone::Dim : core::Tone::Warning);
         }
         document_.line("read: bytes " + std::to_string(checked_.scanned.bytes) + ", batches " +
                            std::to_string(checked_.scanned.batches) + ", records " +

@@ -100,7 +100,7 @@ void runReport(Session& session)
         return;
     }
     session.document().member("file", [&](core::JsonWriter& json) { json.value(core::escapeName(file)); });
-    session.document().line(core::english(report.value().verdict.sentence), core::Tone::Strong);
+    session.document().line(core::english(core::sentenceOf(report.value().verdict.problem)), core::Tone::Strong);
     session.document().line("Written: " + core::escapeName(file));
 }
 

@@ -29,18 +29,18 @@ std::string_view effectName(BrokerEffect effect)
     return "normal";
 }
 
-std::string_view outcomeName(ThreeAnswers::Start start)
+std::string_view outcomeName(NextStartup::Outcome start)
 {
     switch (start) {
-    case ThreeAnswers::Start::Clean:
+    case NextStartup::Outcome::Clean:
         return "clean";
-    case ThreeAnswers::Start::Unclean:
+    case NextStartup::Outcome::Unclean:
         return "unclean";
-    case ThreeAnswers::Start::DirOffline:
+    case NextStartup::Outcome::DirOffline:
         return "dir-offline";
-    case ThreeAnswers::Start::WillNotStart:
+    case NextStartup::Outcome::WillNotStart:
         return "will-not-start";
-    case ThreeAnswers::Start::Unknown:
+    case NextStartup::Outcome::Unknown:
         break;
     }
     return "unknown";
@@ -142,45 +142,39 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
 
 void writeVerdict(JsonWriter& json, const Verdict& verdict)
 {
+    const Problem& problem = verdict.problem;
+    const NextStartup& startup = verdict.startup;
     json.beginObject();
-    json.member("severity", verdict.severity ? std::optional(severityName(*verdict.severity)) : std::nullopt);
-    json.member("sentence", english(verdict.sentence));
-    json.endObject();
-}
-
-void writeVerdict(JsonWriter& json, const Verdict& verdict, const ThreeAnswers& answers)
-{
-    json.beginObject();
-    json.member("severity", verdict.severity ? std::optional(severityName(*verdict.severity)) : std::nullopt);
-    json.member("sentence", english(verdict.sentence));
+    json.member("severity", problem.severity ? std::optional(severityName(*problem.severity)) : std::nullopt);
+    json.member("sentence", english(sentenceOf(problem)));
+    json.member("worstFinding", problem.severity ? std::optional(problem.id) : std::nullopt);
     json.key("start").beginObject();
-    json.member("outcome", outcomeName(answers.start));
-    json.member("sentence", english(answers.startSentence));
-    json.member("reason", englishOrNothing(answers.startReason));
+    json.member("outcome", outcomeName(startup.outcome));
+    json.member("sentence", english(startup.sentence));
+    json.member("reason", englishOrNothing(startup.reason));
+    json.member("remainingProblems", startup.remaining);
     json.endObject();
     json.key("loss").beginObject();
-    json.member("offsets", answers.lostOffsets);
-    json.member("intactRecords", answers.intactRecords);
-    json.member("sentence", english(answers.lossSentence));
+    json.member("offsets", startup.lostOffsets);
+    json.member("records", startup.lostRecords);
+    json.member("intactRecords", startup.intactRecords);
+    json.member("sentence", english(startup.lossSentence));
     json.endObject();
     json.key("readers").beginObject();
-    json.member("findings", answers.misleading);
-    json.member("sentence", english(answers.readersSentence));
+    json.member("findings", startup.misleading);
+    json.member("sentence", english(startup.consumersSentence));
     json.endObject();
+    json.key("action").beginObject();
+    json.member("kind", std::string_view(verdict.action.name));
+    json.member("sentence", english(sentenceOf(verdict.action)));
     json.endObject();
-}
-
-std::vector<std::string> answerLines(const ThreeAnswers& answers)
-{
-    std::string start = english(answers.startSentence);
-    if (!answers.startReason.empty()) {
-        start += " " + english(answers.startReason);
+    json.member("complete", verdict.complete);
+    json.key("notChecked").beginArray();
+    for (const Text& text : verdict.notChecked) {
+        json.value(english(text));
     }
-    std::vector<std::string> lines{start, english(answers.lossSentence), english(answers.readersSentence)};
-    if (answers.fetchFirst) {
-        lines.emplace_back(kFetchFirstAdvice);
-    }
-    return lines;
+    json.endArray();
+    json.endObject();
 }
 
 void writeScanned(JsonWriter& json, const CheckScanned& scanned, double seconds)

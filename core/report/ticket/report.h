@@ -27,6 +27,8 @@ struct ReportOptions {
     std::optional<std::vector<std::string>> onlyDirs = {};
     /// The settings of one partition, when the cluster's metadata adds to those of `check`.
     std::function<Settings(const PartitionDir&)> settingsOf = {};
+    /// Predictions that are already made; null: they are made with `start`.
+    std::shared_ptr<StartCache> starts = {};
 };
 
 /// Bytes of a file around the place of a finding.
@@ -47,6 +49,7 @@ struct ReportPartition {
     Settings settings = {};
     std::vector<ReportFinding> findings = {}; // worst first
     std::optional<PartitionStart> start = {};
+    bool complete = true; // Coverage::isComplete()
 };
 
 struct Report {
@@ -57,16 +60,14 @@ struct Report {
     Settings settings = {};
     PayloadForm payload = PayloadForm::Hidden;
     Verdict verdict = {};
-    ThreeAnswers answers = {};
     CheckScanned scanned = {};
     std::vector<ReportFinding> rootFindings = {};
     std::vector<ReportPartition> partitions = {};
     bool chosen = false; // somebody chose the partitions: each is told of, whether there is something wrong or not
     std::shared_ptr<const StartPrediction> start = {}; // null: it cannot be predicted
-    std::vector<Text> notLookedAt = {};
 };
 
-/// Reads, checks and predicts. What cannot be read is told in `notLookedAt`. Error: Cancelled, Io when nothing can be
+/// Reads, checks and predicts. What cannot be read is told in the verdict. Error: Cancelled, Io when nothing can be
 /// read, Unsupported for a path that is no partition dir or log dir, or a file of one.
 Result<Report> makeReport(const Opened& opened, const std::string& path, const ReportOptions& options,
                           const RunContext& context);

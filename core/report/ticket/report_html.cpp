@@ -56,6 +56,7 @@ std::string colourRule(const std::string& selector, const char* property, const 
 std::string severityRules(bool dark)
 {
     std::string css = colourRule(".verdict", "border-color", kHealthyColours, dark) +
+                      colourRule(".verdict.info", "border-color", coloursOf(Severity::Info), dark) +
                       colourRule(".badge", "color", coloursOf(Severity::Info), dark);
     for (const Severity severity : kProblemSeverities) {
         const std::string name(severityName(severity));
@@ -137,6 +138,15 @@ private:
         return severity ? std::string(severityName(*severity)) : "none";
     }
 
+    std::string verdictClass() const
+    {
+        const Problem& problem = report_.verdict.problem;
+        if (problem.severity || problem.rating == Rating::Healthy) {
+            return classOf(problem.severity);
+        }
+        return problem.rating == Rating::Unknown ? "info" : problem.rating == Rating::Loss ? "loss" : "fatal";
+    }
+
     static bool hasNews(const ReportPartition& partition)
     {
         return !troubles(partition.findings).empty() ||
@@ -149,8 +159,9 @@ private:
             rich_ ? "<table width=\"100%\" cellspacing=\"0\" cellpadding=\"8\"><tr><td class=\"{}\">"
                     "<p class=\"strong\">{}</p>\n"
                   : "<section class=\"verdict {}\"><strong>{}</strong>\n";
-        out_ += fmt::format(fmt::runtime(frame), classOf(report_.verdict.severity), said(report_.verdict.sentence));
-        for (const Text& sentence : answerSentences(report_, language_)) {
+        out_ +=
+            fmt::format(fmt::runtime(frame), verdictClass(), said(sentenceOf(report_.verdict.problem, language_.text)));
+        for (const Text& sentence : verdictSentences(report_.verdict, language_.text)) {
             paragraph(sentence);
         }
         out_ += rich_ ? "</td></tr></table>\n" : "</section>\n";
@@ -257,11 +268,12 @@ private:
                              {}};
         for (const ReportPartition& partition : report_.partitions) {
             const std::vector<const ReportFinding*> worth = troubles(partition.findings);
-            table.rows.push_back(
-                {valueText(arg::name(escapedDir(partition))),
-                 worth.empty() ? Text{{CORE_TEXT("core", "none"), ""}, {}, {}} : worth.front()->finding.sentence,
-                 valueText(arg::count(static_cast<std::int64_t>(worth.size()))),
-                 valueText(arg::size(static_cast<std::int64_t>(partition.partition->logBytes())))});
+            table.rows.push_back({valueText(arg::name(escapedDir(partition))),
+                                  worth.empty() ? sentence(partition.complete ? CORE_TEXT("core", "none")
+                                                                              : CORE_TEXT("core", "Not fully checked"))
+                                                : worth.front()->finding.sentence,
+                                  valueText(arg::count(static_cast<std::int64_t>(worth.size()))),
+                                  valueText(arg::size(static_cast<std::int64_t>(partition.partition->logBytes())))});
         }
         writeTable(table,
                    report_.chosen ? CORE_TEXT("core", "The chosen partitions")
@@ -284,7 +296,7 @@ private:
         heading(several ? 3 : 2, CORE_TEXT("core", "Findings"));
         writeFindings(partition.findings);
         if (partition.start) {
-            heading(several ? 3 : 2, CORE_TEXT("core", "The next start"));
+            heading(several ? 3 : 2, CORE_TEXT("core", "Next startup"));
             if (partition.start->actions.empty()) {
                 out_ += "<p>" + said(CORE_TEXT("core", "No file is changed.")) + "</p>\n";
             } else {
@@ -302,10 +314,10 @@ private:
 
     void writeMaking()
     {
-        if (!report_.notLookedAt.empty()) {
-            heading(2, CORE_TEXT("core", "What was not looked at"));
+        if (!report_.verdict.notChecked.empty()) {
+            heading(2, CORE_TEXT("core", "What was not checked"));
             out_ += "<ul>\n";
-            for (const Text& text : report_.notLookedAt) {
+            for (const Text& text : report_.verdict.notChecked) {
                 out_ += "<li>" + said(text) + "</li>\n";
             }
             out_ += "</ul>\n";

@@ -57,14 +57,14 @@ void writeReport(JsonWriter& json, const Report& report)
     json.key("settings");
     writeSettings(json, settingValues(report.settings));
     json.key("verdict");
-    writeVerdict(json, report.verdict, report.answers);
+    writeVerdict(json, report.verdict);
     json.key("scanned").beginObject();
     json.member("bytes", report.scanned.bytes);
     json.member("batches", report.scanned.batches);
     json.member("records", report.scanned.records);
     json.endObject();
     json.key("notLookedAt").beginArray();
-    for (const Text& text : report.notLookedAt) {
+    for (const Text& text : report.verdict.notChecked) {
         json.value(english(text));
     }
     json.endArray();

@@ -33,7 +33,14 @@ public:
         : opened_(opened)
         , options_(options)
         , context_(context)
+        , checkOptions_(options.check)
+        , starts_(options.starts != nullptr ? options.starts
+                                            : std::make_shared<StartCache>(opened.directory, options.start))
     {
+        checkOptions_.cluster = options.start.cluster;
+        if (options.start.kind != StartOptions::Kind::Auto) {
+            checkOptions_.cleanStart = options.start.kind == StartOptions::Kind::Clean;
+        }
     }
 
     Result<Report> make(const std::string& path)
@@ -49,7 +56,7 @@ public:
         if (const Status done = predict(); !done) {
             return done.error();
         }
-        tellWhatWasNotLookedAt();
+        noteOmittedPartitions();
         return std::move(report_);
     }
 
@@ -83,16 +90,14 @@ private:
         for (const std::string& dir : dirs) {
             readPartition(dir, root.value());
         }
-        return check();
+        return check(dirs);
     }
 
     void readPartition(const std::string& dir, const std::shared_ptr<const RootState>& root)
     {
         Result<PartitionDir> glanced = glancePartition(opened_.directory, dir, root);
         if (!glanced) {
-            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "%1 cannot be read: %2."),
-                                                   {arg::name(escapeName(dir)), arg::words(glanced.error().detail)}));
-            return;
+            return; // the check lists it as unreadable
         }
         ReportPartition partition{std::make_shared<const PartitionDir>(std::move(glanced).value())};
         const PartitionDir& files = *partition.partition;
@@ -105,39 +110,27 @@ private:
         report_.partitions.push_back(std::move(partition));
     }
 
-    Status check()
+    Status check(const std::vector<std::string>& dirs)
     {
-        LogDirToCheck logDir{opened_.directory};
-        if (opened_.what != Opened::What::LogDir) {
-            logDir.onlyDirs = {opened_.partitionDir};
-        } else if (options_.onlyDirs) {
-            logDir.onlyDirs.emplace();
-            for (const auto& [dir, place] : places_) {
-                logDir.onlyDirs->push_back(dir);
-            }
+        LogDirToCheck logDir{.directory = opened_.directory, .starts = starts_};
+        if (opened_.what != Opened::What::LogDir || options_.onlyDirs) {
+            logDir.onlyDirs = dirs;
         }
         std::vector<Finding> all;
         LogDirEvents events;
         events.finding = [&all](std::size_t, Finding finding) { all.push_back(std::move(finding)); };
-        events.failed = [this](const std::string&, const Error& error) {
-            if (error.code != Errc::Cancelled) {
-                report_.notLookedAt.push_back(
-                    sentence(CORE_TEXT("core", "This could not be read to its end: %1."), {arg::words(error.detail)}));
+        events.summary = [this](const PartitionDir& partition, const PartitionChecked& one) {
+            if (const auto place = places_.find(partition.dir); place != places_.end()) {
+                report_.partitions[place->second].complete = one.coverage.isComplete();
             }
         };
-        CheckOptions options = options_.check;
-        options.cluster = options_.start.cluster;
-        if (options_.start.kind != StartOptions::Kind::Auto) {
-            options.cleanStart = options_.start.kind == StartOptions::Kind::Clean;
-        }
-        const LogDirsChecked checked = checkLogDirs(std::span(&logDir, 1), options, context_, events);
+        const LogDirsChecked checked = checkLogDirs(std::span(&logDir, 1), checkOptions_, context_, events);
         if (checked.error && checked.error->code == Errc::Cancelled) {
             return *checked.error;
         }
         report_.scanned = checked.scanned;
         sortFindings(all);
-        report_.verdict = verdictOf(all);
-        report_.answers = answersOf(all, checked.outlook);
+        report_.verdict = verdictOf(all, checked.outlook, checked.coverage);
         for (Finding& finding : all) {
             const auto place = places_.find(finding.dir);
             if (place == places_.end()) {
@@ -172,22 +165,14 @@ private:
 
     Status predict()
     {
-        StartOptions options = options_.start;
-        options.settings = options_.check.settings;
-        if (opened_.what != Opened::What::LogDir) {
-            options.onlyDir = opened_.partitionDir;
-            if (!report_.partitions.empty()) {
-                options.settings = report_.partitions.front().settings;
-            }
-        }
-        Result<StartPrediction> prediction =
-            options_.onlyDirs ? predictChosen(options) : predictStart(opened_.directory, options, context_);
+        Result<StartPrediction> prediction = combinedStart();
         if (!prediction) {
             if (prediction.error().code == Errc::Cancelled) {
                 return prediction.error();
             }
-            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "The next start cannot be predicted: %1."),
-                                                   {arg::words(prediction.error().detail)}));
+            report_.verdict.notChecked.push_back(
+                sentence(CORE_TEXT("core", "The next startup cannot be predicted: %1."),
+                         {arg::words(prediction.error().detail)}));
             return Done{};
         }
         report_.start = std::make_shared<const StartPrediction>(std::move(prediction).value());
@@ -201,66 +186,42 @@ private:
         return Done{};
     }
 
-    /// The starts of the chosen partitions, each as if it were alone in the log dir.
-    Result<StartPrediction> predictChosen(StartOptions options) const
+    Result<StartPrediction> combinedStart() const
     {
-        options.onlyDir = std::string(); // no directory is called so: the root files alone
-        Result<StartPrediction> root = predictStart(opened_.directory, options, context_);
-        if (!root) {
-            return root;
+        std::vector<std::shared_ptr<const PartitionDir>> partitions;
+        std::ranges::transform(report_.partitions, std::back_inserter(partitions), &ReportPartition::partition);
+        const Result<StartHandle> start = starts_->ofLogDir(partitions, checkOptions_, context_);
+        if (!start) {
+            return start.error();
         }
-        StartPrediction all = std::move(root).value();
-        for (const ReportPartition& partition : report_.partitions) {
-            options.onlyDir = partition.partition->dir;
-            options.settings = partition.settings;
-            Result<StartPrediction> one = predictStart(opened_.directory, options, context_);
-            if (!one) {
-                return one;
+        StartPrediction all = *start.value()->prediction;
+        if (all.next != nullptr && all.partitions.size() > 1 && !options_.onlyDirs) {
+            // A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
+            const auto whole =
+                predictStart(opened_.directory, starts_->startOptions(checkOptions_, context_), context_);
+            if (!whole) {
+                return whole.error();
             }
-            if (all.outcome == StartPrediction::Outcome::Started) {
-                all.outcome = one.value().outcome;
-                all.failure = one.value().failure;
-                all.next = one.value().next;
-            }
-            std::ranges::move(one.value().partitions, std::back_inserter(all.partitions));
+            all.next = whole.value().next;
         }
         return all;
     }
 
-    void tellWhatWasNotLookedAt()
+    void noteOmittedPartitions()
     {
         if (options_.onlyDirs && report_.partitions.size() < inLogDir_) {
-            report_.notLookedAt.push_back(
+            report_.verdict.notChecked.push_back(
                 sentence(CORE_TEXT("core", "%1 of the %2 partitions of this log dir are in this report."),
                          {arg::count(static_cast<std::int64_t>(report_.partitions.size())),
                           arg::count(static_cast<std::int64_t>(inLogDir_))}));
-        }
-        if (options_.check.depth == Depth::Glance) {
-            report_.notLookedAt.push_back(sentence(CORE_TEXT("core", "The logs were not read, only names, sizes, heads "
-                                                                     "of files and ends of indexes.")));
-        } else if (options_.check.depth == Depth::Walk) {
-            report_.notLookedAt.push_back(sentence(
-                CORE_TEXT("core", "Headers and checksums of all batches were read, the records in them were not.")));
-        }
-        if (!opened_.directory->hasRootFiles()) {
-            report_.notLookedAt.push_back(sentence(
-                CORE_TEXT("core", "The root files of the log dir are not here: recovery point, high watermark, log "
-                                  "start and the clean-shutdown marker are unknown.")));
-        }
-        for (const ReportPartition& partition : report_.partitions) {
-            for (const NamedFile& file : partition.partition->files) {
-                if (!file.entry.readable) {
-                    report_.notLookedAt.push_back(sentence(
-                        CORE_TEXT("core", "%1 in %2 cannot be read by this user."),
-                        {arg::name(escapeName(file.entry.name)), arg::name(escapeName(partition.partition->dir))}));
-                }
-            }
         }
     }
 
     const Opened& opened_;
     const ReportOptions& options_;
     const RunContext& context_;
+    CheckOptions checkOptions_;
+    std::shared_ptr<StartCache> starts_;
     Report report_;
     std::map<std::string, std::size_t> places_; // of partition dirs, in the report
     std::size_t inLogDir_ = 0;                  // partitions, whether in the report or not

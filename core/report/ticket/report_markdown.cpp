@@ -18,9 +18,9 @@ public:
     {
         line("# " + said({{CORE_TEXT("core", "Report on %1"), ""}, {arg::name(report_.title)}, {}}));
         line();
-        line("**" + said(report_.verdict.sentence) + "**");
+        line("**" + said(sentenceOf(report_.verdict.problem, language_.text)) + "**");
         line();
-        for (const Text& sentence : answerSentences(report_, language_)) {
+        for (const Text& sentence : verdictSentences(report_.verdict, language_.text)) {
             line("- " + said(sentence));
         }
         if (!report_.rootFindings.empty()) {
@@ -135,7 +135,7 @@ private:
         heading("### ", CORE_TEXT("core", "Findings"));
         writeFindings(partition.findings);
         if (partition.start) {
-            heading("### ", CORE_TEXT("core", "The next start"));
+            heading("### ", CORE_TEXT("core", "Next startup"));
             if (partition.start->actions.empty()) {
                 line(said(CORE_TEXT("core", "No file is changed.")));
             } else {
@@ -151,9 +151,9 @@ private:
 
     void writeMaking()
     {
-        if (!report_.notLookedAt.empty()) {
-            heading("## ", CORE_TEXT("core", "What was not looked at"));
-            for (const Text& text : report_.notLookedAt) {
+        if (!report_.verdict.notChecked.empty()) {
+            heading("## ", CORE_TEXT("core", "What was not checked"));
+            for (const Text& text : report_.verdict.notChecked) {
                 line("- " + said(text));
             }
         }

@@ -138,39 +138,6 @@ Text sourceText(SettingSource source)
     return sentence(CORE_TEXT("core", "default"));
 }
 
-Text outcomeText(const StartPrediction& start, bool next, const ReportLanguage& language)
-{
-    const TextArg release = arg::words(releaseText(start.release));
-    const TextArg reason = arg::words(start.failure ? language.text(start.failure->reason) : "");
-    if (next) {
-        switch (start.outcome) {
-        case StartPrediction::Outcome::StartAborted:
-            return sentence(CORE_TEXT("core", "The start after it fails too: %1"), {reason});
-        case StartPrediction::Outcome::DirOffline:
-            return sentence(CORE_TEXT("core", "The start after it takes the log dir offline: %1"), {reason});
-        case StartPrediction::Outcome::Started:
-            return sentence(CORE_TEXT("core", "The start after it succeeds."));
-        }
-    }
-    switch (start.outcome) {
-    case StartPrediction::Outcome::StartAborted:
-        return start.clean ? sentence(CORE_TEXT("core", "A broker of release %1 does not start (clean start): %2"),
-                                      {release, reason})
-                           : sentence(CORE_TEXT("core", "A broker of release %1 does not start (unclean start): %2"),
-                                      {release, reason});
-    case StartPrediction::Outcome::DirOffline:
-        return start.clean
-                   ? sentence(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (clean start): %2"),
-                              {release, reason})
-                   : sentence(CORE_TEXT("core", "A broker of release %1 takes the log dir offline (unclean start): %2"),
-                              {release, reason});
-    case StartPrediction::Outcome::Started:
-        break;
-    }
-    return start.clean ? sentence(CORE_TEXT("core", "A broker of release %1 starts (clean start)."), {release})
-                       : sentence(CORE_TEXT("core", "A broker of release %1 starts (unclean start)."), {release});
-}
-
 /// Ranges of several segments that follow each other are told as one.
 std::vector<LostRange> joined(const std::vector<LostRange>& ranges)
 {
@@ -258,25 +225,6 @@ std::vector<ReportLine> consequencesOf(const Finding& finding)
     add(CORE_TEXT("core", "Repair"), finding.repair.how);
     add(CORE_TEXT("core", "It costs"), finding.repair.loses);
     return lines;
-}
-
-std::vector<Text> answerSentences(const Report& report, const ReportLanguage& language)
-{
-    std::vector<Text> sentences;
-    if (report.start != nullptr) {
-        sentences.push_back(outcomeText(*report.start, false, language));
-        if (report.start->next != nullptr) {
-            sentences.push_back(outcomeText(*report.start->next, true, language));
-        }
-    } else {
-        sentences.push_back(report.answers.startSentence);
-    }
-    sentences.push_back(report.answers.lossSentence);
-    sentences.push_back(report.answers.readersSentence);
-    if (report.answers.fetchFirst) {
-        sentences.push_back(sentence(kFetchFirstAdvice));
-    }
-    return sentences;
 }
 
 ReportTable actionTable(const std::vector<StartAction>& actions)

@@ -94,6 +94,53 @@ struct RealStart {
     bool namesRebuilds() const { return release >= core::Release{1, 1, 0, 0}; }
 };
 
+/// Adds a line for each way in which the verdict contradicts the findings.
+void compareVerdict(const CheckedBroker& result, std::vector<std::string>& lines)
+{
+    using core::Advice;
+    using core::Rating;
+    const core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
+    const core::NextStartup& startup = verdict.startup;
+    const Advice advice = verdict.action.advice;
+    const auto expect = [&](bool holds, const std::string& what) {
+        if (!holds) {
+            lines.push_back("verdict: " + what);
+        }
+    };
+    bool named = false;
+    bool fixable = false;
+    bool hasReason = false;
+    for (const core::Finding& finding : result.findings) {
+        if (finding.severity == core::Severity::Info) {
+            continue;
+        }
+        const bool remains = finding.effect != BrokerEffect::Repairs;
+        const bool fails = finding.effect <= BrokerEffect::DirOffline;
+        expect(verdict.problem.severity && verdict.problem.severity <= finding.severity, "milder than " + finding.id);
+        expect(verdict.problem.rating < Rating::Healthy && advice != Advice::NothingToDo, "ignores " + finding.id);
+        expect(!remains || startup.rating < Rating::Healthy, "healthy startup that leaves " + finding.id);
+        expect(!fails || startup.rating == Rating::Blocked, "starts despite " + finding.id);
+        if (remains && finding.severity <= core::Severity::Wrong) {
+            expect(advice != Advice::LetTheBroker && advice != Advice::NothingUrgent, "no action for " + finding.id);
+        }
+        if (finding.severity == core::Severity::Loss) {
+            expect(english(startup.lossSentence) != "No data is lost.", "no loss despite " + finding.id);
+        }
+        named |= finding.severity == verdict.problem.severity &&
+                 english(headlineOf(verdict.problem)).starts_with(core::findCheck(finding.id)->title);
+        fixable |= finding.repair.verb != core::RepairVerb::None;
+        hasReason |= fails && finding.broker == startup.reason;
+    }
+    if (verdict.problem.severity) {
+        expect(named, "the headline does not name the worst finding");
+        expect(advice != Advice::RepairFirst || fixable, "advises a repair that no finding has");
+        expect(!result.outlook.failure || hasReason, "no finding has the reason of the failure");
+    }
+    expect(startup.intactRecords == 0 || advice == Advice::RepairFirst || advice == Advice::FetchFirst,
+           "gives up intact records");
+    expect(startup.lostRecords == startup.lostOffsets, "two counts of the loss"); // no case loses a compacted range
+}
+
 class Case {
 public:
     explicit Case(const fs::path& dir)
@@ -123,6 +170,7 @@ public:
         const CheckedBroker result = checkedLogDirs({before}, options);
         std::vector<std::string> lines;
         compareOutcome(result, lines);
+        compareVerdict(result, lines);
         for (const core::Finding& finding : result.findings) {
             compare(finding, lines);
         }
@@ -155,8 +203,8 @@ private:
     {
         std::vector<core::Finding> atStart = result.findings;
         std::erase_if(atStart, isAfterStart);
-        using Start = core::ThreeAnswers::Start;
-        const Start start = core::answersOf(atStart, result.outlook).start;
+        using Start = core::NextStartup::Outcome;
+        const Start start = core::verdictOf(atStart, result.outlook).startup.outcome;
         const std::string said = start == Start::WillNotStart ? "start aborted"
                                  : start == Start::DirOffline ? "log dir offline"
                                                               : "started";
@@ -228,9 +276,9 @@ PartitionBuilder orders()
     return builder;
 }
 
-core::ThreeAnswers answersOf(const CheckedBroker& result)
+core::NextStartup answersOf(const CheckedBroker& result)
 {
-    return core::answersOf(result.findings, result.outlook);
+    return core::verdictOf(result.findings, result.outlook).startup;
 }
 
 } // namespace
@@ -302,8 +350,8 @@ void TestBrokerAgreement::aTornTailIsRepaired()
     QCOMPARE(finding.effect, BrokerEffect::Repairs);
     QVERIFY2(core::english(finding.broker).find(std::to_string(whole - 5)) != std::string::npos,
              core::english(finding.broker).c_str());
-    const core::ThreeAnswers answers = answersOf(result);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::Unclean);
+    const core::NextStartup answers = answersOf(result);
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::Unclean);
     QCOMPARE(answers.intactRecords, std::uint64_t{0});
     QCOMPARE(answers.misleading, std::uint64_t{0});
 }
@@ -315,12 +363,11 @@ void TestBrokerAgreement::aDamagedBatchTakesWhatFollows()
     flipBit(files.at(builder.path(20, ".log")), 100); // the first batch of the second segment
     const CheckedBroker result = checkedBroker(files);
     QCOMPARE(result.only("batch-crc-mismatch").effect, BrokerEffect::MakesWorse);
-    const core::ThreeAnswers answers = answersOf(result);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::Unclean);
+    const core::NextStartup answers = answersOf(result);
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::Unclean);
     QCOMPARE(answers.lostOffsets, std::uint64_t{60});
     QCOMPARE(answers.intactRecords, std::uint64_t{50}); // all but the damaged batch
-    QCOMPARE(text(core::english(answers.lossSentence)),
-             text("The start drops up to 60 records, of which 50 are intact on disk."));
+    QCOMPARE(text(core::english(answers.lossSentence)), text("Startup discards 60 records (50 intact on disk)."));
 }
 
 void TestBrokerAgreement::aCleanStartSeesNothing()
@@ -330,8 +377,8 @@ void TestBrokerAgreement::aCleanStartSeesNothing()
     flipBit(files.at(builder.path(20, ".log")), 100);
     const CheckedBroker result = checkedBroker(files);
     QCOMPARE(result.only("batch-crc-mismatch").effect, BrokerEffect::DoesNotNotice);
-    const core::ThreeAnswers answers = answersOf(result);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::Clean);
+    const core::NextStartup answers = answersOf(result);
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::Clean);
     QCOMPARE(answers.lostOffsets, std::uint64_t{0});
     // The marker overridden, the same damage costs what stands behind it.
     core::CheckOptions unclean;
@@ -348,7 +395,7 @@ void TestBrokerAgreement::withoutRootFilesTheRowSpeaks()
     const CheckedBroker result = checkedBroker(files);
     const Checked alone = checked(files, builder.dir());
     QCOMPARE(core::english(result.only("tidx-missing").broker), core::english(alone.only("tidx-missing").broker));
-    QCOMPARE(answersOf(result).start, core::ThreeAnswers::Start::Unknown);
+    QCOMPARE(answersOf(result).outcome, core::NextStartup::Outcome::Unknown);
 }
 
 void TestBrokerAgreement::aFailureFindsItsFinding()
@@ -360,9 +407,12 @@ void TestBrokerAgreement::aFailureFindsItsFinding()
     const core::Finding& finding = result.only("log-zero-tail");
     QCOMPARE(finding.effect, BrokerEffect::WillNotStart);
     QCOMPARE(finding.severity, core::Severity::Fatal);
-    const core::ThreeAnswers answers = answersOf(result);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::WillNotStart);
-    QVERIFY(!answers.startReason.empty());
+    const core::NextStartup answers = answersOf(result);
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::WillNotStart);
+    QVERIFY(!answers.reason.empty());
+    QCOMPARE(finding.broker, answers.reason);
+    QCOMPARE(result.outlook.failure.value().file, finding.file);
+    QCOMPARE(result.outlook.failure.value().segment, std::optional(core::Offset{60}));
     files["lost+found/"] = {};
     QCOMPARE(checkedBroker(files).only("dir-foreign-name").effect, BrokerEffect::WillNotStart);
 }
@@ -375,8 +425,8 @@ void TestBrokerAgreement::healthyStatesStayNormal()
     const CheckedBroker result = checkedBroker(orders().cleanMarker(false).indexOptions(inUse).files());
     QCOMPARE(text(result.ids()), text(""));
     QCOMPARE(result.only("idx-zero-tail-active").effect, BrokerEffect::Normal);
-    const core::ThreeAnswers answers = answersOf(result);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::Unclean);
+    const core::NextStartup answers = answersOf(result);
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::Unclean);
     QCOMPARE(text(core::english(answers.lossSentence)), text("No data is lost."));
 }
 

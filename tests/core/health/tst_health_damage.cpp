@@ -42,7 +42,7 @@ struct Small {
 
 bool isClean(const FileMap& files)
 {
-    return !checked(files, kDir, optionsWith({{"index.interval.bytes", "100"}})).verdict().severity.has_value();
+    return !checked(files, kDir, optionsWith({{"index.interval.bytes", "100"}})).verdict().problem.severity.has_value();
 }
 
 /// Base offset and leader epoch are covered by no checksum; only neighbours can contradict them.

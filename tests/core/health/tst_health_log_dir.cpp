@@ -461,9 +461,9 @@ void TestHealthLogDir::whatIsFoundIsToldEarly()
     events.early = [&](std::size_t, const core::Finding& finding) { note("early:" + finding.id); };
     events.finding = [&](std::size_t, const core::Finding& finding) { note(finding.id); };
     events.rootsChecked = [&] { note("roots"); };
-    events.predicted = [&](std::size_t, const core::PartitionDir* partition, const core::StartPrediction& prediction) {
-        note("start:" + (partition == nullptr ? std::string("root") : partition->dir));
-        QCOMPARE(prediction.partitions.size(), partition == nullptr ? std::size_t{0} : std::size_t{1});
+    events.summary = [&](const core::PartitionDir& partition, const core::PartitionChecked& one) {
+        note("start:" + partition.dir);
+        QCOMPARE(one.start->prediction->partitions.size(), std::size_t{1});
     };
     events.checked = [&](std::size_t, const core::PartitionDir& partition) {
         note(partition.dir);
@@ -473,8 +473,8 @@ void TestHealthLogDir::whatIsFoundIsToldEarly()
     options.only = {"dir-foreign-name", "idx-size-not-multiple"};
     options.depth = core::Depth::Walk;
     QVERIFY(!core::checkLogDirs(logDirs, options, {}, events).error);
-    QCOMPARE(text(order), text("early:dir-foreign-name start:root dir-foreign-name roots start:orders-0 orders-0 "
-                               "early:idx-size-not-multiple start:orders-1 idx-size-not-multiple orders-1"));
+    QCOMPARE(text(order), text("early:dir-foreign-name dir-foreign-name roots start:orders-0 orders-0 "
+                               "early:idx-size-not-multiple idx-size-not-multiple start:orders-1 orders-1"));
 }
 
 QTEST_APPLESS_MAIN(TestHealthLogDir)

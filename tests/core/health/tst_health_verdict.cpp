@@ -4,7 +4,10 @@
 
 #include <set>
 
-#include "core/health/check.h"
+#include "core/health/check_log_dir.h"
+#include "core/report/ticket/report.h"
+#include "tests/support/checked.h"
+#include "tests/support/damage.h"
 
 using core::Finding;
 using core::Severity;
@@ -23,7 +26,52 @@ Finding finding(Severity severity, const char* id = "x", const char* file = "", 
 
 QString sentenceOf(const std::vector<Finding>& findings)
 {
-    return QString::fromStdString(english(core::verdictOf(findings).sentence));
+    return QString::fromStdString(english(core::sentenceOf(core::verdictOf(findings).problem)));
+}
+
+/// A log dir in which two files of segment 10 cannot be opened.
+class PartlyUnreadable : public core::Directory {
+public:
+    explicit PartlyUnreadable(const test::FileMap& files)
+        : files_(core::memoryDirectory(files))
+    {
+    }
+    core::Result<std::vector<core::DirEntry>> list(const std::string& dir) const override
+    {
+        std::vector<core::DirEntry> entries = files_->list(dir).value();
+        for (core::DirEntry& entry : entries) {
+            entry.readable = !isDenied(entry.name);
+        }
+        return entries;
+    }
+    core::Result<core::FileContent> open(const std::string& path) const override
+    {
+        return isDenied(path) ? core::Error{core::Errc::Io, "permission denied"} : files_->open(path);
+    }
+    std::string displayPath(const std::string& path) const override { return path; }
+    std::optional<std::string> diskPath() const override { return {}; }
+    bool hasRootFiles() const override { return true; }
+
+private:
+    static bool isDenied(const std::string& name) { return name.ends_with("10.log") || name.ends_with("10.timeindex"); }
+    std::shared_ptr<const core::Directory> files_;
+};
+
+test::PartitionBuilder thirtyRecords()
+{
+    test::PartitionBuilder builder;
+    for (int i = 0; i < 3; ++i) {
+        builder.segment().records(10);
+    }
+    return builder;
+}
+
+core::Verdict verdictOn(const core::LogDirToCheck& logDir, const core::CheckOptions& options = {})
+{
+    std::vector<Finding> findings;
+    const auto checked = core::checkLogDirs({&logDir, 1}, options, {},
+                                            {[&](std::size_t, const Finding& one) { findings.push_back(one); }});
+    return core::verdictOf(findings, checked.outlook, checked.coverage);
 }
 
 } // namespace
@@ -32,7 +80,10 @@ class TestHealthVerdict : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void severityNamesAreTheCommandLines();
-    void verdictNamesTheWorstClass();
+    void verdictNamesTheWorstFinding();
+    void unreadDataIsNotHealthy();
+    void lossWithoutRootFilesIsARisk();
+    void checkAndReportShareOnePrediction();
     void findingsAreSortedWorstFirst();
     void everyCheckIsDescribed();
 };
@@ -47,19 +98,78 @@ void TestHealthVerdict::severityNamesAreTheCommandLines()
     QVERIFY(!core::parseSeverity("never"));
 }
 
-void TestHealthVerdict::verdictNamesTheWorstClass()
+void TestHealthVerdict::verdictNamesTheWorstFinding()
 {
-    QCOMPARE(sentenceOf({}), QStringLiteral("No findings."));
-    QVERIFY(!core::verdictOf({}).severity);
+    QCOMPARE(sentenceOf({}), QStringLiteral("No problems found."));
+    QVERIFY(!core::verdictOf({}).problem.severity);
     const std::vector<Finding> normal{finding(Severity::Info)};
-    QVERIFY(!core::verdictOf(normal).severity);
-    QCOMPARE(sentenceOf(normal), QStringLiteral("Nothing is wrong; 1 state worth knowing is listed."));
-    QCOMPARE(sentenceOf({finding(Severity::Loss)}), QStringLiteral("1 finding loses data."));
-    const std::vector<Finding> mixed{finding(Severity::Degraded), finding(Severity::Loss), finding(Severity::Loss),
-                                     finding(Severity::Info)};
-    QCOMPARE(core::verdictOf(mixed).severity, Severity::Loss);
-    QCOMPARE(sentenceOf(mixed), QStringLiteral("2 findings lose data; less severe: 1."));
-    QCOMPARE(sentenceOf({finding(Severity::Degraded)}), QStringLiteral("1 finding holds something up."));
+    QVERIFY(!core::verdictOf(normal).problem.severity);
+    QCOMPARE(sentenceOf(normal), QStringLiteral("No problems found (1 informational finding)."));
+    Finding worst = finding(Severity::Loss, "batch-crc-mismatch");
+    worst.dir = "orders-0";
+    worst.segment = core::Offset{1700};
+    const std::string named = std::string(core::findCheck(worst.id)->title) + " in segment 1700";
+    QCOMPARE(sentenceOf({worst}).toStdString(), named + ".");
+    const std::vector<Finding> mixed{finding(Severity::Degraded), worst, finding(Severity::Info)};
+    QCOMPARE(core::verdictOf(mixed).problem.severity, Severity::Loss);
+    QCOMPARE(sentenceOf(mixed).toStdString(), named + ", and 1 more finding.");
+    QCOMPARE(english(headlineOf(core::verdictOf(mixed, {}, {.partitions = 2}).problem)),
+             named + " of orders-0, and 1 more finding");
+}
+
+void TestHealthVerdict::unreadDataIsNotHealthy()
+{
+    const test::FileMap files = thirtyRecords().files();
+    const core::LogDirToCheck healthy{core::memoryDirectory(files)};
+    QCOMPARE(verdictOn(healthy).problem.rating, core::Rating::Healthy);
+    QCOMPARE(verdictOn(healthy).startup.rating, core::Rating::Healthy);
+    QVERIFY(english(verdictOn(healthy).notChecked.at(0)).starts_with("Records were not decoded"));
+    QVERIFY(verdictOn(healthy, {.depth = core::Depth::Decode}).notChecked.empty());
+
+    const core::Verdict denied = verdictOn({std::make_shared<PartlyUnreadable>(files)});
+    QVERIFY(english(denied.notChecked.at(0)).starts_with("orders-0/00000000000000000010.log "));
+    QVERIFY(english(denied.notChecked.at(1)).starts_with("orders-0/00000000000000000010.timeindex "));
+    for (const core::Verdict& verdict :
+         {denied, verdictOn({core::memoryDirectory({})}), verdictOn(healthy, {.depth = core::Depth::Glance}),
+          verdictOn(healthy, {.only = {"idx-missing"}}),
+          core::verdictOf({}, {.known = true}, {.progress = core::Coverage::Progress::Reading})}) {
+        QVERIFY(!verdict.complete && !verdict.notChecked.empty());
+        QVERIFY(verdict.problem.rating != core::Rating::Healthy);
+        QCOMPARE(verdict.startup.rating, core::Rating::Unknown);
+        QVERIFY(verdict.action.advice != core::Advice::NothingToDo &&
+                verdict.action.advice != core::Advice::NothingUrgent);
+    }
+}
+
+void TestHealthVerdict::lossWithoutRootFilesIsARisk()
+{
+    test::PartitionBuilder builder = thirtyRecords();
+    test::FileMap files = builder.rootFiles(false).files();
+    QCOMPARE(verdictOn({core::memoryDirectory(files)}).startup.rating, core::Rating::Unknown);
+    test::flipBit(files.at(builder.path(10, ".log")), 100);
+    const core::NextStartup startup = verdictOn({core::memoryDirectory(files)}).startup;
+    QCOMPARE(startup.outcome, core::NextStartup::Outcome::Unknown);
+    QCOMPARE(english(startup.headline), std::string("Can lose 20 records"));
+}
+
+void TestHealthVerdict::checkAndReportShareOnePrediction()
+{
+    test::PartitionBuilder builder = thirtyRecords();
+    test::FileMap files = builder.cleanMarker(false).recoveryPoint(0).files();
+    files.at(builder.path(10, ".log")).pop_back();
+    const auto logDir = core::memoryDirectory(files);
+    const auto starts = std::make_shared<core::StartCache>(logDir);
+    QCOMPARE(verdictOn({logDir, {}, starts}).startup.lostRecords, 20U);
+    core::Opened opened;
+    opened.what = core::Opened::What::LogDir;
+    opened.directory = logDir;
+    const core::Report report = core::makeReport(opened, "logs", {.starts = starts}, {}).value();
+    QCOMPARE(report.verdict.startup.lostRecords, 20U);
+    QCOMPARE(report.partitions.at(0).start.value().result.value().logEnd, core::Offset{10});
+    QCOMPARE(starts->misses(), 1U);
+    QCOMPARE(starts->hits(), 2U); // the report's findings and its startup section
+    verdictOn({logDir, {}, starts}, test::optionsOf("2.8"));
+    QCOMPARE(starts->misses(), 2U);
 }
 
 void TestHealthVerdict::findingsAreSortedWorstFirst()

@@ -205,8 +205,8 @@ void TestSafeAdvice::metadataLogRestartsAtItsSnapshot()
     QCOMPARE(core::startLoss(*logDir, start, {}).value().records(), static_cast<std::uint64_t>(dropped));
 
     const auto result = test::checkedBroker(files);
-    const core::ThreeAnswers answers = core::answersOf(result.findings, result.outlook);
-    QCOMPARE(answers.start, core::ThreeAnswers::Start::Clean);
+    const core::NextStartup answers = core::verdictOf(result.findings, result.outlook).startup;
+    QCOMPARE(answers.outcome, core::NextStartup::Outcome::Clean);
     QCOMPARE(answers.lostOffsets, static_cast<std::uint64_t>(dropped));
     if (!removed.empty()) {
         QCOMPARE(result.only("kraft-log-behind-hw").severity, Severity::Loss);
@@ -228,8 +228,8 @@ void TestSafeAdvice::acknowledgedRecordsAreFetchedFirst()
                 test::flipBit(log, log.size() - 3);
             }
             const auto result = test::checkedBroker(files);
-            const auto lines = core::answerLines(core::answersOf(result.findings, result.outlook));
-            QCOMPARE(lines.back().starts_with("Fetch from a replica first"), highWatermark == 6);
+            const auto lines = core::verdictSentences(core::verdictOf(result.findings, result.outlook));
+            QCOMPARE(english(lines.back()).starts_with("Fetch from a replica first"), highWatermark == 6);
         }
     }
 }

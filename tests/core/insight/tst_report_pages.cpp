@@ -208,7 +208,7 @@ void TestReportPages::aReasonIsTranslatedToo()
     start.outcome = core::StartPrediction::Outcome::StartAborted;
     start.failure = core::StartFailure{.reason = {{"the reason", ""}, {}, {}}};
     core::Report report;
-    report.start = std::make_shared<const core::StartPrediction>(std::move(start));
+    report.verdict = core::verdictOf({}, core::startOutlook(start));
     core::ReportLanguage language;
     language.text = [](const core::Text& text) {
         std::string told = core::english(text);

@@ -1,0 +1,235 @@
+#include "core/health/start_cache.h"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+
+#include "core/base/kafka_names.h"
+#include "core/io/path_status.h"
+
+namespace core {
+
+namespace {
+
+/// A log dir of which one partition dir is seen, with that partition's lines alone in the checkpoints: what it costs
+/// does not grow with the number of partitions.
+class OneDirOf : public Directory {
+public:
+    explicit OneDirOf(const PartitionDir& partition)
+        : whole_(partition.directory)
+    {
+        for (const NamedFile& file : partition.root->files) {
+            root_.push_back(file.entry);
+        }
+        root_.push_back(entryOf(partition));
+        std::ranges::sort(root_, {}, &DirEntry::name);
+        const RootState& root = *partition.root;
+        shorten(kRecoveryPointFile, root.recoveryPoints, partition);
+        shorten(kLogStartFile, root.logStarts, partition);
+    }
+
+    Result<std::vector<DirEntry>> list(const std::string& dir) const override
+    {
+        return dir.empty() ? Result<std::vector<DirEntry>>(root_) : whole_->list(dir);
+    }
+    Result<FileContent> open(const std::string& path) const override
+    {
+        const auto shortened = shortened_.find(path);
+        return shortened == shortened_.end() ? whole_->open(path)
+                                             : Result<FileContent>(FileContent::ofMemory(shortened->second));
+    }
+    std::string displayPath(const std::string& path) const override { return whole_->displayPath(path); }
+    std::optional<std::string> diskPath() const override { return whole_->diskPath(); }
+    bool hasRootFiles() const override { return whole_->hasRootFiles(); }
+
+private:
+    static DirEntry entryOf(const PartitionDir& partition)
+    {
+        DirEntry entry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
+        if (const std::optional<std::string> root = partition.directory->diskPath()) {
+            if (const std::optional<PathStatus> status = statusOf(joinPath(*root, partition.dir))) {
+                entry.uid = status->uid;
+                entry.mode = status->mode;
+            }
+        } else if (const auto entries = partition.directory->list("")) {
+            const auto found = std::ranges::find(entries.value(), partition.dir, &DirEntry::name);
+            return found == entries.value().end() ? entry : *found;
+        }
+        return entry;
+    }
+
+    void shorten(const std::string& file, const OffsetCheckpoint& content, const PartitionDir& partition)
+    {
+        const auto entry = std::ranges::find(root_, file, &DirEntry::name);
+        if (!partition.name || entry == root_.end() || content.fault || content.entries.size() < 2) {
+            return;
+        }
+        std::vector<PartitionOffset> own;
+        std::ranges::copy_if(content.entries, std::back_inserter(own), [&](const PartitionOffset& line) {
+            return line.topic == partition.name->topic && line.partition == partition.name->partition;
+        });
+        shortened_[file] = writeOffsetCheckpoint(own);
+        entry->size = shortened_[file].size();
+        entry->allocated = entry->size;
+    }
+
+    std::shared_ptr<const Directory> whole_;
+    std::vector<DirEntry> root_;
+    std::map<std::string, std::vector<std::byte>> shortened_;
+};
+
+const PartitionStart* firstPartition(const StartPrediction* prediction)
+{
+    return prediction == nullptr || prediction->partitions.empty() ? nullptr : &prediction->partitions.front();
+}
+
+std::size_t fingerprint(const std::vector<NamedFile>& files)
+{
+    std::string all;
+    for (const NamedFile& file : files) {
+        const DirEntry& entry = file.entry;
+        all += fmt::format("{}/{}/{}/{}/{}/", entry.name, entry.size, entry.mtimeMs, entry.uid, entry.mode);
+    }
+    return std::hash<std::string>()(all);
+}
+
+Result<StartLoss> countLoss(const Directory& before, const StartPrediction* prediction, RunContext context)
+{
+    context.progress = {};
+    const PartitionStart* const partition = firstPartition(prediction);
+    return partition == nullptr ? Result<StartLoss>(StartLoss{}) : startLoss(before, *partition, context);
+}
+
+std::shared_ptr<const StartPrediction> withoutFiles(StartPrediction prediction)
+{
+    prediction.after.reset();
+    if (prediction.next != nullptr) {
+        auto next = std::make_shared<StartPrediction>(*prediction.next);
+        next->after.reset();
+        prediction.next = std::move(next);
+    }
+    return std::make_shared<const StartPrediction>(std::move(prediction));
+}
+
+void combine(StartPrediction& all, const StartPrediction& one)
+{
+    all.partitions.insert(all.partitions.end(), one.partitions.begin(), one.partitions.end());
+    if (one.failure && (!all.failure || one.failure->effect < all.failure->effect)) {
+        all.outcome = one.outcome;
+        all.failure = one.failure;
+        all.next = one.next;
+        std::erase_if(all.rootActions, [](const StartAction& action) { return action.file != kMetaPropertiesFile; });
+        all.rootActions.insert(all.rootActions.end(), one.rootActions.begin(), one.rootActions.end());
+    }
+}
+
+} // namespace
+
+const PartitionStart* PredictedStart::partition() const
+{
+    return firstPartition(prediction.get());
+}
+
+const PartitionStart* PredictedStart::nextPartition() const
+{
+    return firstPartition(prediction->next.get());
+}
+
+StartCache::StartCache(std::shared_ptr<const Directory> logDir, StartOptions broker)
+    : logDir_(std::move(logDir))
+    , broker_(std::move(broker))
+{
+}
+
+StartOptions StartCache::startOptions(const CheckOptions& options, const RunContext& context) const
+{
+    StartOptions start = broker_;
+    start.settings = options.settings;
+    start.cluster = options.cluster;
+    start.brokerUid = options.brokerUid;
+    start.now = options.now.value_or(broker_.now.value_or(context.clock()));
+    if (options.cleanStart) {
+        start.kind = *options.cleanStart ? StartOptions::Kind::Clean : StartOptions::Kind::Unclean;
+    }
+    return start;
+}
+
+StartCache::Entry& StartCache::entryFor(const std::string& key)
+{
+    const std::scoped_lock lock(mutex_);
+    return entries_[key];
+}
+
+Result<StartPrediction> StartCache::ofRoot(const CheckOptions& options, const RunContext& context) const
+{
+    StartOptions start = startOptions(options, context);
+    start.onlyDir = std::string(); // matches no directory
+    return predictStart(logDir_, start, context);
+}
+
+Result<StartHandle> StartCache::ofPartition(const PartitionDir& partition, const CheckOptions& options,
+                                            const RunContext& context)
+{
+    const bool clean = options.cleanStart.value_or(partition.root->cleanMarker);
+    Entry& entry = entryFor(fmt::format("{}/{}/{}/{}/{}/{}", partition.dir, releaseText(options.settings.release),
+                                        clean, options.cluster != nullptr, fingerprint(partition.files),
+                                        fingerprint(partition.root->files)));
+    std::unique_lock lock(entry.predicting, std::defer_lock);
+    while (!lock.try_lock_for(std::chrono::milliseconds(20))) {
+        if (context.stopRequested()) {
+            return Error{Errc::Cancelled, "prediction stopped"};
+        }
+    }
+    if (entry.start != nullptr) {
+        ++hits_;
+        return entry.start;
+    }
+    ++misses_;
+    StartOptions start = startOptions(options, context);
+    start.checksIdentity = false; // part of ofRoot()
+    if (clean == partition.root->cleanMarker) {
+        start.kind = StartOptions::Kind::Auto;
+    }
+    Result<StartPrediction> made = predictStart(std::make_shared<OneDirOf>(partition), start, context);
+    if (!made) {
+        return made.error();
+    }
+    const Result<StartLoss> loss = countLoss(*partition.directory, &made.value(), context);
+    const Result<StartLoss> nextLoss = countLoss(*made.value().after, made.value().next.get(), context);
+    if (!loss || !nextLoss) {
+        return loss ? nextLoss.error() : loss.error();
+    }
+    entry.start = std::make_shared<const PredictedStart>(
+        PredictedStart{withoutFiles(std::move(made).value()), loss.value(), nextLoss.value()});
+    return entry.start;
+}
+
+Result<StartHandle> StartCache::ofLogDir(std::span<const std::shared_ptr<const PartitionDir>> partitions,
+                                         const CheckOptions& options, const RunContext& context)
+{
+    Result<StartPrediction> root = ofRoot(options, context);
+    if (!root) {
+        return root.error();
+    }
+    StartPrediction all = std::move(root).value();
+    const bool wrongIdentity = all.failure && all.failure->file == kMetaPropertiesFile;
+    const bool aborted = all.outcome == StartPrediction::Outcome::StartAborted;
+    PredictedStart combined;
+    for (const auto& partition : partitions) {
+        if (wrongIdentity || (aborted && partition->dir != kClusterMetadataDir)) { // that one is loaded first
+            continue;
+        }
+        const Result<StartHandle> one = ofPartition(*partition, options, context);
+        if (!one) {
+            return one.error();
+        }
+        if (all.partitions.empty()) {
+            combined = *one.value();
+        }
+        combine(all, *one.value()->prediction);
+    }
+    combined.prediction = withoutFiles(std::move(all));
+    return std::make_shared<const PredictedStart>(std::move(combined));
+}
+
+} // namespace core

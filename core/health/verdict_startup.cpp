@@ -1,0 +1,311 @@
+// The part of the verdict that describes the next startup.
+
+#include <algorithm>
+#include <limits>
+
+#include "core/base/kafka_names.h"
+#include "core/health/verdict.h"
+
+namespace core {
+
+namespace {
+
+std::int64_t signedCount(std::uint64_t count)
+{
+    return static_cast<std::int64_t>(std::min<std::uint64_t>(count, std::numeric_limits<std::int64_t>::max()));
+}
+
+/// What the findings add to the prediction.
+struct StartupFindings {
+    const Finding* blocking = nullptr;
+    const Finding* worstRemaining = nullptr;
+    std::int64_t remaining = 0;
+    std::int64_t losses = 0;
+    std::int64_t misleading = 0;
+    bool acknowledgedMissing = false;
+
+    void addRemaining(const Finding& finding)
+    {
+        ++remaining;
+        if (worstRemaining == nullptr || isListedBefore(finding, *worstRemaining)) {
+            worstRemaining = &finding;
+        }
+    }
+};
+
+class StartupSummary {
+public:
+    StartupSummary(const StartupFindings& found, const StartOutlook& outlook, const Coverage& coverage)
+        : found_(found)
+        , outlook_(outlook)
+        , coverage_(coverage)
+    {
+    }
+
+    NextStartup take()
+    {
+        out_.remaining = found_.remaining;
+        out_.lostRecords = outlook_.lostRecords;
+        out_.intactRecords = outlook_.intactRecords;
+        out_.lostOffsets = outlook_.lostOffsets;
+        out_.misleading = static_cast<std::uint64_t>(found_.misleading);
+        out_.lossSentence = loss();
+        out_.consumersSentence = consumers();
+        if (outlook_.failure || found_.blocking != nullptr) {
+            fails();
+            return std::move(out_);
+        }
+        if (outlook_.known) {
+            out_.outcome = outlook_.clean ? Outcome::Clean : Outcome::Unclean;
+        }
+        out_.sentence = success();
+        // Reading more can add findings, but cannot change a prediction that is already made.
+        const bool predicted = outlook_.known && coverage_.unreadable.empty() && coverage_.depth != Depth::Glance;
+        if (!loses() && !(predicted && leavesProblems())) {
+            isCertain() ? starts() : unknown();
+        }
+        return std::move(out_);
+    }
+
+private:
+    using Outcome = NextStartup::Outcome;
+
+    bool isCertain() const { return outlook_.known && coverage_.isComplete(); }
+
+    void set(Rating rating, Text headline, Text brief, std::vector<Text> details)
+    {
+        out_.rating = rating;
+        out_.headline = std::move(headline);
+        out_.brief = std::move(brief);
+        std::erase_if(details, [](const Text& text) { return text.empty(); });
+        out_.details = std::move(details);
+    }
+
+    void fails()
+    {
+        const bool predictedAbort = outlook_.failure && outlook_.failure->effect == StartFailure::Effect::AbortStart;
+        const bool foundAbort = found_.blocking != nullptr && found_.blocking->effect == BrokerEffect::WillNotStart;
+        if (outlook_.failure && (predictedAbort || !foundAbort)) {
+            out_.reason = outlook_.failure->reason;
+        } else if (found_.blocking != nullptr) {
+            out_.reason = found_.blocking->sentence;
+        }
+        if (predictedAbort || foundAbort) {
+            out_.outcome = Outcome::WillNotStart;
+            out_.sentence = sentence(CORE_TEXT("core", "The broker will not start."));
+            set(Rating::Blocked, sentence(CORE_TEXT("core", "Fails to start")), sentence(CORE_TEXT("core", "fails")),
+                {out_.reason, retry()});
+        } else {
+            out_.outcome = Outcome::DirOffline;
+            out_.sentence = sentence(CORE_TEXT("core", "The log dir will go offline."));
+            set(Rating::Blocked, sentence(CORE_TEXT("core", "Takes the log dir offline")),
+                sentence(CORE_TEXT("core", "dir offline")), {out_.reason});
+        }
+    }
+
+    Text retry() const
+    {
+        if (!outlook_.retry) {
+            return {};
+        }
+        if (outlook_.retry != StartPrediction::Outcome::Started) {
+            return sentence(CORE_TEXT("core", "A second startup fails too."));
+        }
+        if (coverage_.partitions > 1) {
+            return {}; // it recovers the other partitions too, which is not predicted
+        }
+        if (outlook_.retryLostRecords > 0) {
+            return {{CORE_TEXT_N("core", "A second startup loses %n records."), "A second startup loses %n record."},
+                    {},
+                    signedCount(outlook_.retryLostRecords)};
+        }
+        return sentence(CORE_TEXT("core", "A second startup loads this partition."));
+    }
+
+    bool loses()
+    {
+        if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
+            set(Rating::Loss,
+                {{CORE_TEXT_N("core", "Starts, then loses %n records"), "Starts, then loses %n record"}, {}, records},
+                sentence(CORE_TEXT("core", "loses %1"), {arg::count(records)}), {truncation(), out_.lossSentence});
+        } else if (!outlook_.stray.empty()) {
+            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts without a stray partition")),
+                sentence(CORE_TEXT("core", "marked stray")), {outlook_.stray});
+        } else if (!outlook_.possibleFailure.empty()) {
+            set(Rating::Blocked, sentence(CORE_TEXT("core", "Can fail after an unclean shutdown")),
+                sentence(CORE_TEXT("core", "can fail")), {outlook_.possibleFailure, out_.sentence});
+        } else if (const std::int64_t risked = signedCount(outlook_.recordsAtRisk); risked > 0) {
+            set(Rating::Loss, {{CORE_TEXT_N("core", "Can lose %n records"), "Can lose %n record"}, {}, risked},
+                sentence(CORE_TEXT("core", "can lose %1"), {arg::count(risked)}), {out_.lossSentence, out_.sentence});
+        }
+        return !out_.headline.empty();
+    }
+
+    bool leavesProblems()
+    {
+        if (found_.acknowledgedMissing) {
+            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts, but records are missing")),
+                sentence(CORE_TEXT("core", "records missing")),
+                {truncation(), sentence(CORE_TEXT("core", "Acknowledged records are missing or corrupt."))});
+        } else if (const Finding* const worst = found_.worstRemaining) {
+            set(std::max(Rating::Loss, ratingOf(worst->severity)),
+                {{CORE_TEXT_N("core", "Starts, but %n problems remain"), "Starts, but %n problem remains"},
+                 {},
+                 found_.remaining},
+                sentence(CORE_TEXT("core", "not repaired")), {worst->broker, truncation()});
+        }
+        return !out_.headline.empty();
+    }
+
+    void starts()
+    {
+        set(Rating::Healthy, sentence(CORE_TEXT("core", "Starts")), sentence(CORE_TEXT("core", "starts")),
+            {sentence(CORE_TEXT("core", "No data is lost."))});
+        if (outlook_.lostBytes > 0) {
+            out_.brief = sentence(CORE_TEXT("core", "truncates tail"));
+            out_.details = {truncation(), sentence(CORE_TEXT("core", "The removed bytes hold no complete batch."))};
+        } else if (outlook_.rebuiltSegments > 0) {
+            out_.brief = outlook_.clean ? sentence(CORE_TEXT("core", "rebuilds indexes")) : out_.brief;
+            out_.details.push_back({{CORE_TEXT_N("core", "The indexes of %n segments are rebuilt."),
+                                     "The indexes of %n segment are rebuilt."},
+                                    {},
+                                    signedCount(outlook_.rebuiltSegments)});
+        }
+    }
+
+    void unknown()
+    {
+        const bool reading = coverage_.progress == Coverage::Progress::Reading;
+        set(Rating::Unknown, sentence(reading ? CORE_TEXT("core", "Not known yet") : CORE_TEXT("core", "Unknown")),
+            sentence(CORE_TEXT("core", "unknown")), {reading ? Text{} : out_.sentence});
+    }
+
+    Text success() const
+    {
+        if (!coverage_.isComplete()) {
+            return sentence(
+                CORE_TEXT("core", "The result of the next startup is unknown because the check is incomplete."));
+        }
+        if (!outlook_.known) {
+            return sentence(CORE_TEXT(
+                "core", "Without the log dir's root files it is unknown whether the next startup runs log recovery."));
+        }
+        return sentence(
+            outlook_.clean
+                ? CORE_TEXT("core", "The broker will start. It skips log recovery because the last shutdown was clean.")
+                : CORE_TEXT("core",
+                            "The broker will start. It runs log recovery because the last shutdown was unclean."));
+    }
+
+    Text truncation() const
+    {
+        if (!outlook_.firstLoss) {
+            return {};
+        }
+        const StartLoss::Part& part = *outlook_.firstLoss;
+        if (coverage_.partitions > 1) {
+            return sentence(CORE_TEXT("core", "The first affected partition is %1."),
+                            {arg::path(outlook_.firstLossDir)});
+        }
+        return sentence(part.deleted ? CORE_TEXT("core", "Segments are deleted, starting with segment %1.")
+                                     : CORE_TEXT("core", "Segment %1 is truncated at position %2."),
+                        {arg::offset(part.segment.value), arg::byte(signedCount(part.from))});
+    }
+
+    Text loss() const
+    {
+        if (outlook_.lostRecords > 0) {
+            return {{CORE_TEXT_N("core", "Startup discards %n records (%1 intact on disk)."),
+                     "Startup discards %n record (%1 intact on disk)."},
+                    {arg::count(signedCount(outlook_.intactRecords))},
+                    signedCount(outlook_.lostRecords)};
+        }
+        if (!outlook_.stray.empty()) {
+            return sentence(CORE_TEXT("core", "The broker no longer serves the records of a stray partition."));
+        }
+        if (outlook_.recordsAtRisk > 0) {
+            return {{CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records."),
+                     "After an unclean shutdown, log recovery can discard %n record."},
+                    {},
+                    signedCount(outlook_.recordsAtRisk)};
+        }
+        if (found_.losses > 0) {
+            return {{CORE_TEXT_N("core", "%n findings report data that is lost or at risk."),
+                     "%n finding reports data that is lost or at risk."},
+                    {},
+                    found_.losses};
+        }
+        if (!coverage_.isComplete()) {
+            return sentence(CORE_TEXT("core", "Data loss cannot be ruled out."));
+        }
+        return sentence(found_.remaining > 0 || outlook_.failure
+                            ? CORE_TEXT("core", "The next startup discards no records.")
+                            : CORE_TEXT("core", "No data is lost."));
+    }
+
+    Text consumers() const
+    {
+        if (found_.misleading > 0) {
+            return {{CORE_TEXT_N(
+                         "core",
+                         "%n problems can give consumers errors or wrong results, and startup does not repair them."),
+                     "%n problem can give consumers errors or wrong results, and startup does not repair it."},
+                    {},
+                    found_.misleading};
+        }
+        if (found_.remaining > 0 || found_.acknowledgedMissing || outlook_.failure || outlook_.lostRecords > 0 ||
+            !coverage_.isComplete()) {
+            return sentence(CORE_TEXT("core", "Consumers may be affected."));
+        }
+        return sentence(CORE_TEXT("core", "Nothing found gives consumers wrong results after startup."));
+    }
+
+    const StartupFindings& found_;
+    const StartOutlook& outlook_;
+    const Coverage& coverage_;
+    NextStartup out_;
+};
+
+} // namespace
+
+NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage)
+{
+    StartupFindings found;
+    found.acknowledgedMissing = mustFetchFirst(findings, outlook.belowHighWatermark);
+    for (const Finding& finding : findings) {
+        if (!finding.harmless && finding.effect <= BrokerEffect::DirOffline &&
+            (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
+            found.blocking = &finding;
+        }
+        if (!isProblem(finding)) {
+            continue;
+        }
+        if (finding.effect != BrokerEffect::Repairs) {
+            found.addRemaining(finding);
+        }
+        const bool unchanged =
+            finding.effect == BrokerEffect::DoesNotNotice || finding.effect == BrokerEffect::LeavesIt;
+        found.misleading += unchanged && finding.severity == Severity::Wrong ? 1 : 0;
+        found.losses += finding.severity == Severity::Loss ? 1 : 0;
+    }
+    return StartupSummary(found, outlook, coverage).take();
+}
+
+NextStartup whatIfStartup(std::span<const Finding> findings, const PredictedStart& start,
+                          std::optional<Offset> highWatermark, const Coverage& coverage)
+{
+    const StartOutlook outlook = startOutlook(start, highWatermark);
+    StartupFindings found;
+    found.acknowledgedMissing = mustFetchFirst(findings, outlook.belowHighWatermark);
+    for (const Finding& finding : findings) {
+        const bool gone = finding.dir.empty() ? finding.effect == BrokerEffect::Repairs ||
+                                                    (finding.file == kCleanShutdownFile && !start.clean())
+                                              : isTouched(finding, start);
+        if (isProblem(finding) && !gone) {
+            found.addRemaining(finding);
+        }
+    }
+    return StartupSummary(found, outlook, coverage).take();
+}
+
+} // namespace core
