@@ -38,6 +38,7 @@ ReleaseRules rulesOf(const Release& release)
 
     rules.rollsEmptySegment = !since(1, 1);
     rules.oldMarkerEpochThrows = !since(2, 5);
+    rules.describesProducers = since(3, 0);
     rules.sizeRetentionFirst = since(3, 0);
     rules.shareStateKeptForever = since(4, 1);
 

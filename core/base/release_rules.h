@@ -20,6 +20,7 @@ struct ReleaseRules {
     // In service.
     bool rollsEmptySegment = false;    // a full index rolls even an empty segment
     bool oldMarkerEpochThrows = false; // replaying a transaction marker with an old epoch fails
+    bool describesProducers = true;    // KIP-664: needed by find-hanging and --start-offset
     bool sizeRetentionFirst = true;    // retention.bytes is applied before retention.ms
     bool shareStateKeptForever = true; // __share_group_state is created with retention.ms -1
 

@@ -1,5 +1,5 @@
 #pragma once
-// One row of the catalogue of health checks: what does not depend on the case at hand. A family of checks keeps its
+// One row of the catalogue of health checks: all that a finding says. A family of checks keeps its
 // rows in one table; check_registry.cpp joins the tables.
 
 #include <initializer_list>
@@ -53,11 +53,6 @@ struct FindingText {
 
 struct CheckRow {
     CheckInfo info;
-    const char* cause = "";             // CORE_TEXT: likely causes
-    RepairVerb verb = RepairVerb::None; // the repair where nothing is said against it
-    bool automatic = false;
-    const char* how = "";   // CORE_TEXT
-    const char* loses = ""; // CORE_TEXT
     std::initializer_list<FactSpec> facts = {};
     FindingText text = {};
     std::initializer_list<FindingText> variants = {};

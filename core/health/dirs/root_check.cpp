@@ -263,6 +263,9 @@ private:
         }
         FindingDraft finding = draftOfLogDir("copy-without-indexes", Severity::Degraded, {}, {});
         finding.variant("log-dir").fact("withoutIndex", missing).fact("logs", logs);
+        if (!rulesOf(release()).missingIndexRecovers) {
+            finding.variant("not-rebuilt");
+        }
         sink_(std::move(finding));
     }
 

@@ -191,30 +191,6 @@ bool CheckContext::isReported(const std::string& id, const std::string& file) co
     return reported_.contains({id, file});
 }
 
-Finding CheckContext::make(std::string_view id, Severity severity, const Segment* segment,
-                           const std::string& file) const
-{
-    const CheckRow& row = checkRow(id);
-    Finding finding;
-    finding.id = std::string(id);
-    finding.severity = severity;
-    if (segment != nullptr) {
-        finding.segment = segment->base;
-    }
-    finding.dir = partition_.dir;
-    finding.file = file;
-    finding.cause = sentence(row.cause);
-    finding.repair = {row.verb, row.automatic, sentence(row.how), sentence(row.loses)};
-    return finding;
-}
-
-Finding CheckContext::makeOfRoot(std::string_view id, Severity severity, const std::string& file) const
-{
-    Finding finding = make(id, severity, nullptr, file);
-    finding.lineOf = std::exchange(finding.dir, {});
-    return finding;
-}
-
 FindingDraft CheckContext::draft(std::string_view id, Severity severity, const Segment* segment,
                                  const std::string& file) const
 {
@@ -234,13 +210,13 @@ FindingDraft CheckContext::draftOfRoot(std::string_view id, Severity severity, c
     return finding;
 }
 
-void CheckContext::report(Finding finding)
+void CheckContext::report(FindingDraft finding)
 {
     reported_.emplace(finding.id, finding.file); // also where nobody asked: another row may hang on it
     if (!wants(finding.id)) {
         return;
     }
-    sink_(std::move(finding));
+    sink_(std::move(finding).finish());
 }
 
 std::optional<FileContent> CheckContext::open(const std::string& file)
@@ -264,11 +240,6 @@ void addPlaces(Finding& finding, PlaceList places)
 {
     finding.count = std::max<std::uint64_t>(1, places.count);
     finding.places = std::move(places.first);
-}
-
-void addEvidence(Finding& finding, const char* label, const char* key, TextArg value)
-{
-    finding.evidence.push_back({sentence(label), std::move(value), key});
 }
 
 } // namespace core

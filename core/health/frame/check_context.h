@@ -129,16 +129,11 @@ public:
     bool wants(std::string_view id) const;
     bool isReported(const std::string& id, const std::string& file) const;
 
-    /// A finding with everything that its row says; the rest is filled in by the check.
-    Finding make(std::string_view id, Severity severity, const Segment* segment, const std::string& file) const;
-    /// The same about a file of the root; the sentence has to name the partition.
-    Finding makeOfRoot(std::string_view id, Severity severity, const std::string& file) const;
-    void report(Finding finding);
     /// Starts a finding about a file of the partition, or about the whole partition where `file` is empty.
     FindingDraft draft(std::string_view id, Severity severity, const Segment* segment, const std::string& file) const;
     /// Starts a finding about this partition's line in a file of the log dir.
     FindingDraft draftOfRoot(std::string_view id, Severity severity, const std::string& file) const;
-    void report(FindingDraft finding) { report(std::move(finding).finish()); }
+    void report(FindingDraft finding);
 
     /// Opens a file of the partition dir; nothing when it cannot be read, which firstError() keeps.
     std::optional<FileContent> open(const std::string& file);
@@ -164,6 +159,5 @@ private:
 };
 
 void addPlaces(Finding& finding, PlaceList places);
-void addEvidence(Finding& finding, const char* label, const char* key, TextArg value);
 
 } // namespace core

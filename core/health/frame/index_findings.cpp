@@ -27,12 +27,4 @@ void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint6
     finding.fact("fileSize", fileBytes).fact("surplusBytes", trailingBytes);
 }
 
-void markNormal(Finding& finding, Text broker)
-{
-    finding.harmless = true;
-    finding.effect = BrokerEffect::Normal;
-    finding.broker = std::move(broker);
-    finding.repair = {RepairVerb::None, false, sentence(CORE_TEXT("core", "Nothing to do.")), {}};
-}
-
 } // namespace core

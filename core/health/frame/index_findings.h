@@ -18,9 +18,6 @@ void reportPreallocated(CheckContext& context, FindingDraft finding);
 /// Adds the place and the facts of an incomplete last entry.
 void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint64_t trailingBytes);
 
-/// The finding describes a healthy state.
-void markNormal(Finding& finding, Text broker);
-
 /// Place of an index entry.
 template <class Entry>
 FindingPlace entryPlace(std::size_t slot, const Entry& entry, std::size_t entryBytes)

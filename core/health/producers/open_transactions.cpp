@@ -12,7 +12,6 @@ namespace {
 
 constexpr std::int64_t kMaxTransactionMs = 900'000; // transaction.max.timeout.ms
 constexpr std::int64_t kCoordinatorMs = 300'000;
-constexpr Release kDescribeProducersSince{3, 0, 0, 0}; // KIP-664: find-hanging and --start-offset need that request
 
 /// transaction.max.timeout.ms, and five minutes for the coordinator to act.
 std::int64_t longestTransaction(const CheckContext& context)
@@ -79,7 +78,7 @@ std::string abortCommand(const PartitionDirName& name, const ProducerEntry& prod
 {
     const std::string command = "kafka-transactions.sh --bootstrap-server HOST:PORT abort --topic " +
                                 escapeName(name.topic) + " --partition " + std::to_string(name.partition);
-    if (release >= kDescribeProducersSince) {
+    if (rulesOf(release).describesProducers) {
         return command + " --start-offset " + std::to_string(producer.currentTxnFirstOffset.value);
     }
     // A producer that has no marker here yet has coordinator epoch -1; 0 fences no coordinator.
@@ -90,7 +89,7 @@ std::string abortCommand(const PartitionDirName& name, const ProducerEntry& prod
 
 void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
 {
-    if (context.release() < kDescribeProducersSince) {
+    if (!context.rules().describesProducers) {
         finding.variant("no-find-hanging");
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "core/health/catalogue/finding_draft.h"
 #include "core/health/check_log_dir.h"
 #include "core/report/ticket/report.h"
 #include "tests/support/checked.h"
@@ -86,6 +87,7 @@ private Q_SLOTS:
     void checkAndReportShareOnePrediction();
     void findingsAreSortedWorstFirst();
     void everyCheckIsDescribed();
+    void placeholdersAreDeclaredFacts();
 };
 
 void TestHealthVerdict::severityNamesAreTheCommandLines()
@@ -192,6 +194,27 @@ void TestHealthVerdict::findingsAreSortedWorstFirst()
         ids += entry.id;
     }
     QCOMPARE(QString::fromStdString(ids), QStringLiteral("gcbafed"));
+}
+
+void TestHealthVerdict::placeholdersAreDeclaredFacts()
+{
+    for (const core::CheckInfo& info : core::allChecks()) {
+        const core::CheckRow& row = core::checkRow(info.id);
+        std::set<std::string_view> declared{"segment", "file", "dir"};
+        for (const core::FactSpec& fact : row.facts) {
+            declared.insert(fact.key);
+        }
+        std::vector<core::FindingText> texts(row.variants);
+        texts.push_back(row.text);
+        for (const core::FindingText& text : texts) {
+            for (const char* const pattern :
+                 {text.message.many, text.message.one, text.cause, text.inService, text.fix.how, text.fix.loses}) {
+                for (const std::string_view key : core::placeholdersOf(pattern != nullptr ? pattern : "")) {
+                    QVERIFY2(declared.contains(key), pattern);
+                }
+            }
+        }
+    }
 }
 
 void TestHealthVerdict::everyCheckIsDescribed()
