@@ -418,7 +418,12 @@ void Document::keepBatchIndex(qint64 segment, std::shared_ptr<const BatchIndex> 
 
 void Document::lookForChanges()
 {
-    if (!hasGlance() || changeReported_) {
+    // A repair, undo or resume of our own is no news.
+    const auto isWriting = [this] {
+        return std::any_of(slots_.keyBegin(), slots_.keyEnd(),
+                           [](const QString& key) { return key.contains(u"/write"); });
+    };
+    if (!hasGlance() || changeReported_ || isWriting()) {
         return;
     }
     run<bool>(
@@ -432,8 +437,8 @@ void Document::lookForChanges()
             const auto entries = directory.list({});
             return !entries || !sameFiles(glance->root->files, entries.value());
         },
-        [this](const core::Result<bool>& result) {
-            if (result && result.value() && !changeReported_) {
+        [this, isWriting](const core::Result<bool>& result) {
+            if (result && result.value() && !changeReported_ && !isWriting()) {
                 changeReported_ = true;
                 changeTimer_.stop();
                 emit filesChanged();
