@@ -54,6 +54,7 @@ private Q_SLOTS:
     void theMetadataLogKnowsTopics();
     void severalLogDirsOfOneBroker();
     void onePartitionOfALogDir();
+    void producersExpireByNow();
     void jsonLines();
     void refusals();
 };
@@ -224,6 +225,21 @@ void TestPreview::onePartitionOfALogDir()
     test::copyTree(dir + "/base-plain-unclean-0", alone);
     const Json lone = preview({alone, "--json"}).json();
     QVERIFY(lone["start"] == "unclean" && lone["partitions"][0]["result"]["logEndOffset"] == 181);
+}
+
+void TestPreview::producersExpireByNow()
+{
+    const auto producersInSnapshot = [](const char* now) {
+        const Json json = preview({logDir("crc-noidx-idem-unclean"), "--now", now, "--json"}).json();
+        for (const Json& action : json["partitions"][0]["actions"]) {
+            if (action["op"] == "snapshot-write" && action["offset"] == 98) {
+                return action["entries"].get<int>();
+            }
+        }
+        return -1;
+    };
+    QCOMPARE(producersInSnapshot("2026-11-30T13:18:00Z"), 1); // the real broker wrote 10 + 46 bytes at that time
+    QCOMPARE(producersInSnapshot("2026-12-03T00:00:00Z"), 0); // producer.id.expiration.ms is one day
 }
 
 void TestPreview::jsonLines()
