@@ -41,10 +41,10 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME seglens)
-set(CPACK_COMPONENT_CLI_DESCRIPTION "Looks into, judges and repairs the files of Apache Kafka partitions
- Works on files alone: no broker, no JVM. Knows the formats of all releases from 0.8 to 4.x.")
+set(CPACK_COMPONENT_CLI_DESCRIPTION "Inspect, check and repair Apache Kafka partition files
+ Reads the files directly, without a broker or JVM. Supports Kafka 0.8 to 4.x.")
 set(CPACK_DEBIAN_GUI_PACKAGE_NAME seglens-gui)
-set(CPACK_DEBIAN_GUI_PACKAGE_DEPENDS "seglens (= ${PROJECT_VERSION}), libqt6svg6")
+set(CPACK_DEBIAN_GUI_PACKAGE_DEPENDS "seglens (= ${PROJECT_VERSION}), libqt6svg6, fonts-noto-cjk")
 set(CPACK_COMPONENT_GUI_DESCRIPTION "Desktop explorer for the files of Apache Kafka partitions
  Shows batches, records, indexes and bytes, what is wrong with them and what the broker will do about it.")
 include(CPack)

@@ -12,7 +12,7 @@
   </mime-type>
   <mime-type type="application/x-kafka-log-index">
     <comment>Kafka segment index</comment>
-    <comment xml:lang="zh_CN">Kafka 段索引</comment>
+    <comment xml:lang="zh_CN">Kafka 日志段索引</comment>
     <generic-icon name="application-octet-stream"/>
     <glob pattern="[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9].index" weight="70"/>
     <glob pattern="[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9].timeindex" weight="70"/>

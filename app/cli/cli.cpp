@@ -43,7 +43,7 @@ int runCli(const std::vector<std::string>& args, const CliStreams& streams)
     try {
         command->run(session);
     } catch (const std::bad_alloc&) {
-        session.fail({core::Errc::Io, "there is not enough memory"});
+        session.fail({core::Errc::Io, "out of memory"});
     }
     return session.finish();
 }

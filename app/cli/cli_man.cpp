@@ -65,7 +65,7 @@ std::string commandSection(const CommandSpec& command)
 
 constexpr std::string_view kIntroduction = R"(.TH SEGLENS 1
 .SH NAME
-seglens \- look into, judge and repair the files of an Apache Kafka partition
+seglens \- inspect, check and repair Apache Kafka partition files
 .SH SYNOPSIS
 .B seglens
 .I COMMAND PATH
@@ -77,26 +77,27 @@ seglens \- look into, judge and repair the files of an Apache Kafka partition
 .B seglens \-\-version
 .SH DESCRIPTION
 .B seglens
-reads what a Kafka broker of any release from 0.8 to 4.4 keeps on disk: log segments, indexes, producer snapshots and
-checkpoints. It needs no broker and no Java, and runs while a broker has the files open. Looking and judging never
-write. Commands that write print their plan first and ask.
+reads what a Kafka broker of any version from 0.8 to 4.4 keeps on disk: log segments, indexes, producer snapshots and
+checkpoints. It needs no broker and no Java, and runs while a broker has the files open. Inspecting and checking never
+modify files. Commands that write print their plan first and ask for confirmation.
 .PP
-A \fIPATH\fR is a log dir, a partition dir or one file of it; which one, its content and its name tell. A partition dir
-brings the checkpoints of the log dir that it lies in along. An archive (tar, also in gzip, zstd, xz, bzip2 or lz4, or
-zip) stands for what is in it, wherever that lies there, and \fB\-\fR for a tar stream on standard input. What has to
-be unpacked is kept in \fBTMPDIR\fR (\fI/var/tmp\fR) while the command runs. Nothing is written into an archive.
+A \fIPATH\fR is a log directory, a partition directory or a single file, detected by content and name. For a
+partition directory, the checkpoints of its log directory are read too.
+An archive (tar, also in gzip, zstd, xz, bzip2 or lz4, or
+zip) is searched for Kafka data, and \fB\-\fR reads a tar stream from standard input. Extracted
+data is kept in \fBTMPDIR\fR (\fI/var/tmp\fR) while the command runs. Archives are never modified.
 .SH COMMANDS
 )";
 
 constexpr std::string_view kRest = R"(.SH OUTPUT
-Text is for people: aligned, and coloured on a terminal. With \fB\-\-json\fR the output is one JSON document, with
-\fB\-\-jsonl\fR one object a line as results appear. Every document, and the first line of the lines, has a member
-"seglens" with the version, the number of the schema and the command. Rows stand in the array "rows", findings in
-"findings". When something failed, the document has a member "error" with the sentence that stands on standard error
-too.
+Text output is aligned, and coloured on a terminal. With \fB\-\-json\fR the output is one JSON document, with
+\fB\-\-jsonl\fR one object per line as results appear. Every document, and the first JSON line, has a member
+"seglens" with the version, the schema version and the command. Rows are in the array "rows", findings in
+"findings". When something failed, the document has a member "error" with the message that is also printed to
+standard error.
 .PP
-Offsets, positions, sizes and timestamps are integers; timestamps are in milliseconds since 1970. What is unknown is
-null. A \-1 that stands in a file stays \-1. In names a backslash is \e\e, and a control character or a byte that is
+Offsets, positions, sizes and timestamps are integers; timestamps are in milliseconds since 1970. Unknown values are
+null. A \-1 stored in a file stays \-1. In names a backslash is \e\e, and a control character or a byte that is
 not UTF\-8 is \exNN.
 .PP
 Progress is shown on standard error when that is a terminal and the work takes longer than half a second.
@@ -108,26 +109,26 @@ else about them, but short or guessable content can be guessed from it.
 With \fB\-\-payload=text\fR bytes that are UTF\-8 are JSON strings; other bytes are {"base64": "..."}. The other forms are
 {"hex": "..."} and {"base64": "..."}, and without the option {"hash": "..."}.
 .PP
-Records of Kafka's own topics (__consumer_offsets, __transaction_state, __share_group_state, __cluster_metadata and
+Records of internal topics (__consumer_offsets, __transaction_state, __share_group_state, __cluster_metadata and
 __remote_log_metadata) are decoded and shown without the option too. Credentials and what clients put into their commits
 and subscriptions are not: {"hidden": N} stands for N bytes of them.
 .SH EXIT STATUS
 .TP
 .B 0
-Done. For \fBcheck\fR also: nothing at or above \fB\-\-fail\-on\fR was found; for \fBcompare\fR: both hold the same.
-Looking at damage is no failure.
+Done. For \fBcheck\fR also: nothing at or above \fB\-\-fail\-on\fR was found; for \fBcompare\fR: the two match.
+Listing corrupt data is not an error.
 .TP
 .B 1
 \fBcheck\fR found something at or above it; \fBcompare\fR found that the two differ.
 .TP
 .B 2
-Wrong usage.
+Usage error.
 .TP
 .B 3
-Something cannot be read, or reading or writing failed on the way.
+The input cannot be read, or an I/O error occurred.
 .TP
 .B 4
-Refused: a broker holds the directory, files changed since the plan, there is no room for the backup, or a change cannot
+Refused: a broker has locked the directory, files changed since the plan, there is no room for the backup, or a change cannot
 be undone any more.
 .TP
 .B 130
@@ -150,13 +151,13 @@ Where is the first record of that day, and how does a broker find it?
 The largest offset that was read, with a JSON processor
 .B seglens batches /var/lib/kafka/orders\-0 \-\-jsonl | jq .lastOffset
 .TP
-Two replicas have parted: where, and which one would a broker follow?
+Two replicas have diverged: where, and which one would a broker follow?
 .B seglens compare /mnt/a/orders\-0 /mnt/b/orders\-0
 .TP
 Why is that data still here, and what would another limit delete?
 .B seglens retention /var/lib/kafka/orders\-0 \-\-config retention.bytes=1073741824
 .TP
-Write the indexes of one segment anew, after a look at the plan
+Show the plan for rebuilding the indexes of one segment
 .B seglens rebuild /var/lib/kafka/orders\-0 \-\-segment 1042 \-\-dry\-run
 )";
 

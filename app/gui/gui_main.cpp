@@ -39,7 +39,7 @@ Options readOptions(const QCommandLineParser& parser)
         static const QRegularExpression form(QStringLiteral("^(\\d{3,5})x(\\d{3,5})$"));
         const QRegularExpressionMatch size = form.match(parser.value(QStringLiteral("size")));
         if (!size.hasMatch()) {
-            options.failure = QStringLiteral("--size takes WIDTHxHEIGHT, as in 1440x900");
+            options.failure = QStringLiteral("--size expects WIDTHxHEIGHT, as in 1440x900");
         }
         options.screenshot.size = QSize(size.captured(1).toInt(), size.captured(2).toInt());
     }
@@ -47,14 +47,14 @@ Options readOptions(const QCommandLineParser& parser)
         static const QRegularExpression form(QStringLiteral("^(offset|pos)=(\\d{1,18})$"));
         const QRegularExpressionMatch select = form.match(parser.value(QStringLiteral("select")));
         if (!select.hasMatch()) {
-            options.failure = QStringLiteral("--select takes offset=O or pos=P");
+            options.failure = QStringLiteral("--select expects offset=O or pos=P");
         }
         (select.captured(1) == QLatin1String("offset") ? options.screenshot.offset : options.screenshot.pos) =
             select.captured(2).toLongLong();
     }
     if (!options.screenshot.view.isEmpty() && options.screenshot.view != QLatin1String("start") &&
         ui::findView(options.screenshot.view) == nullptr) {
-        options.failure = QStringLiteral("there is no view \"%1\"").arg(options.screenshot.view);
+        options.failure = QStringLiteral("unknown view \"%1\"").arg(options.screenshot.view);
     }
     if (options.screenshot.view == QLatin1String("start")) {
         options.screenshot.view.clear();
@@ -93,19 +93,19 @@ int main(int argc, char** argv)
     QGuiApplication::setDesktopFileName(QStringLiteral("seglens"));
 
     QCommandLineParser parser;
-    parser.setApplicationDescription(QStringLiteral("Looks into the files of an Apache Kafka partition."));
+    parser.setApplicationDescription(QStringLiteral("Inspect, check and repair Apache Kafka partition files."));
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addPositionalArgument(
         QStringLiteral("PATH"),
-        QStringLiteral("A log dir, a partition dir, a file of one or an archive; several open several windows."),
+        QStringLiteral("A log directory, partition directory, file or archive. Each path opens in its own window."),
         QStringLiteral("[PATH...]"));
     parser.addOptions({
-        {QStringLiteral("screenshot"),
-         QStringLiteral("Save a picture of the window when it has read everything, and end."), QStringLiteral("FILE")},
+        {QStringLiteral("screenshot"), QStringLiteral("Save a screenshot once loading has finished, then exit."),
+         QStringLiteral("FILE")},
         {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds()), QStringLiteral("ID")},
-        {QStringLiteral("size"), QStringLiteral("Size of the window, as in 1440x900."), QStringLiteral("WxH")},
-        {QStringLiteral("select"), QStringLiteral("What to select: offset=O, or pos=P (a byte)."),
+        {QStringLiteral("size"), QStringLiteral("Window size, such as 1440x900."), QStringLiteral("WxH")},
+        {QStringLiteral("select"), QStringLiteral("What to select: offset=O, or pos=P (a file position)."),
          QStringLiteral("WHAT")},
         {QStringLiteral("theme"), QStringLiteral("light or dark."), QStringLiteral("THEME")},
         {QStringLiteral("lang"), QStringLiteral("en or zh_CN."), QStringLiteral("LANGUAGE")},

@@ -20,16 +20,17 @@ namespace {
 
 constexpr int kMostDepth = 8;
 
-constexpr Sentence kChangedAgain{CORE_TEXT("core", "%1 was changed again since, and undo would lose that.")};
-constexpr Sentence kBackupGone{CORE_TEXT("core", "The backup %1 of %2 is missing or damaged.")};
+constexpr Sentence kChangedAgain{
+    CORE_TEXT("core", "%1 was modified after this change; undo would overwrite those modifications.")};
+constexpr Sentence kBackupGone{CORE_TEXT("core", "The backup %1 of %2 is missing or corrupt.")};
 constexpr Sentence kChangedMeanwhile{CORE_TEXT("core", "%1 has changed since the repair was interrupted.")};
 constexpr Sentence kNotStaged{
-    CORE_TEXT("core", "The new content %1 is missing or damaged; undo takes back what was done.")};
-constexpr Sentence kEnded{CORE_TEXT("core", "The change has ended as it was planned.")};
-constexpr Sentence kTakenBack{CORE_TEXT("core", "The change was taken back; nothing of it is left to be done.")};
-constexpr Sentence kBeingTakenBack{CORE_TEXT("core", "The change is being taken back; undo ends that.")};
+    CORE_TEXT("core", "The staged file %1 is missing or corrupt. Undo reverts the completed steps.")};
+constexpr Sentence kEnded{CORE_TEXT("core", "The change has already completed.")};
+constexpr Sentence kTakenBack{CORE_TEXT("core", "The change was undone, so there is nothing to resume.")};
+constexpr Sentence kBeingTakenBack{CORE_TEXT("core", "The change is partly undone. Run undo again to finish.")};
 constexpr Sentence kNotBegun{
-    CORE_TEXT("core", "The change was interrupted before its first step; undo removes what is left of it.")};
+    CORE_TEXT("core", "The change was interrupted before its first step. Undo removes its temporary files.")};
 
 struct Absent {};
 struct Present {}; // a directory
@@ -424,8 +425,9 @@ Status checkDone(const Journal& journal, const RunContext& context)
     if (!other) {
         return other.error();
     }
-    return other.value() ? Status(Error{Errc::Io, escapeName(*other.value()) + " does not hold what was written to it"})
-                         : Status(Done{});
+    return other.value()
+               ? Status(Error{Errc::Io, escapeName(*other.value()) + " does not match the data written to it"})
+               : Status(Done{});
 }
 
 Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir)

@@ -36,7 +36,7 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
             if (Result<ChangeRecord> back = takeBackSteps(journalPath, journal, {}); !back) {
                 return back;
             }
-            return Error{Errc::Cancelled, "stopped; everything is as it was before"};
+            return Error{Errc::Cancelled, "cancelled; all files are unchanged"};
         }
         if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i)); !moved) {
             return moved.error();
@@ -72,8 +72,8 @@ Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& jour
     }
     for (std::size_t i = touched; i > 0; --i) {
         if (context.stopRequested()) {
-            return Error{Errc::Cancelled,
-                         fmt::format("stopped after {} of {} steps; undo again goes on", touched - i, touched)};
+            return Error{Errc::Cancelled, fmt::format("cancelled after {} of {} steps; run undo again to continue",
+                                                      touched - i, touched)};
         }
         if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i) - 1); !moved) {
             return moved.error();
@@ -106,8 +106,8 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     if (last && (!resumable || last->state != ChangeRecord::State::Done)) {
         return realPath(last->journal).value_or(last->journal);
     }
-    return Error{Errc::Refused, "there is no change of " + escapeName(pathOrJournal) +
-                                    (resumable ? " that was interrupted" : " that could be undone")};
+    return Error{Errc::Refused, "there is no change to " + escapeName(pathOrJournal) +
+                                    (resumable ? " that was interrupted" : " that can be undone")};
 }
 
 } // namespace core

@@ -134,7 +134,7 @@ Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::stri
                                   const std::string& partitionPath, const std::string& logDirPath)
 {
     // Ours first: another Seglens at work holds the log dir's lock too, and is no broker.
-    const Error busy{Errc::Refused, "another Seglens is changing " + escapeName(partitionPath)};
+    const Error busy{Errc::Refused, "another Seglens process is modifying " + escapeName(partitionPath)};
     Result<HeldLock> own = HeldLock::take(joinPath(backupRoot, "lock-" + hashOf(rootPath)), true);
     if (!own) {
         return own.error().code == Errc::Refused ? busy : own.error();
@@ -204,7 +204,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     }
     const std::string changeDir = parentPath(path);
     if (path != journalPathIn(changeDir)) {
-        return Error{Errc::Refused, escapeName(journalPath) + " does not lie among backups"};
+        return Error{Errc::Refused, escapeName(journalPath) + " is not in a backup directory"};
     }
     const Result<HeldLock> own =
         HeldLock::take(joinPath(parentPath(changeDir), "lock-" + hashOf(journal.value().rootPath)), true);
@@ -217,7 +217,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     }
     const ChangeRecord record = recordOf(path, journal.value());
     if (record.state != ChangeRecord::State::Done && record.state != ChangeRecord::State::Undone) {
-        return Error{Errc::Refused, "the change is under way: its backup is needed to end it or to take it back"};
+        return Error{Errc::Refused, "the change is incomplete: its backup is needed to resume or undo it"};
     }
     // The journal goes last: without it, nobody would know what the rest is.
     for (std::size_t i = 0; i < journal.value().steps.size(); ++i) {

@@ -89,7 +89,7 @@ private:
         return Done{};
     }
 
-    static Error stopped() { return {Errc::Cancelled, "stopped before the first change"}; }
+    static Error stopped() { return {Errc::Cancelled, "cancelled before the first change"}; }
 
     Status backUp(std::size_t i)
     {
@@ -163,7 +163,7 @@ private:
 Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context)
 {
     if (context.stopRequested()) {
-        return Error{Errc::Cancelled, "stopped before the first change"};
+        return Error{Errc::Cancelled, "cancelled before the first change"};
     }
     if (plan.steps.empty()) {
         return Error{Errc::Refused, "the plan changes nothing"};

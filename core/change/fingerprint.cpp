@@ -69,7 +69,7 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
     std::vector<std::byte> block(kBlockBytes);
     for (std::uint64_t done = 0; done < part.length;) {
         if (context.stopRequested()) {
-            return Error{Errc::Cancelled, "stopped while files were read"};
+            return Error{Errc::Cancelled, "cancelled while reading files"};
         }
         const std::size_t wanted = std::min<std::uint64_t>(block.size(), part.length - done);
         const ssize_t got = ::pread(file.fd(), block.data(), wanted, static_cast<off_t>(part.from + done));

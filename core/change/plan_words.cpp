@@ -48,53 +48,53 @@ Text defaultWhat(const PlanStep& step)
     case StepKind::Rename:
         return {{CORE_TEXT("core", "Rename the file to %1")}, {arg::name(escapeName(step.to))}};
     case StepKind::Truncate:
-        return {{CORE_TEXT("core", "Cut the file")}};
+        return {{CORE_TEXT("core", "Truncate the file")}};
     case StepKind::Extend:
-        return {{CORE_TEXT("core", "Put zeros at the end of the file")}};
+        return {{CORE_TEXT("core", "Pad the file with zeros")}};
     case StepKind::Write:
-        return step.before.exists ? Text{{CORE_TEXT("core", "Write the file anew")}}
+        return step.before.exists ? Text{{CORE_TEXT("core", "Rewrite the file")}}
                                   : Text{{CORE_TEXT("core", "Write a new file")}};
     case StepKind::RenameDir:
         return {{CORE_TEXT("core", "Rename the directory to %1")}, {arg::name(escapeName(step.to))}};
     case StepKind::MoveOut:
         return {{CORE_TEXT("core", "Move the directory into the backup")}};
     case StepKind::Attributes:
-        return {{CORE_TEXT("core", "Set owner, mode and time")}};
+        return {{CORE_TEXT("core", "Set owner, permissions and modification time")}};
     case StepKind::MoveIn:
         break;
     }
-    return {{CORE_TEXT("core", "Put %1 in its place")}, {arg::name(escapeName(step.to))}};
+    return {{CORE_TEXT("core", "Replace it with %1")}, {arg::name(escapeName(step.to))}};
 }
 
 Text defaultWhy(const PlanStep& step)
 {
     switch (step.kind) {
     case StepKind::Truncate:
-        return {{CORE_TEXT("core", "It keeps %1 of %2.")},
+        return {{CORE_TEXT("core", "Keeps %1 of %2.")},
                 {arg::fileSize(step.sizeAfter), arg::fileSize(step.before.size)}};
     case StepKind::Extend:
         return {{CORE_TEXT("core", "It grows from %1 to %2.")},
                 {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}};
     case StepKind::Write:
-        return step.before.exists ? Text{{CORE_TEXT("core", "Its content changes, from %1 to %2.")},
+        return step.before.exists ? Text{{CORE_TEXT("core", "The content changes (size %1 before, %2 after).")},
                                          {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}}
-                                  : Text{{CORE_TEXT("core", "There is no such file yet; it gets %1.")},
+                                  : Text{{CORE_TEXT("core", "The file does not exist yet; its size will be %1.")},
                                          {arg::fileSize(step.sizeAfter)}};
     case StepKind::Unlink:
-        return {{CORE_TEXT("core", "The repaired log dir has no such file.")}};
+        return {{CORE_TEXT("core", "The file is not part of the repaired log directory.")}};
     case StepKind::Rename:
     case StepKind::RenameDir:
-        return {{CORE_TEXT("core", "Its content stays as it is.")}};
+        return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MakeDir:
-        return {{CORE_TEXT("core", "New files go there.")}};
+        return {{CORE_TEXT("core", "Needed for the new files.")}};
     case StepKind::MoveOut:
-        return {{CORE_TEXT("core", "It stays there whole, so that undo can put it back.")}};
+        return {{CORE_TEXT("core", "It is kept intact so that undo can restore it.")}};
     case StepKind::Attributes:
-        return {{CORE_TEXT("core", "Its content stays as it is.")}};
+        return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MoveIn:
         break;
     }
-    return {{CORE_TEXT("core", "It takes the place and the name of the original.")}};
+    return {{CORE_TEXT("core", "It replaces the original under the same name.")}};
 }
 
 std::uint64_t PlanStep::bytesChanged() const

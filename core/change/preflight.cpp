@@ -23,59 +23,54 @@ namespace {
 
 constexpr std::uint64_t kJournalRoom = std::uint64_t{1} << 20;
 
-constexpr Sentence kLockFree{CORE_TEXT("core", "No broker holds %1.")};
-constexpr Sentence kLockAbsent{CORE_TEXT("core", "There is no %1, so no broker has this log dir open.")};
-constexpr Sentence kLockHeld{CORE_TEXT("core", "A broker holds %1. Stop it first.")};
-constexpr Sentence kLockUnknown{CORE_TEXT("core", "%1 cannot be read, so a broker may have this log dir open.")};
+constexpr Sentence kLockFree{CORE_TEXT("core", "No broker has locked %1.")};
+constexpr Sentence kLockAbsent{CORE_TEXT("core", "There is no %1, so no broker has this log directory open.")};
+constexpr Sentence kLockHeld{CORE_TEXT("core", "A broker has locked %1. Stop the broker first.")};
+constexpr Sentence kLockUnknown{CORE_TEXT("core", "%1 cannot be read, so a broker may have this log directory open.")};
 constexpr Sentence kNoRoot{
-    CORE_TEXT("core", "The log dir's own files are not here, so nothing tells whether a broker has it open.")};
+    CORE_TEXT("core", "The log directory's top-level files are missing, so a running broker cannot be detected.")};
 constexpr Sentence kUnchanged{CORE_TEXT("core", "No file has changed since the plan was made.")};
 constexpr Sentence kChanged{CORE_TEXT("core", "%1 has changed since the plan was made. Plan again.")};
-constexpr Sentence kWritable{CORE_TEXT("core", "%1 can be written.")};
-constexpr Sentence kNotWritable{CORE_TEXT("core", "%1 cannot be written by this user.")};
+constexpr Sentence kWritable{CORE_TEXT("core", "%1 is writable.")};
+constexpr Sentence kNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
 constexpr Sentence kNotKeptOwner{CORE_TEXT(
-    "core", "%1 belongs to another user or group, which only root could give to what replaces it. Run as its owner.")};
-constexpr Sentence kNoRoomThere{CORE_TEXT("core", "%1 has room for %2, and the change needs %3 for a moment.")};
-constexpr Sentence kBackup{CORE_TEXT("core", "The backup of %1 goes to %2.")};
+    "core", "%1 belongs to another user or group, and only root could preserve that ownership. Run as its owner.")};
+constexpr Sentence kNoRoomThere{CORE_TEXT("core", "%1 has %2 free, and the change temporarily needs %3.")};
+constexpr Sentence kBackup{CORE_TEXT("core", "The backup (%1) is written to %2.")};
 constexpr Sentence kBackupInside{
-    CORE_TEXT("core", "The backup would lie in %1, where the broker may read or delete it. Choose another folder.")};
-constexpr Sentence kBackupUnusable{CORE_TEXT("core", "The backup folder %1 cannot be written by this user.")};
-constexpr Sentence kBackupElsewhere{CORE_TEXT(
-    "core", "%1 is moved into the backup, and %2 lies on another file system. Choose a folder on the same one "
-            "with --backup.")};
+    CORE_TEXT("core", "The backup would be inside %1, where the broker may read or delete it. Choose another folder.")};
+constexpr Sentence kBackupUnusable{CORE_TEXT("core", "The backup folder %1 is not writable by this user.")};
+constexpr Sentence kBackupElsewhere{CORE_TEXT("core", "%1 must be moved into the backup, but %2 is on another file "
+                                                      "system. Use --backup to choose a folder on the same one.")};
 constexpr Sentence kNoRoom{
-    CORE_TEXT("core", "The backup needs %1, and %2 has room for %3. Choose another folder with --backup.")};
+    CORE_TEXT("core", "The backup needs %1, but %2 has %3 free. Choose another folder with --backup.")};
 
-constexpr Sentence kFinished{CORE_TEXT("core", "No earlier change waits to be ended.")};
-constexpr Sentence kInterrupted{CORE_TEXT(
-    "core", "An earlier change was interrupted: %1. Resume it or undo it first; where neither is possible any more, "
-            "choose another folder with --backup.")};
+constexpr Sentence kFinished{CORE_TEXT("core", "No earlier change is incomplete.")};
+constexpr Sentence kInterrupted{CORE_TEXT("core", "An earlier change was interrupted: %1. Resume or undo it first; if "
+                                                  "neither is possible, choose another folder with --backup.")};
 constexpr Sentence kLeftover{CORE_TEXT(
     "core",
-    "%1 is left of an interrupted change. Undo that change, with the folder of its backup, or remove the file.")};
-constexpr Sentence kPlain{CORE_TEXT("core", "All files are plain files of one file system.")};
-constexpr Sentence kGone{CORE_TEXT("core", "%1 is not there.")};
-constexpr Sentence kReadOnly{CORE_TEXT("core", "%1 lies on a file system that is mounted read-only.")};
-constexpr Sentence kOddSystem{CORE_TEXT(
-    "core", "%1 lies on a %2 file system, where a file cannot be replaced in one go. Let --output DIR write the "
-            "result into a copy on a local disk, or copy the directory there first.")};
-constexpr Sentence kMountPoint{
-    CORE_TEXT("core", "%1 is a file system of its own, mounted here, so it cannot be moved. Unmount it first.")};
+    "%1 is left over from an interrupted change. Undo that change using its backup folder, or remove the file.")};
+constexpr Sentence kPlain{CORE_TEXT("core", "All files are regular files on one file system.")};
+constexpr Sentence kGone{CORE_TEXT("core", "%1 does not exist.")};
+constexpr Sentence kReadOnly{CORE_TEXT("core", "%1 is on a read-only file system.")};
+constexpr Sentence kOddSystem{
+    CORE_TEXT("core", "%1 is on a %2 file system, which cannot replace files atomically. Use --output DIR to write the "
+                      "result to a local disk, or copy the directory there first.")};
+constexpr Sentence kMountPoint{CORE_TEXT("core", "%1 is a mount point and cannot be moved. Unmount it first.")};
 constexpr Sentence kImmutable{
-    CORE_TEXT("core", "%1 is marked immutable or append-only, so nobody may change it. Take the mark away with "
-                      "chattr first.")};
+    CORE_TEXT("core", "%1 is immutable or append-only and cannot be modified. Clear the attribute with chattr first.")};
 constexpr Sentence kNotOwner{
     CORE_TEXT("core", "Only the owner of %1, or root, may change its owner and mode. Run this as root.")};
 constexpr Sentence kOtherDevice{
-    CORE_TEXT("core", "%1 lies on another file system than %2, where a broker expects one.")};
-constexpr Sentence kLink{CORE_TEXT(
-    "core", "%1 is a link. A change would break it, or change a file elsewhere. Replace it by the file first.")};
+    CORE_TEXT("core", "%1 and %2 are on different file systems, but the broker expects them on the same one.")};
+constexpr Sentence kLink{CORE_TEXT("core", "%1 is a symbolic link. A change would break the link or modify a file "
+                                           "elsewhere. Replace it with its target first.")};
 constexpr Sentence kHardLink{CORE_TEXT(
-    "core", "%1 has %2 names (hard links). Its other names would see the change, or lose it. Copy it first.")};
+    "core", "%1 has %2 hard links. A change would also modify the other links, or detach them. Copy the file first.")};
 
 constexpr Sentence kNoRoomForBoth{CORE_TEXT(
-    "core", "The backup and the new files together need %1, and %2 has room for %3. Choose another folder with "
-            "--backup.")};
+    "core", "The backup and the new files together need %1, but %2 has %3 free. Choose another folder with --backup.")};
 
 /// The part of a path that exists already, without links.
 std::string existingPart(std::string path)

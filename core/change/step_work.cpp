@@ -49,7 +49,7 @@ Status giveAttributes(const std::string& path, const FileAttributes& attributes)
 {
     if (::access(path.c_str(), R_OK) != 0 && errno == EACCES &&
         makeStep("chmod", path, [&] { return ::chmod(path.c_str(), (attributes.mode & 07777U) | S_IRUSR); }) != 0) {
-        return ioError("give its mode to", path, errno); // it could not be opened before
+        return ioError("set the permissions of", path, errno); // it could not be opened before
     }
     // Opened before the mode may forbid it again.
     const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW));
@@ -72,7 +72,7 @@ Status setTimes(int fd, std::int64_t seconds, std::int64_t nanoseconds, const st
     times[1].tv_sec = seconds;
     times[1].tv_nsec = static_cast<long>(nanoseconds);
     if (makeStep("utimens", path, [&] { return ::futimens(fd, times); }) != 0) {
-        return ioError("give its time to", path, errno);
+        return ioError("set the modification time of", path, errno);
     }
     return Done{};
 }
@@ -198,7 +198,7 @@ Status StepWork::rename(const std::string& from, const std::string& to) const
 {
     const bool there = isThere(from);
     if (there && isThere(to)) {
-        return Error{Errc::Refused, escapeName(to) + " has appeared meanwhile"};
+        return Error{Errc::Refused, escapeName(to) + " was created in the meantime"};
     }
     if (there) {
         return renameFile(from, to);
@@ -289,7 +289,7 @@ Status StepWork::restoreDirTimes() const
         // Another user's directory: its time is no part of the data.
         if (makeStep("utimens", path, [&] { return ::utimensat(AT_FDCWD, path.c_str(), times, 0); }) != 0 &&
             errno != EPERM) {
-            return ioError("give its time to", path, errno);
+            return ioError("set the modification time of", path, errno);
         }
     }
     return Done{};

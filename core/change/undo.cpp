@@ -14,8 +14,8 @@ namespace {
 
 using State = ChangeRecord::State;
 
-constexpr Sentence kAlreadyUndone{CORE_TEXT("core", "It is taken back already.")};
-constexpr Sentence kBusy{CORE_TEXT("core", "A Seglens is changing %1 just now.")};
+constexpr Sentence kAlreadyUndone{CORE_TEXT("core", "The change has already been undone.")};
+constexpr Sentence kBusy{CORE_TEXT("core", "Another Seglens process is modifying %1.")};
 
 Result<ChangeLocks> lockFor(const std::string& journalPath, const Journal& journal)
 {

@@ -16,10 +16,10 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kCopyRefused{CORE_TEXT("core", "No copy can be written: %1.")};
-constexpr Sentence kCopyPlace{CORE_TEXT("core", "The result goes to %1; %2 is only read.")};
-constexpr Sentence kCopyRoom{CORE_TEXT("core", "The copy takes at most %1, and there is room for %2.")};
-constexpr Sentence kCopyNotWritable{CORE_TEXT("core", "%1 cannot be written by this user.")};
+constexpr Sentence kCopyRefused{CORE_TEXT("core", "Cannot write the copy: %1.")};
+constexpr Sentence kCopyPlace{CORE_TEXT("core", "The result is written to %1; %2 is not modified.")};
+constexpr Sentence kCopyRoom{CORE_TEXT("core", "The copy needs at most %1; free space is %2.")};
+constexpr Sentence kCopyNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
 
 std::uint64_t bytesIn(const std::string& dir)
 {
@@ -163,7 +163,7 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
     }
     for (std::size_t i = 0; i < steps.size(); ++i) {
         if (context.stopRequested()) {
-            return Error{Errc::Cancelled, "stopped; the copy is not finished"};
+            return Error{Errc::Cancelled, "cancelled; the copy is incomplete"};
         }
         if (steps[i].kind == StepKind::MoveOut) { // the original has it
             std::error_code failed;

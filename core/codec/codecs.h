@@ -24,7 +24,7 @@ inline Decompressed damagedAt(std::uint64_t pos, std::string detail)
 
 inline Decompressed overLimitAt(std::uint64_t pos)
 {
-    return {Decompressed::State::OverLimit, pos, "more than the limit allows"};
+    return {Decompressed::State::OverLimit, pos, "decompressed size exceeds the limit"};
 }
 
 } // namespace core

@@ -50,7 +50,7 @@ public:
                 if (start > 0) {
                     return {};
                 }
-                return damagedAt(consumed(), code == ISAL_END_INPUT ? "cut in the gzip header" : reasonOf(code));
+                return damagedAt(consumed(), code == ISAL_END_INPUT ? "incomplete gzip header" : reasonOf(code));
             }
             if (Decompressed member = readMember(out); member.state != Decompressed::State::Whole) {
                 return member;
@@ -124,7 +124,7 @@ private:
                 return {};
             }
             if (consumed() == before && state_.avail_out == given) {
-                return damagedAt(consumed(), "cut in the deflate data");
+                return damagedAt(consumed(), "incomplete deflate data");
             }
         }
     }

@@ -95,29 +95,29 @@ struct FrameHeader {
 Decompressed readHeader(std::int8_t magic, Bytes input, Lz4Context& context, FrameHeader& header)
 {
     if (input.size() < kPlainHeaderBytes) {
-        return damagedAt(input.size(), "cut in the lz4 frame header");
+        return damagedAt(input.size(), "incomplete lz4 frame header");
     }
     const auto* data = reinterpret_cast<const std::uint8_t*>(input.data());
     if (!std::equal(kFrameMagic.begin(), kFrameMagic.end(), data)) {
-        return damagedAt(0, "no lz4 frame");
+        return damagedAt(0, "not an lz4 frame");
     }
     header.flags = data[4];
     header.blockId = data[5] >> 4;
     if ((header.flags & kVersionMask) != kVersion1 || (header.flags & kReservedOfFlags) != 0) {
-        return damagedAt(4, "invalid flags of the lz4 frame");
+        return damagedAt(4, "invalid lz4 frame flags");
     }
     if ((header.flags & kBlockIndependent) == 0) {
-        return damagedAt(4, "lz4 blocks that depend on each other");
+        return damagedAt(4, "dependent lz4 blocks are not supported");
     }
     if ((data[5] & kReservedOfBlock) != 0 || header.blockId < kSmallestBlockId) {
-        return damagedAt(5, "invalid block size of the lz4 frame");
+        return damagedAt(5, "invalid lz4 block size");
     }
     header.bytes = kPlainHeaderBytes + ((header.flags & kContentSize) != 0 ? kContentSizeBytes : 0);
     if (input.size() < header.bytes) {
-        return damagedAt(input.size(), "cut in the lz4 frame header");
+        return damagedAt(input.size(), "incomplete lz4 frame header");
     }
     if (magic > 0 && !context.takesHeader(data, header.bytes)) {
-        return damagedAt(header.bytes - 1, "wrong header checksum of the lz4 frame");
+        return damagedAt(header.bytes - 1, "lz4 frame header checksum mismatch");
     }
     return {};
 }
@@ -153,11 +153,11 @@ Decompressed decompressLz4(std::int8_t magic, Bytes input, Output& out)
         }
         if (hint == 0) { // the end mark; what follows is ignored, but for the checksum that must be there
             const std::size_t trailer = (header.flags & kContentChecksum) != 0 ? sizeof(std::uint32_t) : 0;
-            return input.size() - at < trailer ? damagedAt(input.size(), "cut in the lz4 content checksum")
+            return input.size() - at < trailer ? damagedAt(input.size(), "incomplete lz4 content checksum")
                                                : Decompressed{};
         }
         if (taken == 0 && written == 0) {
-            return damagedAt(at, "cut before the end mark of the lz4 frame");
+            return damagedAt(at, "incomplete lz4 frame: no end mark");
         }
     }
 }

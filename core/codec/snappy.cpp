@@ -53,7 +53,7 @@ Decompressed decompressSnappy(Bytes input, Output& out)
         const auto length = loadBe<std::int32_t>(input.data() + at);
         if (length == nextHeader) { // another stream behind this one
             if (input.size() - at < kHeaderBytes) {
-                return damagedAt(at, "cut in a snappy header");
+                return damagedAt(at, "incomplete snappy header");
             }
             at += kHeaderBytes;
             continue;

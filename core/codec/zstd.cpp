@@ -60,7 +60,7 @@ Decompressed decompressZstd(Bytes input, Output& out)
             return {};
         }
         if (source.pos == source.size && target.pos < target.size) {
-            return damagedAt(source.pos, "cut in a zstd frame");
+            return damagedAt(source.pos, "incomplete zstd frame");
         }
     }
 }

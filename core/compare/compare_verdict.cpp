@@ -83,20 +83,19 @@ private:
         of_.eitherWillDo = true;
         const std::uint64_t batches = of_.copies[0].batches;
         if (batches == 0) {
-            of_.sentence = {{CORE_TEXT("core", "Neither A nor B holds a batch.")}, {}, {}};
+            of_.sentence = {{CORE_TEXT("core", "Neither A nor B contains any batches.")}, {}, {}};
             return;
         }
         const TextArg last = arg::offset(of_.copies[0].logEnd.value_or(Offset{}).value - 1);
         if (batchesIn(RangeState::SameRecords) > 0) {
-            of_.sentence = {
-                {CORE_TEXT("core", "A and B hold the same records, up to offset %1; %2 batches of A and %3 of B are "
-                                   "built otherwise.")},
-                {last, arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::A))),
-                 arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::B)))},
-                {}};
+            of_.sentence = {{CORE_TEXT("core", "A and B contain the same records up to offset %1, but batched or "
+                                               "encoded differently (batches affected: %2 in A, %3 in B).")},
+                            {last, arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::A))),
+                             arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::B)))},
+                            {}};
         } else {
-            of_.sentence = {{CORE_TEXT_N("core", "A and B hold the same %n batches, up to offset %1."),
-                             "A and B hold the same batch, up to offset %1."},
+            of_.sentence = {{CORE_TEXT_N("core", "A and B contain the same %n batches, up to offset %1."),
+                             "A and B contain the same batch, up to offset %1."},
                             {last},
                             signedOf(batches)};
         }
@@ -112,13 +111,13 @@ private:
             const CopySide longer = a ? CopySide::A : CopySide::B;
             of_.keep = longer;
             of_.sentence = {
-                {CORE_TEXT("core", "Where A and B both have records they agree; %1 goes on to offset %2, %3 "
-                                   "ends before offset %4.")},
+                {CORE_TEXT("core",
+                           "A and B match where they overlap; %1 continues to offset %2, %3 ends before offset %4.")},
                 {nameOf(longer), lastOffset(longer), nameOf(otherOf(longer)), endOf(otherOf(longer))},
                 {}};
             if (extent(otherOf(longer))) {
-                say({CORE_TEXT("core", "Keep %1: it has the newer records. What %2 has before offset %3 lies below the "
-                                       "log of %1, where retention deletes.")},
+                say({CORE_TEXT("core", "Keep %1: it has the newer records. The records of %2 before offset %3 precede "
+                                       "the log of %1, in the range that retention deletes.")},
                     {nameOf(longer), nameOf(otherOf(longer)), startOf(longer)});
             } else {
                 sayHasAllOf(longer);
@@ -127,11 +126,10 @@ private:
         }
         const CopySide earlier = extent(CopySide::A) ? CopySide::A : CopySide::B;
         of_.keep = earlier;
-        of_.sentence = {
-            {CORE_TEXT("core", "Where A and B both have records they agree, to the end; %1 begins earlier, at "
-                               "offset %2, %3 at offset %4.")},
-            {nameOf(earlier), startOf(earlier), nameOf(otherOf(earlier)), startOf(otherOf(earlier))},
-            {}};
+        of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap and end at the same offset; %1 starts "
+                                           "earlier, at offset %2, and %3 at offset %4.")},
+                        {nameOf(earlier), startOf(earlier), nameOf(otherOf(earlier)), startOf(otherOf(earlier))},
+                        {}};
         sayHasAllOf(earlier);
     }
 
@@ -140,18 +138,19 @@ private:
         const auto& lost = of_.missing;
         of_.outcome = Outcome::Compacted;
         of_.sentence = {
-            {CORE_TEXT("core", "A and B are the same but for records that compaction removes: A lacks %1 records, B "
-                               "%2.")},
+            {CORE_TEXT(
+                "core",
+                "A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.")},
             {arg::count(signedOf(lost[0].records)), arg::count(signedOf(lost[1].records))},
             {}};
         of_.eitherWillDo = lost[0].looked == lost[0].records && lost[1].looked == lost[1].records;
         if (of_.eitherWillDo) {
-            say({CORE_TEXT("core", "Either can be kept: compaction takes records that have a newer one with their key, "
-                                   "old tombstones and end markers, and replicas are compacted at different times.")},
+            say({CORE_TEXT("core", "Either can be kept: replicas are compacted at different times, and compaction "
+                                   "removes superseded records, old tombstones and transaction markers.")},
                 {});
         } else {
-            say({CORE_TEXT("core", "Only %1 of the missing records were looked at, so whether compaction explains all "
-                                   "of them is not known.")},
+            say({CORE_TEXT("core",
+                           "Only %1 of the missing records were examined, so compaction may not explain all of them.")},
                 {arg::count(signedOf(lost[0].looked + lost[1].looked))});
         }
     }
@@ -160,9 +159,9 @@ private:
     void sayHasAllOf(CopySide kept)
     {
         say(of_.missing[numberOf(kept)].records > 0
-                ? Sentence{CORE_TEXT("core", "Keep %1: it has all that %2 has but records that compaction removes, and "
-                                             "more.")}
-                : Sentence{CORE_TEXT("core", "Keep %1: it has all that %2 has, and more.")},
+                ? Sentence{CORE_TEXT(
+                      "core", "Keep %1: it has everything in %2, except records that compaction removes, and more.")}
+                : Sentence{CORE_TEXT("core", "Keep %1: it has everything in %2, and more.")},
             {nameOf(kept), nameOf(otherOf(kept))});
     }
 
@@ -171,23 +170,22 @@ private:
         of_.outcome = Outcome::Lost;
         const auto& lost = of_.missing;
         if (lost[0].unexplained > 0 && lost[1].unexplained > 0) {
-            of_.sentence = {
-                {CORE_TEXT("core", "Each lacks records that compaction would not remove: A %1, first offset %2; B "
-                                   "%3, first offset %4.")},
-                {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
-                 arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
-                {}};
-            say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: neither has all records.")},
-                {});
+            of_.sentence = {{CORE_TEXT("core", "Both are missing records that compaction would not remove: %1 in A, "
+                                               "first at offset %2; %3 in B, first at offset %4.")},
+                            {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
+                             arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
+                            {}};
+            say({CORE_TEXT("core", "The files do not show which one to keep: neither has all records.")}, {});
             return;
         }
         const CopySide poorer = lost[0].unexplained > 0 ? CopySide::A : CopySide::B;
         const MissingRecords& missing = lost[numberOf(poorer)];
-        of_.sentence = {{CORE_TEXT_N("core", "%1 lacks %n records in the middle of its log that compaction would not "
-                                             "remove, from offset %2 on."),
-                         "%1 lacks a record in the middle of its log that compaction would not remove, at offset %2."},
-                        {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
-                        signedOf(missing.unexplained)};
+        of_.sentence = {
+            {CORE_TEXT_N("core", "%1 is missing %n records in the middle of its log that compaction would not remove, "
+                                 "starting at offset %2."),
+             "%1 is missing a record in the middle of its log that compaction would not remove, at offset %2."},
+            {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
+            signedOf(missing.unexplained)};
         if (goesFurther(poorer)) {
             say({CORE_TEXT(
                     "core",
@@ -196,9 +194,8 @@ private:
             return;
         }
         of_.keep = otherOf(poorer);
-        say({CORE_TEXT("core",
-                       "Keep %1: it has these records, and no newer ones with their keys. Aborted records would "
-                       "be removed too; they are not told apart here.")},
+        say({CORE_TEXT("core", "Keep %1: it has these records, and no newer records with the same keys. Compaction "
+                               "also removes aborted records, which this comparison does not identify.")},
             {nameOf(otherOf(poorer))});
     }
 
@@ -208,16 +205,17 @@ private:
         const bool a = batchesIn(RangeState::DamagedInA) > 0;
         const bool b = batchesIn(RangeState::DamagedInB) > 0;
         if (a == b) {
-            of_.sentence = {{CORE_TEXT("core", "A and B agree but for damage, which both have, first at offset %1.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B match except for corrupt data in both, first at offset %1.")},
                             {arg::offset(of_.first->offset.value)},
                             {}};
             if (a) {
-                say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: each has records that the "
-                                       "other has lost. A salvage of both shows what is left.")},
+                say({CORE_TEXT("core", "The files do not show which one to keep: each has records that the other has "
+                                       "lost. Run salvage on both to see what can be recovered.")},
                     {});
             } else {
-                say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: both have lost the records "
-                                       "of these offsets.")},
+                say({CORE_TEXT(
+                        "core",
+                        "The files do not show which one to keep: both have lost the records at these offsets.")},
                     {});
             }
             return;
@@ -233,31 +231,33 @@ private:
         const bool goesOn = goesFurther(bad);
         const bool behindEnd = of_.copy(good).logEnd && from >= *of_.copy(good).logEnd;
         if (!behindEnd) {
-            of_.sentence = {{CORE_TEXT("core", "A and B agree but for damage: from offset %1 on %2 has bytes that are "
-                                               "no batches with a right checksum, where %3 is whole.")},
-                            {arg::offset(from.value), nameOf(bad), nameOf(good)},
-                            {}};
+            of_.sentence = {
+                {CORE_TEXT(
+                    "core",
+                    "A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.")},
+                {arg::offset(from.value), nameOf(bad), nameOf(good)},
+                {}};
         } else if (goesOn) {
-            of_.sentence = {{CORE_TEXT("core", "Where A and B both have records they agree; %1 ends before offset %2, "
-                                               "%3 goes on to offset %4, with damage from offset %5 on.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap; %1 ends before offset %2, %3 "
+                                               "continues to offset %4 with corrupt data starting at offset %5.")},
                             {nameOf(good), endOf(good), nameOf(bad), lastOffset(bad), arg::offset(from.value)},
                             {}};
         } else {
-            of_.sentence = {{CORE_TEXT("core", "A and B hold the same whole batches, to the end of %1 before offset "
-                                               "%2; behind them %3 has damage alone.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B contain the same valid batches up to the end of %1, before "
+                                               "offset %2; after that, %3 has only corrupt data.")},
                             {nameOf(good), endOf(good), nameOf(bad)},
                             {}};
         }
         const bool beforeStart = from < of_.copy(good).logStart && hasRange(bad, RangePlace::BeforeStart);
         if (goesOn || beforeStart || of_.missing[numberOf(good)].unexplained > 0) {
-            say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: %1 is whole, but %2 has "
-                                   "records that it lacks. A salvage of %2 keeps those.")},
+            say({CORE_TEXT("core", "The files do not show which one to keep: %1 is intact, but %2 has records that it "
+                                   "lacks. Run salvage on %2 to recover them.")},
                 {nameOf(good), nameOf(bad)});
             return;
         }
         of_.keep = good;
         if (behindEnd) {
-            say({CORE_TEXT("core", "Keep %1: it has all that %2 has whole.")}, {nameOf(good), nameOf(bad)});
+            say({CORE_TEXT("core", "Keep %1: it has everything that is intact in %2.")}, {nameOf(good), nameOf(bad)});
         } else {
             say({CORE_TEXT("core", "Keep %1: it has the records that %2 has lost.")}, {nameOf(good), nameOf(bad)});
         }
@@ -273,11 +273,11 @@ private:
     void judgeAltered()
     {
         of_.outcome = Outcome::Altered;
-        of_.sentence = {{CORE_TEXT("core", "A and B differ at offset %1, and are the same again from offset %2 on.")},
+        of_.sentence = {{CORE_TEXT("core", "A and B differ at offset %1 and match again from offset %2.")},
                         {arg::offset(of_.divergence->offset.value), arg::offset(of_.equalAgain->value)},
                         {}};
-        say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: replicas that part do not come "
-                               "together again by themselves, so one of the two was changed afterwards.")},
+        say({CORE_TEXT("core", "The files do not show which one to keep: diverged replicas do not converge again by "
+                               "themselves, so one of the two was modified afterwards.")},
             {});
     }
 
@@ -301,35 +301,31 @@ private:
         const std::optional<std::int32_t> a = epochAt(CopySide::A);
         const std::optional<std::int32_t> b = epochAt(CopySide::B);
         if (!a || !b) {
-            of_.sentence = {{CORE_TEXT("core", "A and B part at offset %1: from there on they hold other records.")},
-                            {arg::offset(from.value)},
-                            {}};
-            say({CORE_TEXT("core", "Which one to keep cannot be decided from the files: the batches carry no leader "
-                                   "epoch.")},
-                {});
+            of_.sentence = {
+                {CORE_TEXT("core", "A and B diverge at offset %1: they contain different records from there on.")},
+                {arg::offset(from.value)},
+                {}};
+            say({CORE_TEXT("core", "The files do not show which one to keep: the batches carry no leader epoch.")}, {});
             return;
         }
         const bool atEnd = of_.divergence->place == RangePlace::AfterEnd;
         if (atEnd) {
             const CopySide longer = of_.divergence->state == RangeState::OnlyInA ? CopySide::A : CopySide::B;
-            of_.sentence = {
-                {CORE_TEXT("core", "A and B part at offset %1: %2 goes on in leader epoch %3; %4 ends there, and "
-                                   "was led in epoch %5 from there on.")},
-                {arg::offset(from.value), nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
-                 nameOf(otherOf(longer)), arg::number(longer == CopySide::A ? *b : *a)},
-                {}};
+            of_.sentence = {{CORE_TEXT("core", "A and B diverge at offset %1: %2 continues in leader epoch %3; %4 ends "
+                                               "there, at the start of its leader epoch %5.")},
+                            {arg::offset(from.value), nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
+                             nameOf(otherOf(longer)), arg::number(longer == CopySide::A ? *b : *a)},
+                            {}};
         } else {
             of_.sentence = {
-                {CORE_TEXT("core", "A and B part at offset %1: from there on A holds records of leader epoch %2, "
-                                   "B of epoch %3.")},
+                {CORE_TEXT("core", "A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.")},
                 {arg::offset(from.value), arg::number(*a), arg::number(*b)},
                 {}};
         }
         if (*a == *b) {
             say({CORE_TEXT("core",
-                           "Which one to keep cannot be decided from the files: an epoch has one leader, so one of "
-                           "the two was changed afterwards, or written by a leader without this epoch's "
-                           "records.")},
+                           "The files do not show which one to keep: an epoch has one leader, so one of the two was "
+                           "modified afterwards, or written by a leader without this epoch's records.")},
                 {});
             return;
         }
@@ -337,16 +333,15 @@ private:
         const std::optional<std::int32_t> newestHere = of_.copy(newer).newestEpoch;
         const std::optional<std::int32_t> newestThere = of_.copy(otherOf(newer)).newestEpoch;
         if (newestThere.value_or(-1) > newestHere.value_or(-1)) {
-            say({CORE_TEXT("core",
-                           "Which one to keep cannot be decided from the files: where they part %1 has the newer "
-                           "epoch, but the newest of all, %2, is known to %3.")},
+            say({CORE_TEXT("core", "The files do not show which one to keep: %1 has the newer epoch where they "
+                                   "diverge, but %3 has the latest epoch overall, %2.")},
                 {nameOf(newer), arg::number(*newestThere), nameOf(otherOf(newer))});
             return;
         }
         of_.keep = newer;
         const Offset cut = cutOf(newer, std::max(*a, *b), from);
-        say({CORE_TEXT("core", "Keep %1: its leader epoch is newer, and a broker that follows it cuts what %2 has from "
-                               "offset %3 on.")},
+        say({CORE_TEXT("core",
+                       "Keep %1: its leader epoch is newer. As its follower, %2 would be truncated to offset %3.")},
             {nameOf(newer), nameOf(otherOf(newer)), arg::offset(cut.value)});
         sayWhatIsCommitted(otherOf(newer), cut);
     }
@@ -366,12 +361,12 @@ private:
             return;
         }
         if (*mark <= from) {
-            say({CORE_TEXT("core", "The high watermark of %1 is %2, so nothing that goes was committed there.")},
+            say({CORE_TEXT("core", "The high watermark of %1 is %2, so none of the truncated records were committed on "
+                                   "that replica.")},
                 {nameOf(loser), arg::offset(mark->value)});
         } else {
-            say({CORE_TEXT("core",
-                           "The high watermark of %1 is %2: offsets %3 to %4 were committed there and go all the "
-                           "same, as after an unclean leader election.")},
+            say({CORE_TEXT("core", "The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica "
+                                   "but would be truncated, as after an unclean leader election.")},
                 {nameOf(loser), arg::offset(mark->value), arg::offset(from.value), arg::offset(mark->value - 1)});
         }
     }
@@ -405,9 +400,8 @@ private:
         for (const CopySide side : {CopySide::A, CopySide::B}) {
             const ComparedCopy& copy = of_.copy(side);
             if (copy.damagedBytes + copy.unsound + copy.outOfOrder > 0) {
-                say({CORE_TEXT("core",
-                               "%1 has damage: %2 bytes without a batch, %3 batches with a wrong checksum, %4 out "
-                               "of order.")},
+                say({CORE_TEXT("core", "%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches "
+                                       "out of order: %4.")},
                     {nameOf(side), arg::count(signedOf(copy.damagedBytes)), arg::count(signedOf(copy.unsound)),
                      arg::count(signedOf(copy.outOfOrder))});
             }

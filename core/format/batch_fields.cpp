@@ -12,7 +12,7 @@ void noteSize(Field* field, const Frame& frame, std::size_t left)
     if (frame.state == Frame::State::BadSize) {
         damageNote(field, {{CORE_TEXT("core", "An entry cannot be shorter than 14 bytes.")}});
     } else if (frame.state == Frame::State::Torn) {
-        damageNote(field, {{CORE_TEXT("core", "The entry reaches %1 past the end.")},
+        damageNote(field, {{CORE_TEXT("core", "The entry extends %1 past the end.")},
                            {arg::size(static_cast<std::int64_t>(frame.size - left))}});
     }
 }
@@ -23,7 +23,7 @@ void noteBatch(std::vector<Field>& children, const BatchHeader& header)
     const auto child = [&](const FieldSpec& spec) { return childOf(children, spec); };
     if (header.magic > 2) {
         damageNote(child(specOf(kBatchV2, "magic")),
-                   {{CORE_TEXT("core", "Not a version of Kafka; the broker reads such a batch as magic 2.")}});
+                   {{CORE_TEXT("core", "Unknown magic value; the broker reads this batch as magic 2.")}});
     }
     noteAttributes(child(specOf(kBatchV2, "attributes")), header);
     setNote(child(specOf(kBatchV2, "lastOffsetDelta")),
@@ -39,7 +39,7 @@ void noteBatch(std::vector<Field>& children, const BatchHeader& header)
     }
     if (header.lastOffsetDelta < 0) {
         damageNote(child(specOf(kBatchV2, "lastOffsetDelta")),
-                   {{CORE_TEXT("core", "The batch would end before it begins.")}});
+                   {{CORE_TEXT("core", "The last offset would be less than the base offset.")}});
     }
     if (header.count > 0 && header.size == kMinBatchBytesV2) {
         damageNote(child(specOf(kBatchV2, "recordsCount")), faultText(RecordFault::CountMismatch));
@@ -75,7 +75,7 @@ Field batchTree(Bytes entry, std::uint64_t pos, const Frame& frame, std::size_t 
     }
     Field root = builder.group(kBatchGroup);
     if (!header) {
-        damageNote(&root, {{CORE_TEXT("core", "The header of a batch has 61 bytes.")}});
+        damageNote(&root, {{CORE_TEXT("core", "A batch header is 61 bytes long.")}});
     }
     noteSize(childOf(root.children, specOf(kBatchV2, "batchLength")), frame, entry.size());
     if (header) {
@@ -110,9 +110,8 @@ Field batchFields(Bytes log, std::uint64_t pos, std::size_t maxRecords)
     case Frame::State::End:
     case Frame::State::ShortTail: {
         FieldBuilder builder(left, pos);
-        builder.rest(
-            kDamagedSpec,
-            {{CORE_TEXT("core", "Too few bytes for an entry: the broker takes them for the end of the data.")}});
+        builder.rest(kDamagedSpec,
+                     {{CORE_TEXT("core", "Too few bytes for a batch. The broker treats this as the end of the log.")}});
         return builder.group(kBatchGroup);
     }
     case Frame::State::BadSize: {

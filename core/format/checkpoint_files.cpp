@@ -16,8 +16,8 @@ TextFileFault faultAt(const TextLine& line, std::size_t at, Text what)
 
 TextFileFault numberFault(const TextLine& line, const TextPart& part)
 {
-    TextFileFault fault =
-        faultAt(line, part.at, {{CORE_TEXT("core", "No number in range: %1")}, {arg::words(excerpt(part.text))}});
+    TextFileFault fault = faultAt(
+        line, part.at, {{CORE_TEXT("core", "Not a number, or out of range: %1")}, {arg::words(excerpt(part.text))}});
     fault.numberFormat = true;
     return fault;
 }
@@ -29,7 +29,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     LineReader lines(textOf(file));
     const auto notText = [](const TextLine& line) { return !isUtf8(line.text); };
     const auto brokenText = [](const TextLine& line) {
-        return faultAt(line, 0, {{CORE_TEXT("core", "The line holds bytes that are not UTF-8.")}});
+        return faultAt(line, 0, {{CORE_TEXT("core", "The line is not valid UTF-8.")}});
     };
 
     const std::optional<TextLine> versionLine = lines.next();
@@ -43,7 +43,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     if (version != 0) {
         return faultAt(
             *versionLine, 0,
-            {{CORE_TEXT("core", "The version must be 0, here it is: %1")}, {arg::words(excerpt(versionLine->text))}});
+            {{CORE_TEXT("core", "Expected version 0, found: %1")}, {arg::words(excerpt(versionLine->text))}});
     }
 
     const std::optional<TextLine> countLine = lines.next();
@@ -57,11 +57,11 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     if (!count) {
         return faultAt(
             *countLine, 0,
-            {{CORE_TEXT("core", "The number of entries is no number: %1")}, {arg::words(excerpt(countLine->text))}});
+            {{CORE_TEXT("core", "The entry count is not a number: %1")}, {arg::words(excerpt(countLine->text))}});
     }
     if (*count < 0) {
-        TextFileFault fault = faultAt(
-            *countLine, 0, {{CORE_TEXT("core", "The number of entries is negative: %1")}, {arg::number(*count)}});
+        TextFileFault fault =
+            faultAt(*countLine, 0, {{CORE_TEXT("core", "The entry count is negative: %1")}, {arg::number(*count)}});
         fault.numberFormat = true;
         return fault;
     }
@@ -78,7 +78,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     }
     if (entries != *count) {
         return faultAt(*countLine, 0,
-                       {{CORE_TEXT("core", "The file announces %1 entries and holds %2.")},
+                       {{CORE_TEXT("core", "The entry count is %1, but the file contains %2.")},
                         {arg::count(*count), arg::count(entries)}});
     }
     return std::nullopt;
@@ -92,7 +92,7 @@ std::optional<TextFileFault> splitEntry(const TextLine& line, std::size_t wanted
         return std::nullopt;
     }
     return faultAt(line, 0,
-                   {{CORE_TEXT("core", "An entry has %1 fields, the line is: %2")},
+                   {{CORE_TEXT("core", "Expected %1 fields, found: %2")},
                     {arg::count(static_cast<std::int64_t>(wanted)), arg::words(excerpt(line.text))}});
 }
 

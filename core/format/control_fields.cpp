@@ -129,7 +129,7 @@ Field controlKeyField(const FieldSpec& spec, Bytes bytes, std::uint64_t pos)
     builder.rest(whole ? kUnparsedSpec : kDamagedSpec);
     Field key = builder.group(spec);
     if (!whole) {
-        damageNote(&key, {{CORE_TEXT("core", "The key of a control record has 4 bytes at least.")}});
+        damageNote(&key, {{CORE_TEXT("core", "A control record key must be at least 4 bytes long.")}});
     }
     if (Field* const type = childOf(key.children, specOf(kControlKey, "type"))) {
         type->note = {{"%1"}, {arg::words(std::string(controlTypeName(load(bytes.data(), kControlKeyType))))}};

@@ -11,11 +11,11 @@ namespace core {
 
 inline constexpr auto kControlKey = std::to_array<FieldSpec>({
     {"version", FieldType::Int16, 0, FieldKind::Key, "",
-     CORE_TEXT("core", "Version of the key; 0. A higher one is read as 0, a negative one is refused."),
+     CORE_TEXT("core", "Version of the key; 0. A higher one is read as 0, a negative one is rejected."),
      "record batches 5"},
     {"type", FieldType::Int16, 2, FieldKind::Key, "",
-     CORE_TEXT("core", "What the control record says: 0 abort and 1 commit end a transaction, 2 to 6 belong to the "
-                       "metadata log of KRaft. Other types are ignored by readers."),
+     CORE_TEXT("core", "Control record type: 0 (ABORT) and 1 (COMMIT) are transaction markers, 2 to 6 belong to the "
+                       "KRaft metadata log. Other types are ignored."),
      "record batches 5"},
 });
 
@@ -24,7 +24,7 @@ inline constexpr auto kControlKeyType = place<std::int16_t>(kControlKey, "type")
 
 /// The value of ABORT and COMMIT. Readers accept a longer one.
 inline constexpr auto kTransactionMarker = std::to_array<FieldSpec>({
-    {"version", FieldType::Int16, 0, FieldKind::Value, "", CORE_TEXT("core", "Version of the marker; 0."),
+    {"version", FieldType::Int16, 0, FieldKind::Value, "", CORE_TEXT("core", "Version of the transaction marker; 0."),
      "record batches 5.1"},
     {"coordinatorEpoch", FieldType::Int32, 2, FieldKind::Value, "",
      CORE_TEXT("core", "Epoch of the transaction coordinator that ended the transaction."), "record batches 5.1"},
@@ -52,11 +52,13 @@ constexpr FlexField flexVersion()
 }
 constexpr FlexField flexSize(const char* name, FlexField::Rule rule)
 {
-    return {{name, FieldType::UnsignedVarint, kAfterPrevious, FieldKind::Value, "",
-             CORE_TEXT("core", "How many entries or bytes follow. Strings and arrays state one more than they have, so "
-                               "that 0 can stand for null."),
-             kFlexible},
-            rule};
+    return {
+        {name, FieldType::UnsignedVarint, kAfterPrevious, FieldKind::Value, "",
+         CORE_TEXT(
+             "core",
+             "Number of elements or bytes that follow. Strings and arrays store their length plus one; 0 means null."),
+         kFlexible},
+        rule};
 }
 constexpr FlexField flexGroup(const char* name, const char* doc, std::span<const FlexField> items)
 {
@@ -80,7 +82,7 @@ inline constexpr auto kTaggedField = std::to_array<FlexField>({
 namespace detail {
 inline constexpr FlexField kTagCount = flexSize("taggedFieldsCount", FlexField::Rule::Size);
 inline constexpr FlexField kTags =
-    flexGroup("taggedFields", CORE_TEXT("core", "Fields that readers may skip; normally none."), kTaggedField);
+    flexGroup("taggedFields", CORE_TEXT("core", "Optional tagged fields; normally none."), kTaggedField);
 inline constexpr FlexField kVoterId =
     flexPlain("voterId", FieldType::Int32, "", CORE_TEXT("core", "Node id of the controller."));
 constexpr FlexField flexDirectoryId(std::int16_t sinceVersion)
@@ -128,9 +130,10 @@ inline constexpr auto kSnapshotFooterRecord = std::to_array<FlexField>({
 
 inline constexpr auto kKRaftVersionRecord = std::to_array<FlexField>({
     detail::flexVersion(),
-    detail::flexPlain("kRaftVersion", FieldType::Int16, "",
-                      CORE_TEXT("core", "The kraft.version that holds from here on: 0 fixed voters, 1 voters that "
-                                        "change.")),
+    detail::flexPlain(
+        "kRaftVersion", FieldType::Int16, "",
+        CORE_TEXT("core",
+                  "The kraft.version in effect from this offset: 0 for a static quorum, 1 for a dynamic quorum.")),
     detail::kTagCount,
     detail::kTags,
 });
@@ -158,7 +161,7 @@ inline constexpr auto kVoter = std::to_array<FlexField>({
     detail::kVoterId,
     detail::flexDirectoryId(0),
     detail::flexSize("endpointsCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("endpoints", CORE_TEXT("core", "Where the controller listens."), kVoterEndpoint),
+    detail::flexGroup("endpoints", CORE_TEXT("core", "The controller's listener endpoints."), kVoterEndpoint),
     detail::flexGroup("kRaftVersionFeature", CORE_TEXT("core", "Versions that the controller supports."),
                       kVoterVersionRange),
     detail::kTagCount,

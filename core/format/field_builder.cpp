@@ -12,14 +12,14 @@ const FieldSpec kUnparsedSpec{"unparsed",
                               kAfterPrevious,
                               FieldKind::Unparsed,
                               "",
-                              CORE_TEXT("core", "Bytes that are not taken apart here."),
+                              CORE_TEXT("core", "Bytes that are not decoded here."),
                               ""};
 const FieldSpec kDamagedSpec{"damaged",
                              FieldType::Raw,
                              kAfterPrevious,
                              FieldKind::Damaged,
                              "",
-                             CORE_TEXT("core", "Bytes that cannot be what should stand here."),
+                             CORE_TEXT("core", "Bytes that are invalid at this position."),
                              ""};
 
 namespace {
@@ -186,7 +186,7 @@ void damageNote(Field* field, Text text)
 void checksumNote(Field* field, std::uint32_t stored, std::uint32_t computed)
 {
     if (stored == computed) {
-        setNote(field, {{CORE_TEXT("core", "%1, as computed")}, {arg::hex32(stored)}});
+        setNote(field, {{CORE_TEXT("core", "%1, matches the computed value")}, {arg::hex32(stored)}});
     } else {
         damageNote(field, {{CORE_TEXT("core", "stored %1, computed %2")}, {arg::hex32(stored), arg::hex32(computed)}});
     }

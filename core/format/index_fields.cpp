@@ -9,48 +9,50 @@ namespace core {
 
 namespace {
 
-constexpr FieldSpec kOffsetIndexGroup{"offset index",
-                                      FieldType::Group,
-                                      0,
-                                      FieldKind::IndexEntry,
-                                      "",
-                                      CORE_TEXT("core", "Leads from an offset to a byte of the .log: entries of 8 "
-                                                        "bytes, without header or checksum."),
-                                      "indexes 1"};
-constexpr FieldSpec kTimeIndexGroup{"time index",
-                                    FieldType::Group,
-                                    0,
-                                    FieldKind::IndexEntry,
-                                    "",
-                                    CORE_TEXT("core", "Leads from a timestamp to an offset: entries of 12 bytes, "
-                                                      "without header or checksum."),
-                                    "indexes 1.1"};
+constexpr FieldSpec kOffsetIndexGroup{
+    "offset index",
+    FieldType::Group,
+    0,
+    FieldKind::IndexEntry,
+    "",
+    CORE_TEXT("core",
+              "Maps offsets to positions in the .log file. Entries are 8 bytes; there is no header or checksum."),
+    "indexes 1"};
+constexpr FieldSpec kTimeIndexGroup{
+    "time index",
+    FieldType::Group,
+    0,
+    FieldKind::IndexEntry,
+    "",
+    CORE_TEXT("core", "Maps timestamps to offsets. Entries are 12 bytes; there is no header or checksum."),
+    "indexes 1.1"};
 constexpr FieldSpec kTxnIndexGroup{"transaction index",
                                    FieldType::Group,
                                    0,
                                    FieldKind::IndexEntry,
                                    "",
-                                   CORE_TEXT("core", "Lists the aborted transactions of the segment, so that readers "
-                                                     "of committed data can skip them: entries of 34 bytes."),
+                                   CORE_TEXT("core", "Lists the segment's aborted transactions so that read_committed "
+                                                     "consumers can skip them. Entries are 34 bytes."),
                                    "indexes 2"};
 constexpr FieldSpec kEntryGroup{
-    "entry", FieldType::Group, 0, FieldKind::IndexEntry, "", CORE_TEXT("core", "One entry of the index."), "indexes 1"};
-constexpr FieldSpec kPadding{"padding",
-                             FieldType::Raw,
-                             kAfterPrevious,
-                             FieldKind::Unparsed,
-                             unit::kBytes,
-                             CORE_TEXT("core", "Zeros that the broker allocated ahead. They are cut off when the "
-                                               "segment is closed or the broker stops cleanly."),
-                             "indexes 1.2"};
-constexpr FieldSpec kSurplus{"surplus",
-                             FieldType::Raw,
-                             kAfterPrevious,
-                             FieldKind::Damaged,
-                             unit::kBytes,
-                             CORE_TEXT("core", "Bytes after the last whole entry. The length of the file should be a "
-                                               "multiple of the entry's."),
-                             "indexes 1.3"};
+    "entry", FieldType::Group, 0, FieldKind::IndexEntry, "", CORE_TEXT("core", "An index entry."), "indexes 1"};
+constexpr FieldSpec kPadding{
+    "padding",
+    FieldType::Raw,
+    kAfterPrevious,
+    FieldKind::Unparsed,
+    unit::kBytes,
+    CORE_TEXT("core",
+              "Zeros preallocated by the broker. They are trimmed when the segment is rolled or on a clean shutdown."),
+    "indexes 1.2"};
+constexpr FieldSpec kSurplus{
+    "surplus",
+    FieldType::Raw,
+    kAfterPrevious,
+    FieldKind::Damaged,
+    unit::kBytes,
+    CORE_TEXT("core", "Bytes after the last complete entry. The file size should be a multiple of the entry size."),
+    "indexes 1.3"};
 
 // `noteEntry(children, slot)` says what the values of an entry mean.
 template <class Entry, class NoteEntry>
@@ -111,7 +113,7 @@ Field txnIndexFields(Bytes file, std::size_t firstSlot, std::size_t count)
                        [](std::vector<Field>& children, const TxnEntry& entry) {
                            if (entry.version != 0) {
                                damageNote(childOf(children, specOf(kTxnIndexEntry, "version")),
-                                          {{CORE_TEXT("core", "The only version is 0.")}});
+                                          {{CORE_TEXT("core", "The version must be 0.")}});
                            }
                        });
 }

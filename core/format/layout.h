@@ -15,10 +15,10 @@ namespace core {
 namespace unit {
 inline constexpr const char* kBytes = CORE_TEXT("core", "bytes");
 inline constexpr const char* kOffset = CORE_TEXT("core", "offset");
-inline constexpr const char* kOffsetDelta = CORE_TEXT("core", "offsets after the base");
+inline constexpr const char* kOffsetDelta = CORE_TEXT("core", "relative to the base offset");
 inline constexpr const char* kTime = CORE_TEXT("core", "ms since 1970 UTC");
 inline constexpr const char* kTimeDelta = CORE_TEXT("core", "ms after the base timestamp");
-inline constexpr const char* kFilePos = CORE_TEXT("core", "byte in the .log");
+inline constexpr const char* kFilePos = CORE_TEXT("core", "position in the .log file");
 inline constexpr const char* kRecords = CORE_TEXT("core", "records");
 inline constexpr const char* kEntries = CORE_TEXT("core", "entries");
 inline constexpr const char* kBits = CORE_TEXT("core", "bits");

@@ -174,13 +174,13 @@ public:
         const std::string id = first ? "broker.id" : "node.id";
         const std::string* const value = meta_.find(id);
         if (value && !parseJavaInteger<std::int32_t>(*value)) {
-            return faultAt(id,
-                           {{CORE_TEXT("core", "%1 is no number: %2")}, {arg::name(id), arg::words(excerpt(*value))}});
+            return faultAt(
+                id, {{CORE_TEXT("core", "%1 is not a number: %2")}, {arg::name(id), arg::words(excerpt(*value))}});
         }
         for (const char* required : {"node.id", "cluster.id"}) {
             if (!first && !meta_.find(required)) {
                 return faultAt(required,
-                               {{CORE_TEXT("core", "%1 is missing; version 1 needs it.")}, {arg::name(required)}});
+                               {{CORE_TEXT("core", "%1 is missing; version 1 requires it.")}, {arg::name(required)}});
             }
         }
         return std::nullopt;

@@ -68,7 +68,7 @@ TextFileFault missingLine(const LineReader& lines)
     return fault;
 }
 
-constexpr Sentence kNoTwoParts{CORE_TEXT("core", "Not a name, a colon, a space and a value: %1")};
+constexpr Sentence kNoTwoParts{CORE_TEXT("core", "Expected NAME: VALUE, found: %1")};
 
 } // namespace
 
@@ -94,7 +94,7 @@ PartitionMetadata readPartitionMetadata(Bytes file)
     const auto version = parseJavaInteger<std::int32_t>(versionText->text);
     if (!version || *version < 0) {
         out.fault = faultAt(*versionLine, versionText->at,
-                            {CORE_TEXT("core", "The version is no number from 0 on: %1")}, versionText->text);
+                            {CORE_TEXT("core", "The version is not a non-negative integer: %1")}, versionText->text);
         return out;
     }
     out.version = *version;

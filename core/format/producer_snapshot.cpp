@@ -70,7 +70,7 @@ Result<ProducerSnapshot> readProducerSnapshot(Bytes file)
     const std::size_t room = (file.size() - kSnapshotHeaderBytes) / kSnapshotEntryBytes;
     if (count < 0 || static_cast<std::size_t>(count) > room) {
         return Error{Errc::Malformed,
-                     fmt::format("the snapshot claims {} entries, the file has room for {}", count, room),
+                     fmt::format("the snapshot's entry count is {}, but the file only fits {}", count, room),
                      kEntryCount.at};
     }
     snapshot.entries.reserve(static_cast<std::size_t>(count));

@@ -388,21 +388,21 @@ Text faultText(RecordFault fault)
     case RecordFault::None:
         break;
     case RecordFault::Truncated:
-        return {{CORE_TEXT("core", "A record reaches past the end of the records.")}};
+        return {{CORE_TEXT("core", "A record extends past the end of the record data.")}};
     case RecordFault::BadVarint:
-        return {{CORE_TEXT("core", "A variable-length number does not end.")}};
+        return {{CORE_TEXT("core", "A varint is not terminated.")}};
     case RecordFault::BodyLength:
-        return {{CORE_TEXT("core", "The fields of a record do not fill its length exactly.")}};
+        return {{CORE_TEXT("core", "A record's length does not match its fields.")}};
     case RecordFault::HeaderCount:
-        return {{CORE_TEXT("core", "The number of headers is negative, or larger than the bytes that are left.")}};
+        return {{CORE_TEXT("core", "The header count is negative or exceeds the remaining bytes.")}};
     case RecordFault::HeaderKeyLength:
         return {{CORE_TEXT("core", "The length of a header's key is negative.")}};
     case RecordFault::CountMismatch:
-        return {{CORE_TEXT("core", "The batch holds another number of records than its header says.")}};
+        return {{CORE_TEXT("core", "The number of records does not match the count in the batch header.")}};
     case RecordFault::BytesLeft:
-        return {{CORE_TEXT("core", "Bytes follow the last record.")}};
+        return {{CORE_TEXT("core", "There are extra bytes after the last record.")}};
     case RecordFault::InnerEntry:
-        return {{CORE_TEXT("core", "An inner message cannot be one.")}};
+        return {{CORE_TEXT("core", "An inner message is invalid.")}};
     }
     return {};
 }

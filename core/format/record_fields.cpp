@@ -61,8 +61,8 @@ private:
     // Why readers leave bytes behind the last record alone.
     Text restNote() const
     {
-        return header_.isLegacy() ? Text{{CORE_TEXT("core", "A message that is cut: readers stop here.")}}
-                                  : Text{{CORE_TEXT("core", "The header says that there are no records.")}};
+        return header_.isLegacy() ? Text{{CORE_TEXT("core", "Incomplete message: consumers stop here.")}}
+                                  : Text{{CORE_TEXT("core", "The record count in the batch header is 0.")}};
     }
 
     Bytes bytesOf(std::uint64_t pos, std::size_t length) const
@@ -207,7 +207,7 @@ Field messageField(Bytes entry, std::uint64_t pos, const std::optional<BatchHead
     builder.rest(complete ? kUnparsedSpec : kDamagedSpec);
     Field root = builder.group(kMessageGroup);
     if (!complete) {
-        damageNote(&root, {{CORE_TEXT("core", "The fields of the message reach past its end.")}});
+        damageNote(&root, {{CORE_TEXT("core", "The fields of the message extend past its end.")}});
     }
     if (!header) {
         return root;
@@ -215,7 +215,7 @@ Field messageField(Bytes entry, std::uint64_t pos, const std::optional<BatchHead
     std::vector<Field>& children = root.children;
     if (header->magic < 0) {
         damageNote(childOf(children, specOf(kMessageV1, "magic")),
-                   {{CORE_TEXT("core", "Not a version of Kafka; the broker reads such a message as magic 1.")}});
+                   {{CORE_TEXT("core", "Unknown magic value; the broker reads this message as magic 1.")}});
     }
     noteAttributes(childOf(children, specOf(kMessageV0, "attributes"), specOf(kMessageV1, "attributes")), *header);
     setNote(childOf(children, specOf(kMessageV1, "timestamp")), timeNote(header->maxTimestamp.value));
@@ -235,8 +235,8 @@ void noteAttributes(Field* field, const BatchHeader& header)
     setNote(field, attributesNote(header));
     const bool zstdInMessage = header.isLegacy() && header.codec() == CodecId::Zstd;
     if (header.codec() == CodecId::Unknown || zstdInMessage) {
-        damageNote(field,
-                   {{CORE_TEXT("core", "%1 is no codec of this format.")}, {arg::number(header.attributes & 0x07)}});
+        damageNote(field, {{CORE_TEXT("core", "%1 is not a valid compression codec for this message format.")},
+                           {arg::number(header.attributes & 0x07)}});
     }
 }
 

@@ -12,14 +12,15 @@ const FieldSpec kTextSpec{"text",
                           kAfterPrevious,
                           FieldKind::Unparsed,
                           "",
-                          CORE_TEXT("core", "Text without a meaning of its own: a comment, a bracket, an empty line."),
+                          CORE_TEXT("core", "Text that carries no data: a comment, a bracket or an empty line."),
                           ""};
 
 namespace {
 
-constexpr FieldSpec kFileGroup{
-    "text file", FieldType::Group, 0, FieldKind::Frame, "", CORE_TEXT("core", "A text file of the broker, UTF-8."),
-    "files 4"};
+constexpr FieldSpec kFileGroup{"text file", FieldType::Group,
+                               0,           FieldKind::Frame,
+                               "",          CORE_TEXT("core", "A UTF-8 text file written by the broker."),
+                               "files 4"};
 constexpr FieldSpec kLineGroup{"line",     FieldType::Group,
                                0,          FieldKind::Frame,
                                "",         CORE_TEXT("core", "One entry; its fields are separated by a space."),
@@ -205,7 +206,7 @@ Field partitionMetadataFields(Bytes file)
                     trimmed(line->text.substr(colon == std::string_view::npos ? 0 : colon + 1)));
         }
     }
-    builder.rest(kUnparsedSpec, {{CORE_TEXT("core", "Nothing reads what follows the second line.")}});
+    builder.rest(kUnparsedSpec, {{CORE_TEXT("core", "Everything after the second line is ignored.")}});
     Field root = builder.group(kFileGroup);
     markFault(root, readPartitionMetadata(file).fault);
     return root;

@@ -16,7 +16,7 @@ constexpr std::size_t kMostSamples = std::size_t{1} << 22; // for the percentile
 constexpr std::uint64_t kFarAbove = 16;                    // intervals
 constexpr std::size_t kAskEntries = std::size_t{1} << 16;  // between two questions whether to stop
 
-const Error kStopped{Errc::Cancelled, "reading the index was stopped"};
+const Error kStopped{Errc::Cancelled, "reading the index was cancelled"};
 
 // Columns of equal width over [first, last], with the smallest and largest value that fell into each.
 class Columns {

@@ -215,43 +215,48 @@ private:
         const TextArg age = fate.age ? arg::time(fate.age->value) : arg::words("-");
         switch (fate.rule) {
         case RetentionRule::LogStart:
-            return {
-                {CORE_TEXT("core", "Goes: it ends below the log start %1.")}, {arg::offset(out_.logStart->value)}, {}};
+            return {{CORE_TEXT("core", "To be deleted: it ends below the log start offset %1.")},
+                    {arg::offset(out_.logStart->value)},
+                    {}};
         case RetentionRule::Size:
-            return {{CORE_TEXT("core", "Goes: without it the log still has retention.bytes %1.")},
+            return {{CORE_TEXT("core", "To be deleted: the log still reaches retention.bytes %1 without it.")},
                     {arg::count(out_.retentionBytes)},
                     {}};
         case RetentionRule::Time:
             if (fate.byFileTime) {
-                return {{CORE_TEXT("core", "Goes: it tells of no time, and its .log was last written at %1, more than "
-                                           "retention.ms %2 ago.")},
+                return {{CORE_TEXT("core", "To be deleted: it has no timestamps, and its .log file was last modified "
+                                           "at %1, more than retention.ms %2 ago.")},
                         {age, arg::duration(out_.policy.retentionMs)},
                         {}};
             }
-            return {{CORE_TEXT("core", "Goes: its newest record is of %1, more than retention.ms %2 ago.")},
+            return {{CORE_TEXT("core", "To be deleted: its largest timestamp is %1, more than retention.ms %2 ago.")},
                     {age, arg::duration(out_.policy.retentionMs)},
                     {}};
         case RetentionRule::EmptyActive:
-            return {{CORE_TEXT("core", "Stays: an empty active segment is never deleted.")}, {}, {}};
+            return {{CORE_TEXT("core", "Retained: an empty active segment is never deleted.")}, {}, {}};
         case RetentionRule::NotCommitted:
-            return {{CORE_TEXT("core", "Stays: it is old enough, but reaches above the high watermark %1.")},
+            return {{CORE_TEXT("core", "Retained: it is old enough, but extends past the high watermark %1.")},
                     {arg::offset(out_.highWatermark.value_or(Offset{}).value)},
                     {}};
         case RetentionRule::HeldBack:
-            return {{CORE_TEXT("core",
-                               "Stays: segment %1 before it stays, and deleting ends at the first segment that does.")},
-                    {arg::offset(out_.segments[gone_].segment.value)},
-                    {}};
+            return {
+                {CORE_TEXT(
+                    "core",
+                    "Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.")},
+                {arg::offset(out_.segments[gone_].segment.value)},
+                {}};
         case RetentionRule::Policy:
             return out_.policy.deletes
-                       ? Text{{CORE_TEXT("core", "Stays: neither time nor size is limited.")}, {}, {}}
-                       : Text{{CORE_TEXT("core",
-                                         "Stays: compaction alone; only what ends below the log start is deleted.")},
+                       ? Text{{CORE_TEXT("core", "Retained: there is no time or size limit.")}, {}, {}}
+                       : Text{{CORE_TEXT("core", "Retained: the cleanup policy is compact only, so only segments below "
+                                                 "the log start offset are deleted.")},
                               {},
                               {}};
         case RetentionRule::OwnRules:
-            return {
-                {CORE_TEXT("core", "The metadata log is cut by its snapshots, not by retention of topics.")}, {}, {}};
+            return {{CORE_TEXT("core", "Topic retention does not apply to the metadata log; its segments are deleted "
+                                       "based on snapshots.")},
+                    {},
+                    {}};
         case RetentionRule::Young:
             break;
         }
@@ -261,29 +266,29 @@ private:
     Text youngText(const SegmentFate& fate, const TextArg& age) const
     {
         if (fate.goesAt && fate.byFileTime) {
-            return {{CORE_TEXT("core", "Stays until %1: it tells of no time, and its .log was last written at %2.")},
+            return {{CORE_TEXT("core",
+                               "Retained until %1: it has no timestamps, and its .log file was last modified at %2.")},
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
         if (fate.goesAt && fate.age && *fate.age > out_.now) {
-            return {
-                {CORE_TEXT("core", "Stays until %1: its newest record is of the future, %2, and holds back all that "
-                                   "come after it.")},
-                {arg::time(fate.goesAt->value), age},
-                {}};
+            return {{CORE_TEXT("core", "Retained until %1: its largest timestamp, %2, is in the future and blocks the "
+                                       "deletion of all later segments.")},
+                    {arg::time(fate.goesAt->value), age},
+                    {}};
         }
         if (fate.goesAt) {
-            return {{CORE_TEXT("core", "Stays until %1: its newest record is of %2.")},
+            return {{CORE_TEXT("core", "Retained until %1: its largest timestamp is %2.")},
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
         if (out_.policy.retentionMs >= 0) {
-            return {{CORE_TEXT("core", "Stays: it, or a segment before it, tells of no time, so it is not known until "
-                                       "when.")},
-                    {},
-                    {}};
+            return {
+                {CORE_TEXT("core", "Retained for an unknown time: this segment or an earlier one has no timestamp.")},
+                {},
+                {}};
         }
-        return {{CORE_TEXT("core", "Stays: without it the log would have less than retention.bytes %1.")},
+        return {{CORE_TEXT("core", "Retained: without it the log would be smaller than retention.bytes %1.")},
                 {arg::count(out_.retentionBytes)},
                 {}};
     }
@@ -301,8 +306,8 @@ private:
         }
         const auto segments = signedOf(out_.segments.size());
         if (out_.going == 0) {
-            out_.sentence = {{CORE_TEXT_N("core", "Retention deletes nothing at %1: all %n segments stay."),
-                              "Retention deletes nothing at %1: the only segment stays."},
+            out_.sentence = {{CORE_TEXT_N("core", "Retention deletes nothing at %1: all %n segments are retained."),
+                              "Retention deletes nothing at %1: the only segment is retained."},
                              {arg::time(out_.now.value)},
                              segments};
             return;

@@ -103,7 +103,7 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
 {
     switch (roll.reason) {
     case RollReason::Size:
-        return {{CORE_TEXT("core", "Rolled by size: %1 bytes, and %2 more would have been above segment.bytes %3.")},
+        return {{CORE_TEXT("core", "Rolled by size: %1 bytes, and %2 more would have exceeded segment.bytes %3.")},
                 {arg::count(roll.bytes), arg::count(roll.nextBytes.value_or(0)), arg::count(settings.segmentBytes)},
                 {}};
     case RollReason::Time:
@@ -128,13 +128,13 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
     }
     if (roll.nextBytes && roll.waitedMs && *roll.waitedMs > 0) {
         return {
-            {CORE_TEXT("core", "No rule explains the roll with these settings; segment.bytes below %1 or segment.ms "
-                               "below %2 would.")},
+            {CORE_TEXT("core",
+                       "These settings do not explain the roll; segment.bytes below %1 or segment.ms below %2 would.")},
             {arg::count(roll.bytes + *roll.nextBytes), arg::duration(*roll.waitedMs)},
             {}};
     }
     if (roll.nextBytes) {
-        return {{CORE_TEXT("core", "No rule explains the roll with these settings; segment.bytes below %1 would.")},
+        return {{CORE_TEXT("core", "These settings do not explain the roll; segment.bytes below %1 would.")},
                 {arg::count(roll.bytes + *roll.nextBytes)},
                 {}};
     }

@@ -370,7 +370,7 @@ private:
         const std::uint64_t written = spool_->writtenBytes();
         const std::uint64_t packed = source_.totalBytes() != 0 ? source_.totalBytes() : place();
         if (written > limits.ratioFrom && written / limits.ratio > packed) {
-            return Error{Errc::Unsupported, fmt::format("{} is not opened: it unpacks to more than {} times its size",
+            return Error{Errc::Unsupported, fmt::format("cannot open {}: it expands to more than {} times its size",
                                                         escapeName(tree_.name()), limits.ratio)};
         }
         return Done{};
@@ -389,10 +389,8 @@ private:
                    std::ranges::all_of(all.subspan(from, kTarBlock), [](std::byte b) { return b == std::byte{0}; });
         };
         if (!isMark(end) && (end < kTarBlock || !isMark(end - kTarBlock))) {
-            tree_.setDamage({Errc::Io,
-                             escapeName(tree_.name()) + " ends without the mark that ends a tar archive, so it may be "
-                                                        "cut short",
-                             end});
+            tree_.setDamage(
+                {Errc::Io, escapeName(tree_.name()) + " has no tar end-of-archive marker and may be incomplete", end});
         }
     }
 
@@ -410,15 +408,15 @@ private:
         const std::string name = escapeName(tree_.name());
         std::string sentence;
         if (said.find("runcated") != std::string::npos) {
-            sentence = name + (path.empty() ? " ends too early" : " ends in the middle of " + where);
+            sentence = name + (path.empty() ? " ends unexpectedly" : " ends in the middle of " + where);
         } else {
-            sentence = name + (path.empty() ? " is damaged" : ": " + where + " cannot be unpacked") + ": " +
-                       escapeName(said.empty() ? "it makes no sense" : said);
+            sentence = name + (path.empty() ? " is corrupt" : ": " + where + " cannot be extracted") + ": " +
+                       escapeName(said.empty() ? "invalid data" : said);
         }
         tree_.setDamage({Errc::Io, std::move(sentence), place()});
     }
 
-    Error cancelled() const { return {Errc::Cancelled, "reading of " + escapeName(tree_.name()) + " was stopped"}; }
+    Error cancelled() const { return {Errc::Cancelled, "reading of " + escapeName(tree_.name()) + " was cancelled"}; }
 
     struct Deferred {
         std::uint64_t number = 0;
@@ -446,8 +444,9 @@ Result<ArchiveTree> readFrom(ArchiveSource& source, FileContent content, const s
                              const RunContext& context, const ArchiveLimits& limits)
 {
     if (source.kind() == ArchiveKind::None) {
-        return Error{Errc::Unsupported, escapeName(name) + " is no archive that can be read (tar, zip, or a tar in "
-                                                           "gzip, zstd, xz, bzip2 or lz4)"};
+        return Error{Errc::Unsupported,
+                     escapeName(name) +
+                         " is not a supported archive (tar, zip, or a tar in gzip, zstd, xz, bzip2 or lz4)"};
     }
     ArchiveTree tree(name, limits);
     const std::size_t own = tree.addSource(std::move(content));
@@ -474,7 +473,7 @@ Result<ArchiveTree> readArchiveStream(int fd, const std::string& name, const Run
 {
     StreamSource source(fd, context);
     if (const int problem = source.begin(); problem != 0) {
-        return problem == ECANCELED ? Error{Errc::Cancelled, "reading of " + escapeName(name) + " was stopped"}
+        return problem == ECANCELED ? Error{Errc::Cancelled, "reading of " + escapeName(name) + " was cancelled"}
                                     : ioError("read", name, problem);
     }
     return readFrom(source, {}, name, context, limits);
@@ -496,7 +495,7 @@ Result<std::size_t> openInnerArchives(ArchiveTree& tree, const RunContext& conte
 {
     const std::vector<std::string> paths = innerArchives(tree);
     if (paths.size() > kMostInnerArchives) {
-        return Error{Errc::Unsupported, fmt::format("{} is not opened: it holds too many archives (the limit is {})",
+        return Error{Errc::Unsupported, fmt::format("cannot open {}: it contains too many archives (the limit is {})",
                                                     escapeName(tree.name()), kMostInnerArchives)};
     }
     std::size_t opened = 0;

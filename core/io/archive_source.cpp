@@ -65,7 +65,7 @@ la_int64_t ContentSource::seek(archive* reader, void* self, la_int64_t offset, i
     const la_int64_t from = whence == SEEK_SET ? 0 : whence == SEEK_END ? size : static_cast<la_int64_t>(source.pos_);
     // Both bounds: an offset from a file must not wrap.
     if (offset < -from || offset > size - from) {
-        archive_set_error(reader, EINVAL, "a place past the end of the file");
+        archive_set_error(reader, EINVAL, "position past the end of the file");
         return ARCHIVE_FATAL;
     }
     source.pos_ = static_cast<std::uint64_t>(from + offset);

@@ -59,7 +59,7 @@ std::string behind(const std::string& path)
 
 Error limitError(const std::string& name, std::string_view what, std::uint64_t limit)
 {
-    return {Errc::Unsupported, fmt::format("{} is not opened: it {} (the limit is {})", escapeName(name), what, limit)};
+    return {Errc::Unsupported, fmt::format("cannot open {}: it {} (the limit is {})", escapeName(name), what, limit)};
 }
 
 } // namespace
@@ -107,7 +107,7 @@ ArchiveLimits ArchiveTree::limitsLeft() const
 Status ArchiveTree::mayUnpack(std::uint64_t bytes) const
 {
     return bytes > limits_.unpackedBytes - unpackedBytes_
-               ? Status(limitError(name_, "unpacks to too many bytes", limits_.unpackedBytes))
+               ? Status(limitError(name_, "expands to too many bytes", limits_.unpackedBytes))
                : Status(Done{});
 }
 
@@ -131,11 +131,11 @@ Status ArchiveTree::insert(const std::string& path, Member member)
         return Done{};
     }
     if (members_.size() >= limits_.members) {
-        return limitError(name_, "holds too many files and directories", limits_.members);
+        return limitError(name_, "contains too many files and directories", limits_.members);
     }
     nameBytes_ += path.size();
     if (nameBytes_ > limits_.nameBytes) {
-        return limitError(name_, "holds too long names", limits_.nameBytes);
+        return limitError(name_, "contains names that are too long", limits_.nameBytes);
     }
     members_.emplace(path, std::move(member));
     return Done{};
@@ -315,7 +315,8 @@ Result<FileContent> ArchiveTree::open(const std::string& path) const
         return Error{Errc::Io, "cannot open " + escapeName(shown) + ": not a regular file"};
     }
     if (!known->entry.readable) {
-        return Error{Errc::Io, "cannot open " + escapeName(shown) + ": it is encrypted or packed in an unknown way"};
+        return Error{Errc::Io, "cannot open " + escapeName(shown) +
+                                   ": it is encrypted or uses an unsupported compression method"};
     }
     if (known->entry.size == 0) {
         return FileContent();

@@ -63,10 +63,10 @@ Status applyTo(int fd, const FileAttributes& attributes, bool keepTime, const st
     }
     if ((status.st_uid != attributes.uid || status.st_gid != attributes.gid) &&
         makeStep("chown", path, [&] { return ::fchown(fd, attributes.uid, attributes.gid); }) != 0) {
-        return ioError("give its owner to", path, errno);
+        return ioError("set the owner of", path, errno);
     }
     if (makeStep("chmod", path, [&] { return ::fchmod(fd, attributes.mode & 07777U); }) != 0) {
-        return ioError("give its mode to", path, errno);
+        return ioError("set the permissions of", path, errno);
     }
     if (keepTime) {
         timespec times[2] = {};
@@ -74,7 +74,7 @@ Status applyTo(int fd, const FileAttributes& attributes, bool keepTime, const st
         times[1].tv_sec = attributes.mtimeSeconds;
         times[1].tv_nsec = static_cast<long>(attributes.mtimeNanoseconds);
         if (makeStep("utimens", path, [&] { return ::futimens(fd, times); }) != 0) {
-            return ioError("give its time to", path, errno);
+            return ioError("set the modification time of", path, errno);
         }
     }
     return Done{};

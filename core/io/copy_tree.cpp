@@ -69,7 +69,7 @@ private:
     Status forEach(const std::string& dir, int depth, Visit visit)
     {
         if (depth > kMostDepth) {
-            return Error{Errc::Io, escapeName(dir) + " lies too deep to be copied"};
+            return Error{Errc::Io, escapeName(dir) + " is nested too deeply to copy"};
         }
         const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
         if (!entries) {
@@ -77,7 +77,7 @@ private:
         }
         for (const DirEntry& entry : entries.value()) {
             if (context_.stopRequested()) {
-                return Error{Errc::Cancelled, "the copy was stopped"};
+                return Error{Errc::Cancelled, "the copy was cancelled"};
             }
             if (Status done = visit(entry); !done) {
                 return done;
@@ -113,14 +113,14 @@ private:
     {
         if (::geteuid() == 0 &&
             makeStep("chown", path, [&] { return ::chown(path.c_str(), status.st_uid, status.st_gid); }) != 0) {
-            return ioError("give its owner to", path, errno);
+            return ioError("set the owner of", path, errno);
         }
         if (makeStep("chmod", path, [&] { return ::chmod(path.c_str(), status.st_mode & 07777U); }) != 0) {
-            return ioError("give its mode to", path, errno);
+            return ioError("set the permissions of", path, errno);
         }
         const std::array<timespec, 2> times = {status.st_atim, status.st_mtim};
         if (makeStep("utimens", path, [&] { return ::utimensat(AT_FDCWD, path.c_str(), times.data(), 0); }) != 0) {
-            return ioError("give its time to", path, errno);
+            return ioError("set the modification time of", path, errno);
         }
         return Done{};
     }
@@ -148,7 +148,7 @@ Status mayCopyTree(const std::string& from, const std::string& to)
     if (::stat(to.c_str(), &status) == 0) {
         const Result<std::vector<DirEntry>> entries = diskDirectory(to, false)->list("");
         if (!S_ISDIR(status.st_mode) || !entries || !entries.value().empty()) {
-            return Error{Errc::Refused, escapeName(to) + " is there already and is no empty directory"};
+            return Error{Errc::Refused, escapeName(to) + " already exists and is not an empty directory"};
         }
     }
     const std::optional<std::string> parent = realPath(parentPath(to));
@@ -156,7 +156,7 @@ Status mayCopyTree(const std::string& from, const std::string& to)
         return ioError("create", to, errno);
     }
     if (*parent == *source || parent->starts_with(*source + "/")) {
-        return Error{Errc::Refused, escapeName(to) + " lies in what is to be copied"};
+        return Error{Errc::Refused, escapeName(to) + " is inside the directory being copied"};
     }
     return Done{};
 }

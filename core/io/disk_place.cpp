@@ -13,7 +13,7 @@ Result<DiskPlace> diskPlaceOf(const std::string& path)
     const std::optional<PathStatus> status = statusOf(path);
     const std::optional<std::uint64_t> room = status ? freeBytesAt(path) : std::nullopt;
     if (!room) {
-        return Error{Errc::Io, "cannot look at " + escapeName(path) + ": " + std::strerror(errno)};
+        return Error{Errc::Io, "cannot access " + escapeName(path) + ": " + std::strerror(errno)};
     }
     constexpr std::uint32_t kPermissions = 0777;
     return DiskPlace{status->uid, status->mode & kPermissions, *room};

@@ -84,7 +84,7 @@ Result<HeldLock> HeldLock::take(const std::string& file, bool create)
         struct flock lock = wholeFile();
         if (::fcntl(held.fd_, F_OFD_SETLK, &lock) != 0) {
             if (errno == EAGAIN || errno == EACCES) {
-                return Error{Errc::Refused, "another process holds " + escapeName(file)};
+                return Error{Errc::Refused, "another process has locked " + escapeName(file)};
             }
             return ioError("lock", file, errno);
         }

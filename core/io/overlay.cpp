@@ -404,7 +404,7 @@ Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32
 {
     auto found = nodeOf(path);
     if (!found || found.value() == nullptr) {
-        return found ? ioError("give its owner to", path, ENOENT) : found.error();
+        return found ? ioError("set the owner of", path, ENOENT) : found.error();
     }
     DirEntry& entry = found.value()->entry;
     entry.uid = uid;
@@ -418,7 +418,7 @@ Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 {
     auto found = nodeOf(path);
     if (!found || found.value() == nullptr) {
-        return found ? ioError("give its time to", path, ENOENT) : found.error();
+        return found ? ioError("set the modification time of", path, ENOENT) : found.error();
     }
     found.value()->given.mtimeMs = mtimeMs;
     return Done{};

@@ -51,14 +51,14 @@ Result<Spool> Spool::make()
     if (chosen != nullptr && chosen[0] != '\0') {
         OpenFile file = openNameless(chosen);
         return file ? Result<Spool>(Spool(std::move(file), chosen))
-                    : Result<Spool>(ioError("make a temporary file in", chosen, errno));
+                    : Result<Spool>(ioError("create a temporary file in", chosen, errno));
     }
     for (const char* const dir : {"/var/tmp", "/tmp"}) {
         if (OpenFile file = openNameless(dir)) {
             return Spool(std::move(file), dir);
         }
     }
-    return ioError("make a temporary file in", "/tmp", errno);
+    return ioError("create a temporary file in", "/tmp", errno);
 }
 
 std::uint64_t Spool::begin()
@@ -103,7 +103,7 @@ Status Spool::writeRun(std::uint64_t pos, Bytes bytes)
             return ::pwrite(file_.fd(), bytes.data() + done, bytes.size() - done, static_cast<off_t>(pos + done));
         });
         if (wrote < 0) {
-            return ioError("unpack into", dir_, errno);
+            return ioError("extract into", dir_, errno);
         }
         done += static_cast<std::size_t>(wrote);
     }
@@ -119,10 +119,11 @@ Status Spool::lookForRoom()
     }
     const std::uint64_t room = std::uint64_t{status.f_bavail} * status.f_frsize;
     if (room < kRoomForOthers) {
-        return Error{Errc::Io,
-                     fmt::format("cannot unpack into {}: {} bytes are free there, and {} are left for others; TMPDIR "
-                                 "chooses another directory",
-                                 escapeName(dir_), room, kRoomForOthers)};
+        return Error{
+            Errc::Io,
+            fmt::format(
+                "cannot extract into {}: {} bytes are free, and {} must stay free; set TMPDIR to use another directory",
+                escapeName(dir_), room, kRoomForOthers)};
     }
     return Done{};
 }
@@ -138,7 +139,7 @@ Result<FileContent> Spool::finish()
         return FileContent();
     }
     if (::ftruncate(file_.fd(), static_cast<off_t>(size_)) != 0) {
-        return ioError("unpack into", dir_, errno);
+        return ioError("extract into", dir_, errno);
     }
     return mapOpenFile(file_.fd(), dir_);
 }

@@ -114,7 +114,7 @@ private:
                 return Done{};
             }
             ClusterChanges(state_).skip(
-                file.name, {}, {{CORE_TEXT("core", "The snapshot has no end, so an older one is taken.")}, {}});
+                file.name, {}, {{CORE_TEXT("core", "The snapshot is incomplete, so an older one is used.")}, {}});
         }
         return Done{};
     }
@@ -130,7 +130,7 @@ private:
             }
             if (file.base > state_.asOf) {
                 changes.skip(file.name, {},
-                             {{CORE_TEXT("core", "The records from offset %1 to %2 are in no file.")},
+                             {{CORE_TEXT("core", "The records from offset %1 to %2 are missing.")},
                               {arg::offset(state_.asOf.value), arg::offset(file.base.value - 1)}});
                 state_.asOf = file.base;
             }
@@ -183,10 +183,11 @@ private:
 
     static void skipDamage(const std::string& name, const DamagedRange& range, ClusterChanges& changes)
     {
-        changes.skip(name, range.from,
-                     {{CORE_TEXT_N("core", "%n bytes hold no whole batch."), "%n byte holds no whole batch."},
-                      {},
-                      static_cast<std::int64_t>(range.bytes)});
+        changes.skip(
+            name, range.from,
+            {{CORE_TEXT_N("core", "%n bytes contain no complete batch."), "%n byte contains no complete batch."},
+             {},
+             static_cast<std::int64_t>(range.bytes)});
     }
 
     template <class Sink>
@@ -195,7 +196,7 @@ private:
     {
         const FilePos pos = batch.header.pos;
         if (!batch.crcValid()) {
-            changes.skip(name, pos, {{CORE_TEXT("core", "The checksum of a batch is wrong.")}, {}});
+            changes.skip(name, pos, {{CORE_TEXT("core", "A batch has a checksum mismatch.")}, {}});
             return;
         }
         const DecodeOutcome outcome = decoder_.decode(log, batch.header, [&](const Record& record) {

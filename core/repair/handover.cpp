@@ -9,16 +9,16 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kDropMarker{CORE_TEXT("core", "Delete the mark of a clean shutdown")};
+constexpr Sentence kDropMarker{CORE_TEXT("core", "Delete the clean shutdown file")};
 constexpr Sentence kDropMarkerWhy{
-    CORE_TEXT("core", "With it, the next start would trust the log unseen. Without it, the broker checks each "
-                      "partition of this log dir from its recovery point on.")};
+    CORE_TEXT("core", "With this file, the next startup would skip log recovery. Without it, the broker recovers each "
+                      "partition in this log directory from its recovery point.")};
 constexpr Sentence kLower{CORE_TEXT("core", "Lower the recovery point")};
 constexpr Sentence kLowerWhy{
-    CORE_TEXT("core", "The next start checks the log from the recovery point on, and has to begin with segment %1.")};
+    CORE_TEXT("core", "Log recovery at the next startup begins at the recovery point and must include segment %1.")};
 constexpr Sentence kNoRoot{
-    CORE_TEXT("core", "The log dir's own files are not here. Before a broker starts on the changed log, its "
-                      "%1 has to go, and the line of the partition in %2.")};
+    CORE_TEXT("core", "The log directory's top-level files are missing. Before starting a broker on the modified log, "
+                      "delete %1 and remove the partition's line from %2.")};
 
 Status lower(Overlay& after, const std::string& dir, Offset base, std::vector<RepairNote>& notes)
 {

@@ -40,7 +40,7 @@ Result<Location> placeAt(const std::string& path)
         return opened.error();
     }
     if (opened.value().what == What::File) {
-        return refusal(escapeName(path) + " is no directory");
+        return refusal(escapeName(path) + " is not a directory");
     }
     return Location{*real, std::move(opened).value()};
 }
@@ -71,22 +71,23 @@ Status checkNestedLogDirs(const Location& copy, const Location& original)
 Status mayTakePlace(const Location& copy, const Location& original)
 {
     if (liesIn(copy.path, original.path) || liesIn(original.path, copy.path)) {
-        return refusal(escapeName(copy.path) + " and " + escapeName(original.path) + " lie in each other");
+        return refusal(escapeName(copy.path) + " and " + escapeName(original.path) +
+                       " overlap: one contains the other");
     }
     if (copy.opened.what != original.opened.what) {
         return refusal("one of " + escapeName(copy.path) + " and " + escapeName(original.path) +
-                       " is a log dir, the other a partition dir");
+                       " is a log directory, the other a partition directory");
     }
     struct stat from = {};
     struct stat to = {};
     if (::stat(copy.path.c_str(), &from) != 0 || ::stat(parentPath(original.path).c_str(), &to) != 0 ||
         from.st_dev != to.st_dev) {
-        return refusal(escapeName(copy.path) + " lies on another file system than " + escapeName(original.path) +
-                       "; a directory can only change its place within one");
+        return refusal(escapeName(copy.path) + " is on a different file system than " + escapeName(original.path) +
+                       "; a directory can only be moved within one file system");
     }
     const std::string logDir = copy.opened.what == What::LogDir ? copy.path : parentPath(copy.path);
     if (probeLock(logDir) == LockState::Held) {
-        return refusal("a broker holds " + escapeName(joinPath(logDir, kLockFile)));
+        return refusal("a broker has locked " + escapeName(joinPath(logDir, kLockFile)));
     }
     return checkNestedLogDirs(copy, original);
 }
@@ -101,7 +102,7 @@ Result<std::optional<Offset>> firstSegment(const std::string& dir)
     std::optional<Offset> first;
     for (const DirEntry& entry : entries.value()) {
         if (entry.name.ends_with(kTemporarySuffix)) {
-            return refusal(escapeName(joinPath(dir, entry.name)) + " is left of a copy that was not finished");
+            return refusal(escapeName(joinPath(dir, entry.name)) + " is left over from an incomplete copy");
         }
         const FileName name = parseFileName(entry.name);
         if (name.kind == FileKind::Log && name.state == FileState::Live && name.base) {

@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kOdd{CORE_TEXT("core", "%1 is no regular file.")};
+constexpr Sentence kOdd{CORE_TEXT("core", "%1 is not a regular file.")};
 
 std::optional<std::size_t> entriesIn(const std::string& file, std::uint64_t size)
 {
@@ -219,7 +219,7 @@ private:
         }
         for (const DirEntry& entry : entries.value()) {
             if (context_.stopRequested()) {
-                return Error{Errc::Cancelled, "stopped while the plan was made"};
+                return Error{Errc::Cancelled, "cancelled while planning"};
             }
             if (entry.kind == EntryKind::Directory) {
                 continue;
@@ -258,8 +258,8 @@ private:
                 continue;
             }
             if (!after_.hasSeen(dirAfter_[parentOf(path)], nameOf(path))) { // nobody has decided that it should go
-                failed_ = Error{Errc::Refused,
-                                escapeName(joinPath(plan_.rootPath, path)) + " has appeared while the plan was made"};
+                failed_ =
+                    Error{Errc::Refused, escapeName(joinPath(plan_.rootPath, path)) + " was created during planning"};
                 return;
             }
             addUnlink(path, entry);
@@ -408,8 +408,9 @@ private:
         const std::int64_t stampMs = step.before.mtimeSeconds * 1000 + step.before.mtimeNanoseconds / 1'000'000;
         if (listed == before_.end() || listed->second.size != step.before.size ||
             (mtimeMs != 0 && stampMs != mtimeMs)) {
-            failed_ = failed_ ? failed_
-                              : std::optional(Error{Errc::Refused, escapeName(onDisk) + " changed while it was read"});
+            failed_ =
+                failed_ ? failed_
+                        : std::optional(Error{Errc::Refused, escapeName(onDisk) + " changed while it was being read"});
         }
     }
 
@@ -506,7 +507,7 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
 {
     const std::optional<std::string> disk = outcome.after->base().diskPath();
     if (!disk) {
-        return Error{Errc::Unsupported, "these files are not on disk, so nothing can be written there"};
+        return Error{Errc::Unsupported, "these files are not on disk and cannot be modified"};
     }
     Result<RepairPlan> plan = Difference(outcome, context).run(*disk);
     if (plan) {

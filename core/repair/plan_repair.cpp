@@ -19,7 +19,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kLeftOut{CORE_TEXT("core", "It is left as it is: %1.")};
+constexpr Sentence kLeftOut{CORE_TEXT("core", "Left unchanged: %1.")};
 
 bool isAboutEveryPartition(const Finding& ofRoot)
 {
@@ -271,7 +271,7 @@ private:
             }
         }
         if (!any) {
-            notify(events_.unmet, Error{Errc::Refused, "none of the findings asked for is there"});
+            notify(events_.unmet, Error{Errc::Refused, "none of the requested findings is present"});
         }
     }
 
@@ -352,7 +352,7 @@ Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& reque
 {
     const std::optional<std::string> root = target.logDir->diskPath();
     if (!root) {
-        return Error{Errc::Unsupported, "the files are not on disk, so nothing can be written there"};
+        return Error{Errc::Unsupported, "the files are not on disk and cannot be modified"};
     }
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);

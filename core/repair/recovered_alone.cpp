@@ -70,9 +70,8 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
         }
         recovered.obstacle = segment.base;
         if (isSplit(recovered, segment.base)) {
-            recovered.obstacleWhy = {
-                {CORE_TEXT("core", "Segment %1 holds offsets that do not fit it and has to be split first.")},
-                {arg::offset(segment.base.value)}};
+            recovered.obstacleWhy = {{CORE_TEXT("core", "Segment %1 has an offset overflow and must be split first.")},
+                                     {arg::offset(segment.base.value)}};
             return;
         }
         const std::uint64_t cut = now ? now->size : 0;
@@ -81,9 +80,10 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
             recovered.obstacle.reset();
             return;
         }
-        recovered.obstacleWhy = {{CORE_TEXT("core", "The log of segment %1 is damaged at byte %2. What producers did "
-                                                    "behind the damage cannot be replayed.")},
-                                 {arg::offset(segment.base.value), arg::byte(static_cast<std::int64_t>(cut))}};
+        recovered.obstacleWhy = {
+            {CORE_TEXT("core",
+                       "Segment %1 is corrupt at position %2. Producer state cannot be rebuilt past that point.")},
+            {arg::offset(segment.base.value), arg::byte(static_cast<std::int64_t>(cut))}};
         return;
     }
 }

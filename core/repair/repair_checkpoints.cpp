@@ -30,7 +30,8 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
     if (!name || !rootIsKnown(work)) {
         work.omit(
             {}, file,
-            {{CORE_TEXT("core", "The root files of the log dir are not here, so its checkpoints stay as they are.")}});
+            {{CORE_TEXT("core",
+                        "The log directory's top-level files are missing, so its checkpoints are not updated.")}});
         return;
     }
     if (!offset && !work.exists(file)) {
@@ -41,15 +42,16 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
     requireReadable(file, checkpoint);
     const TextArg partition = arg::name(escapeName(work.dir()));
     work.write(file, checkpointWithLine(content.bytes(), checkpoint, *name, offset),
-               offset ? Text{{CORE_TEXT("core", "Set the line of %1 to %2")}, {partition, arg::offset(offset->value)}}
-                      : Text{{CORE_TEXT("core", "Drop the line of %1")}, {partition}},
+               offset ? Text{{CORE_TEXT("core", "Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
+                      : Text{{CORE_TEXT("core", "Remove the entry for %1")}, {partition}},
                why);
 }
 
 void emptyCheckpointStep(RepairWork& work, const std::string& file)
 {
-    work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-               {{CORE_TEXT("core", "A broker cannot read it, and an empty one says the same as none.")}});
+    work.write(
+        file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
+        {{CORE_TEXT("core", "The broker cannot read it, and an empty checkpoint is equivalent to a missing one.")}});
 }
 
 void clampCheckpointsStep(RepairWork& work, Offset logEnd)
@@ -58,7 +60,7 @@ void clampCheckpointsStep(RepairWork& work, Offset logEnd)
         return;
     }
     const PartitionDir partition = work.partition();
-    const Text why{{CORE_TEXT("core", "The log ends at %1 now.")}, {arg::offset(logEnd.value)}};
+    const Text why{{CORE_TEXT("core", "The log end offset is now %1.")}, {arg::offset(logEnd.value)}};
     if (!partition.root->highWatermarks.fault && partition.highWatermark && *partition.highWatermark > logEnd) {
         setCheckpointLine(work, kHighWatermarkFile, logEnd, why);
     }

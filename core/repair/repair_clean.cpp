@@ -14,7 +14,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kRemove{CORE_TEXT("core", "Remove the leftover")};
+constexpr Sentence kRemove{CORE_TEXT("core", "Remove the leftover file")};
 
 struct OffsetRange {
     Offset first;
@@ -27,10 +27,11 @@ void removeTemporary(RepairWork& work, const std::string& path, const std::strin
         return; // a step before has removed it
     }
     if (work.exists(path.substr(0, path.rfind('.')))) {
-        work.unlink(path, {kRemove}, {{CORE_TEXT("core", "An interrupted write; the file itself is there.")}});
+        work.unlink(path, {kRemove},
+                    {{CORE_TEXT("core", "Left over from an interrupted write; the target file exists.")}});
     } else {
         work.omit({}, name,
-                  {{CORE_TEXT("core", "%1 may be the only copy: the file that it was to replace is not there.")},
+                  {{CORE_TEXT("core", "%1 may be the only copy: the file it was meant to replace is missing.")},
                    {arg::name(escapeName(name))}});
     }
 }
@@ -80,16 +81,15 @@ private:
             if (leastCleaned_ && file.name.base && *file.name.base >= *leastCleaned_) {
                 lookAtUnfinished(file);
             } else {
-                keep(file,
-                     {CORE_TEXT("core", "%1 belongs to an interrupted swap that the next start completes; recover "
-                                        "does it now.")});
+                keep(file, {CORE_TEXT("core", "%1 belongs to an interrupted segment swap that the next startup "
+                                              "completes. Run recover to complete it now.")});
             }
             break;
         case FileState::Temporary:
             removeTemporary(work_, work_.in(name), name);
             break;
         case FileState::Partial:
-            remove(name, {CORE_TEXT("core", "A snapshot of the metadata log that was not written to its end.")});
+            remove(name, {CORE_TEXT("core", "An incomplete metadata snapshot.")});
             break;
         case FileState::Live:
             lookAtOrphan(file);
@@ -110,27 +110,28 @@ private:
                 return other.name.kind == FileKind::KraftSnapshot && other.name.state == FileState::Live &&
                        other.name.base && file.name.base && *other.name.base > *file.name.base;
             });
-            newer ? remove(file.entry.name, {CORE_TEXT("core", "A deleted snapshot; a newer one stands beside it.")})
+            newer ? remove(file.entry.name, {CORE_TEXT("core", "A deleted snapshot; a newer one exists.")})
                   : keep(file, {CORE_TEXT("core", "%1 may be the only snapshot of the metadata log.")});
             return;
         }
         if (!isVoid(file, ".deleted")) {
-            keep(file, {CORE_TEXT("core", "%1 may be the only copy of its records: the live log does not hold all of "
-                                          "its offsets. Renamed without .deleted, it can be read again.")});
+            keep(file, {CORE_TEXT("core", "%1 may be the only copy of its records: the live log does not contain all "
+                                          "of its offsets. Remove the .deleted suffix to make it readable again.")});
             return;
         }
-        remove(file.entry.name, {CORE_TEXT("core", "It was deleted and waited for its removal; the live log does "
-                                                   "without it.")});
+        remove(file.entry.name,
+               {CORE_TEXT("core", "It was already marked for deletion, and the live log does not need it.")});
     }
 
     void lookAtUnfinished(const NamedFile& file)
     {
         if (!isVoid(file, file.name.state == FileState::Swap ? ".swap" : ".cleaned")) {
-            keep(file, {CORE_TEXT("core", "%1 holds offsets that the live log does not hold.")});
+            keep(file, {CORE_TEXT("core", "%1 contains offsets that are missing from the live log.")});
             return;
         }
-        remove(file.entry.name, {CORE_TEXT("core", "A compaction or split that did not get to its end; the original "
-                                                   "segments are whole.")});
+        remove(file.entry.name,
+               {CORE_TEXT("core",
+                          "Left over from an interrupted compaction or split; the original segments are intact.")});
     }
 
     void lookAtOrphan(const NamedFile& file)
@@ -142,11 +143,13 @@ private:
         }
         const Offset base = *file.name.base;
         if (isCovered({base, base + 1})) {
-            remove(file.entry.name, {CORE_TEXT("core", "An index without its log; the live log holds its offsets, or "
-                                                       "starts behind them.")});
+            remove(file.entry.name,
+                   {CORE_TEXT("core", "An orphaned index; the live log contains its offsets or starts after them.")});
         } else {
-            keep(file, {CORE_TEXT("core", "%1 is the last trace of a segment that is missing. Find its log before "
-                                          "this is removed.")});
+            keep(file,
+                 {CORE_TEXT(
+                     "core",
+                     "%1 is all that remains of a missing segment. Find the segment's .log file before removing it.")});
         }
     }
 

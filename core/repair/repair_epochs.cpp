@@ -55,8 +55,8 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
         epochs.cutStart(*partition.logStartCheckpoint);
     }
     const Text why = source == EpochSource::File
-                         ? Text{{CORE_TEXT("core", "Its entries do not go with the log or with each other.")}}
-                         : Text{{CORE_TEXT("core", "Its entries are not those of the batches.")}};
+                         ? Text{{CORE_TEXT("core", "Its entries are inconsistent with the log or with each other.")}}
+                         : Text{{CORE_TEXT("core", "Its entries do not match the leader epochs in the batches.")}};
     work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()),
                {{CORE_TEXT_N("core", "Write %n leader epochs"), "Write %n leader epoch"},
                 {},

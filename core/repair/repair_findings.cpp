@@ -15,8 +15,8 @@ namespace {
 
 constexpr Sentence kProposal{CORE_TEXT("core", "%1: %2")};
 constexpr Sentence kGiveTopicId{
-    CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The id is the cluster's: "
-                      "take it from another replica and give it with --topic-id.")};
+    CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
+                      "id: copy it from another replica and pass it with --topic-id.")};
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
 
 class FindingRepair {
@@ -112,8 +112,10 @@ private:
             break;
         case RepairVerb::Permissions:
             if (finding.file.empty()) {
-                tell(finding, {{CORE_TEXT("core", "The log dir itself is no part of a repair: chown and chmod it by "
-                                                  "hand.")}});
+                tell(finding,
+                     {{CORE_TEXT(
+                         "core",
+                         "Repairs do not change the log directory itself: run chown and chmod on it manually.")}});
             } else {
                 lockPermissionsStep(work_);
             }
@@ -154,10 +156,9 @@ private:
             tell(*finding, finding->repair.how);
         }
         if (!with(RepairVerb::Salvage).empty()) {
-            work_.omit(
-                {}, {},
-                {{CORE_TEXT("core", "Damage inside a log is never mended in place: salvage writes what is good into "
-                                    "another directory.")}});
+            work_.omit({}, {},
+                       {{CORE_TEXT("core", "Corruption inside a log is never repaired in place. Run salvage to copy "
+                                           "the valid batches to another directory.")}});
         }
     }
 
@@ -222,8 +223,8 @@ private:
                 }
             }
             if (finding->count > finding->repair.patches.size()) {
-                tell(*finding, {{CORE_TEXT("core", "Some of the fields have no certain value, or are too many for one "
-                                                   "repair. Check again afterwards.")}});
+                tell(*finding, {{CORE_TEXT("core", "The correct value of some fields is uncertain, or there are too "
+                                                   "many for one repair. Check again afterwards.")}});
             }
         }
         for (const auto& [segment, all] : patches) {
@@ -396,10 +397,9 @@ private:
         if (with(RepairVerb::Salvage).empty() || (!handOver_ && !work_.outcome().logChanged)) {
             return;
         }
-        work_.omit(
-            {}, {},
-            {{CORE_TEXT("core", "The next start checks the log and cuts it at the first damage it meets. Salvage what "
-                                "is good before a broker starts.")}});
+        work_.omit({}, {},
+                   {{CORE_TEXT("core", "The next startup runs log recovery and truncates the log at the first corrupt "
+                                       "batch. Run salvage before starting the broker.")}});
     }
 
     RepairWork& work_;

@@ -9,11 +9,12 @@ void partitionMetadataStep(RepairWork& work, const std::string& topicId)
 {
     std::vector<std::byte> content = writePartitionMetadata(topicId);
     if (!isTopicId(topicId)) {
-        refuse({{CORE_TEXT("core", "%1 is no topic id: 22 characters of URL-safe base64.")}, {arg::words(topicId)}});
+        refuse({{CORE_TEXT("core", "%1 is not a valid topic id (expected 22 characters of URL-safe base64).")},
+                {arg::words(topicId)}});
     }
     work.write(work.in(kPartitionMetadataFile), std::move(content),
                {{CORE_TEXT("core", "Write partition.metadata with topic id %1")}, {arg::words(topicId)}},
-               {{CORE_TEXT("core", "The topic id was given by a person.")}});
+               {{CORE_TEXT("core", "The topic id was specified by the user.")}});
 }
 
 } // namespace core

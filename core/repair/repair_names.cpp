@@ -12,7 +12,7 @@ namespace core {
 namespace {
 
 constexpr const char* kLostAndFound = "lost+found";
-constexpr Sentence kMoveOut{CORE_TEXT("core", "Move it out, into the backup")};
+constexpr Sentence kMoveOut{CORE_TEXT("core", "Move it into the backup")};
 
 /// A log that does not get its data's place: an empty one that a start made may go, with its indexes.
 void makeRoom(RepairWork& work, Offset base)
@@ -23,12 +23,12 @@ void makeRoom(RepairWork& work, Offset base)
         return;
     }
     if (there->size > 0) {
-        refuse({{CORE_TEXT("core", "%1 holds data already, so no other file can get that name.")},
+        refuse({{CORE_TEXT("core", "%1 already contains data, so no other file can be renamed to it.")},
                 {arg::name(segmentFileName(base, ".log"))}});
     }
     for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
         work.unlinkIfThere(work.in(segmentFileName(base, suffix)), {{CORE_TEXT("core", "Remove the file")}},
-                           {{CORE_TEXT("core", "Its log is empty, and the data stands under another name.")}});
+                           {{CORE_TEXT("core", "Its log is empty, and the data is in a file with another name.")}});
     }
 }
 
@@ -44,7 +44,7 @@ void renameAll(RepairWork& work, const PartitionDir& partition, Offset base)
         if (!work.exists(work.in(name))) {
             work.rename(work.in(file.entry.name), work.in(name),
                         {{CORE_TEXT("core", "Rename it to %1")}, {arg::name(name)}},
-                        {{CORE_TEXT("core", "A broker looks for that name, and does not read this one.")}});
+                        {{CORE_TEXT("core", "The broker expects that name and ignores the current one.")}});
         }
     }
     RebuildRequest request;
@@ -65,8 +65,11 @@ void fileNameStep(RepairWork& work, const std::string& file)
         return; // a step before has renamed it
     }
     if (at->name.breaksStart || !at->name.base) {
-        work.unlink(work.in(file), {kMoveOut},
-                    {{CORE_TEXT("core", "Its name ends like one of Kafka's and is none, so that no broker starts.")}});
+        work.unlink(
+            work.in(file), {kMoveOut},
+            {{CORE_TEXT(
+                "core",
+                "It has a Kafka file extension but an invalid name, which prevents the broker from starting.")}});
         return;
     }
     if (at->name.kind == FileKind::Log) {
@@ -76,12 +79,12 @@ void fileNameStep(RepairWork& work, const std::string& file)
     const std::string name = segmentFileName(*at->name.base, kindName(at->name.kind));
     if (work.exists(work.in(name))) {
         work.unlink(work.in(file), {kMoveOut},
-                    {{CORE_TEXT("core", "A broker ignores it; %1 stands beside it.")}, {arg::name(name)}});
+                    {{CORE_TEXT("core", "The broker ignores it, and %1 exists.")}, {arg::name(name)}});
         return;
     }
     // What an index of such a name says is of unknown age; a new one is right.
     work.unlink(work.in(file), {kMoveOut},
-                {{CORE_TEXT("core", "A broker ignores it, and the index is written anew from the log.")}});
+                {{CORE_TEXT("core", "The broker ignores it, and the index is rebuilt from the log.")}});
     RebuildRequest request;
     request.settings = work.settings();
     request.segments = {*at->name.base};
@@ -94,8 +97,9 @@ void fileNameStep(RepairWork& work, const std::string& file)
 void moveOutStep(RepairWork& work, const std::string& dir, const Text& why)
 {
     if (dir == kLostAndFound) {
-        refuse({{CORE_TEXT("core", "lost+found belongs to the file system and stays. Make a directory below this one "
-                                   "the log dir.")}});
+        refuse({{CORE_TEXT(
+            "core",
+            "lost+found belongs to the file system and is left in place. Use a subdirectory as the log directory.")}});
     }
     if (!work.overlay()->hasRootFiles()) {
         refuse({{CORE_TEXT("core", "%1 is not inside a log directory, so it is left in place.")},

@@ -63,23 +63,24 @@ void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> pa
     const FileContent log = work.open(path);
     const TextArg name = arg::name(escapeName(at->log.name));
     if (!canPatch(log.bytes(), patches)) {
-        refuse({{CORE_TEXT("core", "%1 is no longer as it was when it was checked.")}, {name}});
+        refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
     }
     FileContent patched = orThrow(patchedLog(log, patches, fileBehind(work, path, log.size())));
     if (patchesInGoodBatches(work, patched, patches) != patches.size()) {
-        refuse(
-            {{CORE_TEXT("core", "With the header fields put right, a batch of %1 still fails its checksum.")}, {name}});
+        refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after correcting the header fields.")},
+                {name}});
     }
     const auto count = static_cast<std::int64_t>(patches.size());
     const bool epochs = isKnownToEpochs(partition, patches);
-    work.write(path, std::move(patched),
-               {{CORE_TEXT_N("core", "Put %n header fields right"), "Put a header field right"}, {}, count},
-               {{CORE_TEXT_N("core", "No checksum covers them, and one value alone goes with the rest; the first is at "
-                                     "byte %1: %2 becomes %3."),
-                 "No checksum covers it, and one value alone goes with the rest: at byte %1, %2 becomes %3."},
-                {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
-                 arg::number(patches.front().to)},
-                count});
+    work.write(
+        path, std::move(patched),
+        {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
+        {{CORE_TEXT_N("core", "The checksum does not cover them, and each has only one consistent value. The first is "
+                              "at position %1: %2 becomes %3."),
+          "The checksum does not cover it, and it has only one consistent value: at position %1, %2 becomes %3."},
+         {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
+          arg::number(patches.front().to)},
+         count});
     RebuildRequest request;
     request.settings = work.settings();
     request.segments = {segment};

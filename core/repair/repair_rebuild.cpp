@@ -14,13 +14,13 @@ namespace core {
 namespace {
 
 constexpr Sentence kNoSegment{CORE_TEXT("core", "There is no segment %1.")};
-constexpr Sentence kLeftover{
-    CORE_TEXT("core", "%1 is left of an interrupted compaction or split, which a broker has to finish or undo first.")};
+constexpr Sentence kLeftover{CORE_TEXT(
+    "core",
+    "%1 is left over from an interrupted compaction or split, which the broker must complete or roll back first.")};
 constexpr Sentence kMissing{CORE_TEXT("core", "The file is missing.")};
-constexpr Sentence kNotRegular{CORE_TEXT("core", "%1 is no regular file.")};
-constexpr Sentence kNoProducers{
-    CORE_TEXT("core", "Release %1 keeps no transaction indexes and no producer snapshots.")};
-constexpr Sentence kWouldNotLoad{CORE_TEXT("core", "A broker could not load the partition: %1")};
+constexpr Sentence kNotRegular{CORE_TEXT("core", "%1 is not a regular file.")};
+constexpr Sentence kNoProducers{CORE_TEXT("core", "Kafka %1 has no transaction indexes or producer snapshots.")};
+constexpr Sentence kWouldNotLoad{CORE_TEXT("core", "The broker would fail to load the partition: %1")};
 
 class Rebuild {
 public:
@@ -204,7 +204,7 @@ private:
             if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live &&
                 !kept.contains(file.entry.name)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
-                             {{CORE_TEXT("core", "A recovery keeps no snapshot at this offset.")}});
+                             {{CORE_TEXT("core", "Log recovery keeps no snapshot at this offset.")}});
             }
         }
     }

@@ -25,24 +25,24 @@ Text whatOf(const StartAction& action)
     case StartOp::Create:
         return {{CORE_TEXT("core", "Create %1")}, {file}};
     case StartOp::Resize:
-        return {{CORE_TEXT("core", "Bring %1 to its full size")}, {file}};
+        return {{CORE_TEXT("core", "Preallocate %1 to its full size")}, {file}};
     case StartOp::Truncate:
-        return {{CORE_TEXT("core", "Cut %1 to %2")},
+        return {{CORE_TEXT("core", "Truncate %1 to %2")},
                 {file, arg::size(static_cast<std::int64_t>(action.toBytes.value_or(0)))}};
     case StartOp::RebuildIndexes:
         return {{CORE_TEXT("core", "Rebuild the indexes of segment %1")}, {segment}};
     case StartOp::Rewrite:
-        return {{CORE_TEXT("core", "Write %1 anew")}, {file}};
+        return {{CORE_TEXT("core", "Rewrite %1")}, {file}};
     case StartOp::RenameToDeleted:
         return {{CORE_TEXT("core", "Rename the files of segment %1 to .deleted")}, {segment}};
     case StartOp::SnapshotWrite:
         return {{CORE_TEXT("core", "Write the producer snapshot %1")}, {file}};
     case StartOp::EpochDrop:
-        return {{CORE_TEXT("core", "Drop leader epochs")}};
+        return {{CORE_TEXT("core", "Remove leader epochs")}};
     case StartOp::EpochAdd:
         return {{CORE_TEXT("core", "Add leader epochs")}};
     case StartOp::EpochClamp:
-        return {{CORE_TEXT("core", "Let the first leader epoch begin at the log start")}};
+        return {{CORE_TEXT("core", "Move the first leader epoch to the log start offset")}};
     case StartOp::EpochWrite:
     case StartOp::EpochRewrite:
         return {{CORE_TEXT("core", "Write leader-epoch-checkpoint")}};
@@ -129,9 +129,10 @@ void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, c
             outcome.omissions.push_back(
                 {{},
                  {},
-                 {{CORE_TEXT("core",
-                             "This is the clean start, which leaves the log of %1 unchecked. It uses the marker up, "
-                             "so the start after it checks the log and cuts it at offset %2.")},
+                 {{CORE_TEXT(
+                      "core",
+                      "This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean "
+                      "shutdown file, so the following startup recovers the log and truncates it at offset %2.")},
                   {arg::name(escapeName(partition.dir)), arg::offset(lost.from.value)}}});
         }
     }
@@ -172,14 +173,15 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             outcome.omissions.push_back(
                 {{},
                  {},
-                 {{CORE_TEXT("core", "The clean start, which would fail: %1 The unclean one works.")},
+                 {{CORE_TEXT("core",
+                             "Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.")},
                   {arg::words(english(why))}}});
             return outcome;
         }
     }
     const bool offline = first.value().outcome == StartPrediction::Outcome::DirOffline;
-    return refusalOf({offline ? Sentence{CORE_TEXT("core", "The start would take the log dir offline: %1")}
-                              : Sentence{CORE_TEXT("core", "The start would abort: %1")},
+    return refusalOf({offline ? Sentence{CORE_TEXT("core", "Startup would take the log directory offline: %1")}
+                              : Sentence{CORE_TEXT("core", "Startup would fail: %1")},
                       {arg::words(english(why))}});
 }
 

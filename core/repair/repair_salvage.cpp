@@ -55,7 +55,7 @@ public:
         }
         endLoss(partition_.segments.empty() ? Offset{0} : std::max(kept_, lostTo_));
         if (!anyBatch_ && firstChanged_) {
-            refuse({{CORE_TEXT("core", "There is no batch that could be salvaged.")}});
+            refuse({{CORE_TEXT("core", "There are no batches to salvage.")}});
         }
         if (anyBatch_) {
             rebuildTheRest();
@@ -80,8 +80,8 @@ private:
             const bool stays = kind != FileKind::Foreign && file.name.state == FileState::Live && file.name.canonical &&
                                (!ofSegment || (file.name.base && partition_.segment(*file.name.base) != nullptr));
             if (!stays) {
-                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Leave the file out")}},
-                             {{CORE_TEXT("core", "It belongs to no segment.")}});
+                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Skip the file")}},
+                             {{CORE_TEXT("core", "It does not belong to any segment.")}});
             }
         }
     }
@@ -151,7 +151,7 @@ private:
         if (asked || backwards || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
             if (backwards) {
                 work_.omit(segment_->base, segment_->log.name,
-                           {{CORE_TEXT("core", "The batch at byte %1 has offset %2, but at least %3 is due there.")},
+                           {{CORE_TEXT("core", "The batch at position %1 has offset %2, but at least %3 is expected.")},
                             {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
                              arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
             }
@@ -182,12 +182,10 @@ private:
         parts_.changed = true;
         copyWhole();
         orThrow(parts_.made.append(made.batch));
-        madeFrom_.push_back(
-            {{CORE_TEXT("core",
-                        "The checksum of the batch at byte %1, offset %2, is wrong: %3 of its %4 records can be "
-                        "decoded and are put into a new batch.")},
-             {arg::byte(header.pos.value), arg::offset(header.baseOffset.value), arg::count(made.records),
-              arg::count(header.count)}});
+        madeFrom_.push_back({{CORE_TEXT("core", "The batch at position %1, offset %2, has a checksum mismatch: %3 of "
+                                                "its %4 records can be decoded and are written to a new batch.")},
+                             {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
+                              arg::count(made.records), arg::count(header.count)}});
         kept_ = header.nextOffset();
         anyBatch_ = true;
         if (made.records < header.count) {
@@ -250,16 +248,16 @@ private:
         firstChanged_ = firstChanged_.value_or(segment.base);
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
             work_.unlinkIfThere(
-                work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Leave the file out")}},
-                {{CORE_TEXT("core", "No batch of segment %1 is left.")}, {arg::offset(segment.base.value)}});
+                work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Skip the file")}},
+                {{CORE_TEXT("core", "No batches remain in segment %1.")}, {arg::offset(segment.base.value)}});
         }
     }
 
     void writeLog(const Segment& segment)
     {
         const std::string path = work_.in(segment.log.name);
-        const Text what{{CORE_TEXT("core", "Write the log without what is damaged")}};
-        Text why{{CORE_TEXT("core", "Good batches stand around the damage, and keep their offsets.")}};
+        const Text what{{CORE_TEXT("core", "Write the log without the corrupt data")}};
+        Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
         if (!madeFrom_.empty()) {
             why = madeFrom_.front();
             for (std::size_t i = 1; i < madeFrom_.size(); ++i) {

@@ -14,8 +14,8 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kByRecover{
-    CORE_TEXT("core", "Release %1 recovers what it swaps in; recover does that, with the rest of a start.")};
+constexpr Sentence kByRecover{CORE_TEXT("core", "Kafka %1 runs log recovery on swapped-in segments. Run recover, which "
+                                                "does this along with the other startup steps.")};
 
 bool isOfSwap(const StartAction& action)
 {

@@ -50,7 +50,7 @@ const Text& ofTruncation()
 
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
-    const Text why{{CORE_TEXT("core", "It holds only what stands at or behind offset %1.")}, {arg::offset(to.value)}};
+    const Text why{{CORE_TEXT("core", "It only contains data at or after offset %1.")}, {arg::offset(to.value)}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;
@@ -79,9 +79,10 @@ void cutTxnIndex(RepairWork& work, Offset segment, Offset to)
     while (kept < index.slots() && index.at(kept).lastOffset < to) {
         ++kept;
     }
-    work.resize(path, kept * kTxnEntryBytes, {{CORE_TEXT("core", "Cut the transaction index")}},
-                {{CORE_TEXT("core", "Entries from offset %1 on are of transactions that end in what is dropped.")},
-                 {arg::offset(to.value)}});
+    work.resize(
+        path, kept * kTxnEntryBytes, {{CORE_TEXT("core", "Truncate the transaction index")}},
+        {{CORE_TEXT("core", "Entries from offset %1 on belong to transactions that end in the truncated range.")},
+         {arg::offset(to.value)}});
 }
 
 void cutEpochs(RepairWork& work, Offset end)
@@ -103,8 +104,8 @@ void cutEpochs(RepairWork& work, Offset end)
         epochs.assign(entry.epoch, entry.startOffset);
     }
     if (epochs.cutEnd(end)) {
-        work.write(path, writeLeaderEpochCheckpoint(epochs.entries()), {{CORE_TEXT("core", "Drop leader epochs")}},
-                   {{CORE_TEXT("core", "The log ends at %1 now, and these began at or behind it.")},
+        work.write(path, writeLeaderEpochCheckpoint(epochs.entries()), {{CORE_TEXT("core", "Remove leader epochs")}},
+                   {{CORE_TEXT("core", "The log end offset is now %1, and these epochs start at or after it.")},
                     {arg::offset(end.value)}});
     }
 }
@@ -138,16 +139,16 @@ void truncateStep(RepairWork& work, Offset to)
     requireNoSwap(partition);
     const std::optional<Offset> start = partition.logStart();
     if (partition.segments.empty() || !start) {
-        refuse({{CORE_TEXT("core", "There is no segment that could be truncated.")}});
+        refuse({{CORE_TEXT("core", "There is no segment to truncate.")}});
     }
     if (to < *start) {
-        refuse({{CORE_TEXT("core", "The log starts at %1, so it cannot be truncated to %2.")},
+        refuse({{CORE_TEXT("core", "The log start offset is %1, so the log cannot be truncated to %2.")},
                 {arg::offset(start->value), arg::offset(to.value)}});
     }
     const Segment& segment = *partition.segmentOf(to);
     const std::optional<Offset> endBefore = glanceLogEnd(partition);
     if (endBefore && to >= *endBefore) {
-        refuse({{CORE_TEXT("core", "The log ends at %1 already, so truncating it to %2 has no effect.")},
+        refuse({{CORE_TEXT("core", "The log end offset is %1, so truncating to %2 has no effect.")},
                 {arg::offset(endBefore->value), arg::offset(to.value)}});
     }
     const Cut cut = findCut(work, segment, to);
@@ -156,15 +157,14 @@ void truncateStep(RepairWork& work, Offset to)
         bytes += later.base > to ? later.log.size : 0;
     }
     dropLaterSegments(work, partition, to);
-    Text why{{CORE_TEXT("core", "Everything from offset %1 on is dropped.")}, {arg::offset(to.value)}};
+    Text why{{CORE_TEXT("core", "All records from offset %1 on are removed.")}, {arg::offset(to.value)}};
     if (cut.end < to && cut.pos < segment.log.size) {
-        why = {
-            {CORE_TEXT("core", "Everything from offset %1 on is dropped. The batch that holds it goes as a whole, so "
-                               "the log ends at %2.")},
-            {arg::offset(to.value), arg::offset(cut.end.value)}};
+        why = {{CORE_TEXT("core", "All records from offset %1 on are removed, including the whole batch that contains "
+                                  "it, so the log end offset becomes %2.")},
+               {arg::offset(to.value), arg::offset(cut.end.value)}};
     }
     work.resize(work.in(segment.log.name), cut.pos,
-                {{CORE_TEXT("core", "Cut the log to %1")}, {arg::size(static_cast<std::int64_t>(cut.pos))}},
+                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(cut.pos))}},
                 std::move(why));
     const Offset end = std::min(to, cut.end);
     work.lose({end, std::max(end, endBefore.value_or(end)), bytes});
@@ -186,10 +186,10 @@ void cutTailStep(RepairWork& work, Offset segment, std::uint64_t pos)
     }
     const std::uint64_t size = at->log.size;
     const bool zeros = zeroRunAround(work.open(work.in(at->log.name)), pos, pos, size, work.run()).to == size;
-    work.resize(
-        work.in(at->log.name), pos,
-        {{CORE_TEXT("core", "Cut the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
-        {{CORE_TEXT("core", "No batch can be read from byte %1 on.")}, {arg::byte(static_cast<std::int64_t>(pos))}});
+    work.resize(work.in(at->log.name), pos,
+                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
+                {{CORE_TEXT("core", "No batch can be read from position %1 on.")},
+                 {arg::byte(static_cast<std::int64_t>(pos))}});
     const FileContent log = work.open(work.in(at->log.name));
     Offset end = segment;
     const Result<WalkSummary> walked = walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; });

@@ -137,10 +137,9 @@ void requireNoSwap(const PartitionDir& partition)
 {
     for (const NamedFile& file : partition.files) {
         if (file.name.state == FileState::Swap || file.name.state == FileState::Cleaned) {
-            refuse(
-                {{CORE_TEXT("core", "%1 is left of an interrupted compaction or split, which a start has to finish or "
-                                    "undo first.")},
-                 {arg::name(escapeName(file.entry.name))}});
+            refuse({{CORE_TEXT("core", "%1 is left over from an interrupted compaction or split, which startup must "
+                                       "complete or roll back first.")},
+                    {arg::name(escapeName(file.entry.name))}});
         }
     }
 }

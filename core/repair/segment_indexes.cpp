@@ -18,37 +18,38 @@ constexpr IndexKindInfo kKinds[] = {
      ".index",
      "index",
      kOffsetEntryBytes,
-     {CORE_TEXT("core", "Write the offset index anew from the log")}},
+     {CORE_TEXT("core", "Rebuild the offset index from the log")}},
     {IndexKind::TimeIndex,
      ".timeindex",
      "timeindex",
      kTimeEntryBytes,
-     {CORE_TEXT("core", "Write the time index anew from the log")}},
+     {CORE_TEXT("core", "Rebuild the time index from the log")}},
     {IndexKind::TxnIndex,
      ".txnindex",
      "txnindex",
      kTxnEntryBytes,
-     {CORE_TEXT("core", "Write the transaction index anew from the log")}},
+     {CORE_TEXT("core", "Rebuild the transaction index from the log")}},
     {IndexKind::Snapshot,
      ".snapshot",
      "snapshot",
      1,
-     {CORE_TEXT("core", "Write the producer snapshot anew from the log")}},
+     {CORE_TEXT("core", "Rebuild the producer snapshot from the log")}},
 };
 
 constexpr Sentence kUnreadable{CORE_TEXT("core", "The file cannot be read: %1.")};
-constexpr Sentence kChanged{CORE_TEXT("core", "The log changed while it was read.")};
-constexpr Sentence kTooLarge{CORE_TEXT("core", "The log has %1, more than a broker can open.")};
+constexpr Sentence kChanged{CORE_TEXT("core", "The log changed while it was being read.")};
+constexpr Sentence kTooLarge{CORE_TEXT("core", "The log file size is %1, more than the broker can open.")};
 constexpr Sentence kDamage{
-    CORE_TEXT("core", "The log is damaged at byte %1. Its indexes would not reach what stands behind the damage.")};
-constexpr Sentence kOverflow{CORE_TEXT("core", "The batch at byte %1 has an offset that does not fit this segment.")};
-constexpr Sentence kBackwards{CORE_TEXT("core", "Offsets go backwards at byte %1, which no index can tell.")};
+    CORE_TEXT("core", "The log is corrupt at position %1. Rebuilt indexes would not cover the data after it.")};
+constexpr Sentence kOverflow{
+    CORE_TEXT("core", "The batch at position %1 has an offset outside the range of this segment.")};
+constexpr Sentence kBackwards{
+    CORE_TEXT("core", "Offsets go backwards at position %1, which an index cannot represent.")};
 constexpr Sentence kFull{
-    CORE_TEXT("core", "At byte %1 the index is full: segment.index.bytes is %2, too little for this log.")};
+    CORE_TEXT("core", "At position %1 the index is full: segment.index.bytes is %2, too small for this log.")};
 constexpr Sentence kSurplus{CORE_TEXT("core", "Its size is not a multiple of %1 bytes.")};
-constexpr Sentence kZeroTail{CORE_TEXT_N("core", "%n empty slots stand at its end."),
-                             "%n empty slot stands at its end."};
-constexpr Sentence kOtherEntries{CORE_TEXT("core", "Its entries are not those that the log gives.")};
+constexpr Sentence kZeroTail{CORE_TEXT_N("core", "It ends with %n empty entries."), "It ends with %n empty entry."};
+constexpr Sentence kOtherEntries{CORE_TEXT("core", "Its entries differ from those rebuilt from the log.")};
 
 bool allZero(Bytes bytes)
 {

@@ -251,7 +251,7 @@ public:
         if (token_.kind != Token::Kind::End) {
             anyOf(0);
             if (!fault_ && token_.kind != Token::Kind::End) {
-                fail({{CORE_TEXT("core", "“%1” has no meaning here.")}, {arg::words(shown())}});
+                fail({{CORE_TEXT("core", "Unexpected “%1”.")}, {arg::words(shown())}});
             }
         }
         if (fault_) {
@@ -375,9 +375,9 @@ private:
         } else if (token_.kind == Token::Kind::Word) {
             term();
         } else if (token_.kind == Token::Kind::End) {
-            fail({{CORE_TEXT("core", "Something is missing at the end.")}, {}});
+            fail({{CORE_TEXT("core", "The expression is incomplete.")}, {}});
         } else {
-            fail({{CORE_TEXT("core", "“%1” has no meaning here.")}, {arg::words(shown())}});
+            fail({{CORE_TEXT("core", "Unexpected “%1”.")}, {arg::words(shown())}});
         }
     }
 
@@ -404,7 +404,7 @@ private:
             steps_.push_back({Step::Kind::Test, Field::Codec, *codec, *codec});
         } else {
             token_ = left;
-            fail({{CORE_TEXT("core", "“%1” is no kind, state, codec or offset.")}, {arg::words(shown())}});
+            fail({{CORE_TEXT("core", "“%1” is not a kind, state, codec or offset.")}, {arg::words(shown())}});
         }
     }
 
@@ -416,7 +416,7 @@ private:
         const bool order = sign == "<" || sign == "<=" || sign == ">" || sign == ">=";
         const bool words = field == Field::Flag || field == Field::Codec;
         if ((!equal && !unequal && !order) || (order && words)) {
-            fail({{CORE_TEXT("core", "“%1” cannot be asked of this field.")}, {arg::words(shown())}});
+            fail({{CORE_TEXT("core", "“%1” cannot be used with this field.")}, {arg::words(shown())}});
             return;
         }
         next();
@@ -426,7 +426,7 @@ private:
         }
         std::optional<Step> step = words ? wordTest(field) : rangeTest(field, order);
         if (!step) {
-            fail({{CORE_TEXT("core", "“%1” is no value of this field.")}, {arg::words(shown())}});
+            fail({{CORE_TEXT("core", "“%1” is not a valid value for this field.")}, {arg::words(shown())}});
             return;
         }
         next();

@@ -111,7 +111,7 @@ Result<std::vector<ByteRun>> findRuns(Bytes bytes, const FileContent* file, std:
             }
         }
         if (!goOn) {
-            return Error{Errc::Cancelled, "the search for runs of bytes was stopped", pos};
+            return Error{Errc::Cancelled, "the search for repeated bytes was cancelled", pos};
         }
     }
     return runs;

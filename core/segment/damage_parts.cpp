@@ -8,48 +8,47 @@ namespace {
 
 constexpr std::uint64_t kPage = 4096; // what a file system writes and loses as a whole
 
-constexpr FieldSpec kDamageSpec{"no batch",
-                                FieldType::Group,
-                                kAfterPrevious,
-                                FieldKind::Damaged,
-                                "",
-                                CORE_TEXT("core", "Bytes of the log that hold no whole batch with a valid checksum. "
-                                                  "Readers of records stop at the first of them; a broker that starts "
-                                                  "uncleanly cuts the log there."),
-                                "record batches 1"};
-constexpr FieldSpec kBrokenSpec{"broken batch",
-                                FieldType::Group,
-                                kAfterPrevious,
-                                FieldKind::Damaged,
-                                "",
-                                CORE_TEXT("core", "A batch begins here by its place, and is not whole. Its fields are "
-                                                  "shown as far as there are bytes for them; none is proved by a "
-                                                  "checksum."),
-                                "record batches 2"};
+constexpr FieldSpec kDamageSpec{
+    "no batch",
+    FieldType::Group,
+    kAfterPrevious,
+    FieldKind::Damaged,
+    "",
+    CORE_TEXT("core", "Bytes that contain no complete batch with a valid checksum. Consumers stop here, and log "
+                      "recovery of this segment truncates it here."),
+    "record batches 1"};
+constexpr FieldSpec kBrokenSpec{
+    "broken batch",
+    FieldType::Group,
+    kAfterPrevious,
+    FieldKind::Damaged,
+    "",
+    CORE_TEXT("core",
+              "An incomplete batch starts here. The fields that are present are shown, but no checksum verifies them."),
+    "record batches 2"};
 constexpr FieldSpec kZerosSpec{"zeros",
                                FieldType::Raw,
                                kAfterPrevious,
                                FieldKind::Damaged,
                                "",
-                               CORE_TEXT("core", "Zeros where batches should stand. Whole pages of them were never "
-                                                 "written: the power failed, the volume was full, or the file was "
-                                                 "allocated ahead."),
+                               CORE_TEXT("core", "Zeros instead of batches. Whole pages of zeros were never written, "
+                                                 "because of a power failure, a full disk or preallocation."),
                                "record batches 1"};
 constexpr FieldSpec kSkippedSpec{"skipped",
                                  FieldType::Raw,
                                  kAfterPrevious,
                                  FieldKind::Damaged,
                                  "",
-                                 CORE_TEXT("core", "Bytes up to the next batch that is whole and has a valid checksum. "
-                                                   "They may hold the rest of a batch whose start is gone."),
+                                 CORE_TEXT("core", "Bytes up to the next complete batch with a valid checksum. They "
+                                                   "may include the rest of a batch whose beginning is lost."),
                                  "record batches 1"};
 
 Text brokenWords(DamageKind kind, std::int64_t bytes)
 {
     switch (kind) {
     case DamageKind::TornTail:
-        return {{CORE_TEXT_N("core", "%n bytes of a batch that was not written whole"),
-                 CORE_TEXT("core", "%n byte of a batch that was not written whole")},
+        return {{CORE_TEXT_N("core", "%n bytes of an incomplete batch"),
+                 CORE_TEXT("core", "%n byte of an incomplete batch")},
                 {},
                 bytes};
     case DamageKind::ZeroHole:
@@ -59,20 +58,19 @@ Text brokenWords(DamageKind kind, std::int64_t bytes)
                 {},
                 bytes};
     case DamageKind::LengthHuge:
-        return {{CORE_TEXT_N("core", "%n bytes behind a size that reaches past the end of the file"),
-                 CORE_TEXT("core", "%n byte behind a size that reaches past the end of the file")},
+        return {{CORE_TEXT_N("core", "%n bytes after a batch length that exceeds the file"),
+                 CORE_TEXT("core", "%n byte after a batch length that exceeds the file")},
                 {},
                 bytes};
     case DamageKind::LengthInvalid:
-        return {{CORE_TEXT_N("core", "%n bytes behind a size that no batch has"),
-                 CORE_TEXT("core", "%n byte behind a size that no batch has")},
+        return {{CORE_TEXT_N("core", "%n bytes after an invalid batch length"),
+                 CORE_TEXT("core", "%n byte after an invalid batch length")},
                 {},
                 bytes};
     case DamageKind::Garbage:
         break;
     }
-    return {
-        {CORE_TEXT_N("core", "%n bytes that are no batch"), CORE_TEXT("core", "%n byte that is no batch")}, {}, bytes};
+    return {{CORE_TEXT_N("core", "%n bytes of invalid data"), CORE_TEXT("core", "%n byte of invalid data")}, {}, bytes};
 }
 
 Text zeroWords(std::uint64_t from, std::uint64_t bytes)
@@ -89,8 +87,8 @@ Text zeroWords(std::uint64_t from, std::uint64_t bytes)
 
 Text skippedWords(std::uint64_t bytes)
 {
-    return {{CORE_TEXT_N("core", "%n bytes skipped up to the next good batch"),
-             CORE_TEXT("core", "%n byte skipped up to the next good batch")},
+    return {{CORE_TEXT_N("core", "%n bytes skipped up to the next valid batch"),
+             CORE_TEXT("core", "%n byte skipped up to the next valid batch")},
             {},
             static_cast<std::int64_t>(bytes)};
 }
@@ -142,19 +140,19 @@ Text damageWords(DamageKind kind)
 {
     switch (kind) {
     case DamageKind::TornTail:
-        return {{CORE_TEXT("core", "torn tail")}};
+        return {{CORE_TEXT("core", "incomplete last batch")}};
     case DamageKind::ZeroTail:
         return {{CORE_TEXT("core", "zeros at the end of the log")}};
     case DamageKind::ZeroHole:
         return {{CORE_TEXT("core", "zeros inside the log")}};
     case DamageKind::LengthInvalid:
-        return {{CORE_TEXT("core", "size that no batch has")}};
+        return {{CORE_TEXT("core", "invalid batch length")}};
     case DamageKind::LengthHuge:
-        return {{CORE_TEXT("core", "size that reaches past the end")}};
+        return {{CORE_TEXT("core", "batch length exceeds the file")}};
     case DamageKind::Garbage:
         break;
     }
-    return {{CORE_TEXT("core", "bytes that are no batch")}};
+    return {{CORE_TEXT("core", "invalid data")}};
 }
 
 const FieldSpec& partSpec(DamagePart::Kind kind)

@@ -14,17 +14,17 @@ std::string_view faultWords(RecordFault fault)
     case RecordFault::None:
         break;
     case RecordFault::Truncated:
-        return "a record reaches past the end of the data";
+        return "a record extends past the end of the data";
     case RecordFault::BadVarint:
         return "a variable-length integer is too long";
     case RecordFault::BodyLength:
-        return "the fields of a record do not fill its length";
+        return "a record's length does not match its fields";
     case RecordFault::HeaderCount:
-        return "the number of headers of a record cannot be";
+        return "a record has an invalid header count";
     case RecordFault::HeaderKeyLength:
         return "the key of a header has a negative length";
     case RecordFault::CountMismatch:
-        return "there are fewer records than the header counts";
+        return "there are fewer records than the batch header declares";
     case RecordFault::BytesLeft:
         return "bytes are left after the last record";
     case RecordFault::InnerEntry:

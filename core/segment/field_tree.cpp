@@ -16,7 +16,7 @@ namespace core {
 namespace {
 
 constexpr FieldSpec kFileSpec{
-    "file", FieldType::Group, 0, FieldKind::Unparsed, "", CORE_TEXT("core", "A file without bytes."), "files 1"};
+    "file", FieldType::Group, 0, FieldKind::Unparsed, "", CORE_TEXT("core", "An empty file."), "files 1"};
 constexpr std::size_t kSnapshotHeaderBytes = fixedBytes(kSnapshotHeader);
 constexpr std::size_t kSnapshotEntryBytes = fixedBytes(kSnapshotEntry);
 

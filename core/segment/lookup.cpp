@@ -86,31 +86,31 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
     }
     std::int64_t position = 0;
     if (!segment.index) {
-        step.text = text(CORE_TEXT("core", "There is no %1, so reading starts at byte 0."), {arg::name(step.file)});
+        step.text = text(CORE_TEXT("core", "There is no %1, so reading starts at position 0."), {arg::name(step.file)});
     } else if (index.slots() == 0) {
-        step.text = text(CORE_TEXT("core", "%1 has no entries, so reading starts at byte 0."), {arg::name(step.file)});
+        step.text =
+            text(CORE_TEXT("core", "%1 has no entries, so reading starts at position 0."), {arg::name(step.file)});
     } else if (!step.taken) {
-        step.text = text(CORE_TEXT("core", "The first entry of %1 is already above offset %2, so reading starts at "
-                                           "byte 0."),
-                         {arg::name(step.file), arg::offset(key.value)});
+        step.text = text(
+            CORE_TEXT("core", "The first entry of %1 is already above offset %2, so reading starts at position 0."),
+            {arg::name(step.file), arg::offset(key.value)});
     } else {
         const OffsetEntry entry = index.at(*step.taken);
         position = entry.position;
-        step.text = {
-            {CORE_TEXT_N("core", "After %n comparisons the broker takes entry %1 of %2 as the last one that is "
-                                 "not above offset %3: offset %4 at byte %5."),
-             "After %n comparison the broker takes entry %1 of %2 as the last one that is not above offset "
-             "%3: offset %4 at byte %5."},
-            {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::offset(key.value),
-             arg::offset(entry.offset.value), arg::byte(position)},
-            static_cast<std::int64_t>(compared.size())};
+        step.text = {{CORE_TEXT_N("core", "After %n comparisons the broker selects entry %1 of %2, the last one at or "
+                                          "below offset %3: offset %4 at position %5."),
+                      "After %n comparison the broker selects entry %1 of %2, the last one at or below offset %3: "
+                      "offset %4 at position %5."},
+                     {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::offset(key.value),
+                      arg::offset(entry.offset.value), arg::byte(position)},
+                     static_cast<std::int64_t>(compared.size())};
     }
     if (position >= 0) {
         step.pos = static_cast<std::uint64_t>(position);
     } else {
-        step.text = text(CORE_TEXT("core", "Entry %1 of %2, which the broker takes, points before the start of the "
-                                           "file: the broker fails there."),
-                         {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
+        step.text = text(
+            CORE_TEXT("core", "The broker selects entry %1 of %2, which has a negative position, so the lookup fails."),
+            {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
     }
     const std::optional<std::uint64_t> pos = step.pos;
     result_.steps.push_back(std::move(step));
@@ -133,26 +133,26 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     case ScanOutcome::End::Found:
     case ScanOutcome::End::Undecodable:
         step.text = {
-            {CORE_TEXT_N("core", "From byte %1 the broker passes %n batches; the one at byte %2 reaches what is "
-                                 "looked for."),
-             "From byte %1 the broker passes %n batch; the one at byte %2 reaches what is looked for."},
+            {CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches; the batch at position %2 "
+                                 "reaches the target."),
+             "Scanning from position %1, the broker skips %n batch; the batch at position %2 reaches the target."},
             {start, end},
             count};
         break;
     case ScanOutcome::End::BadFrame:
-        step.text = {{CORE_TEXT_N("core", "From byte %1 the broker passes %n batches; at byte %2 stands no batch, and "
-                                          "the broker fails there."),
-                      "From byte %1 the broker passes %n batch; at byte %2 stands no batch, and the broker fails "
-                      "there."},
+        step.text = {{CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches and fails at "
+                                          "position %2, where there is no valid batch."),
+                      "Scanning from position %1, the broker skips %n batch and fails at position %2, where there is "
+                      "no valid batch."},
                      {start, end},
                      count};
         break;
     case ScanOutcome::End::EndOfData:
     case ScanOutcome::End::Stopped:
-        step.text = {{CORE_TEXT_N("core", "From byte %1 the broker passes %n batches up to the end of the data at byte "
-                                          "%2; none reaches what is looked for."),
-                      "From byte %1 the broker passes %n batch up to the end of the data at byte %2; it does not "
-                      "reach what is looked for."},
+        step.text = {{CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches and reaches the end "
+                                          "of the data at position %2 without a match."),
+                      "Scanning from position %1, the broker skips %n batch and reaches the end of the data at "
+                      "position %2 without a match."},
                      {start, end},
                      count};
         break;
@@ -170,22 +170,23 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
     const RecordPlace& place = *outcome.place;
     const auto batch = arg::byte(place.batch.pos.value);
     if (!place.isRecord) {
-        step.text =
-            text(CORE_TEXT("core", "The batch at byte %1 should hold it, but its records cannot be read."), {batch});
+        step.text = text(
+            CORE_TEXT("core", "The batch at position %1 should contain the target, but its records cannot be read."),
+            {batch});
     } else if (wanted_.timestamp) {
         step.text = text(
-            CORE_TEXT("core", "The first record in it that is not older than %1 has offset %2 and "
-                              "timestamp %3."),
+            CORE_TEXT("core", "Its first record at or after %1 has offset %2 and timestamp %3."),
             {arg::time(wanted_.timestamp->value), arg::offset(place.offset.value), arg::time(place.timestamp.value)});
     } else if (place.offset == *wanted_.offset && place.control) {
         step.text = controlText(place);
     } else if (place.offset == *wanted_.offset) {
-        step.text = text(CORE_TEXT("core", "The record with offset %1 is in the batch at byte %2."),
+        step.text = text(CORE_TEXT("core", "The record with offset %1 is in the batch at position %2."),
                          {arg::offset(place.offset.value), batch});
     } else {
-        step.text = text(CORE_TEXT("core", "There is no record with offset %1; the next one is offset %2, in the batch "
-                                           "at byte %3."),
-                         {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), batch});
+        step.text = text(
+            CORE_TEXT("core",
+                      "There is no record with offset %1; the next one is offset %2, in the batch at position %3."),
+            {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), batch});
     }
     result_.steps.push_back(std::move(step));
 }
@@ -220,16 +221,19 @@ Result<LookupResult> Lookup::offset()
     LookupStep step;
     step.kind = LookupStep::Kind::Segment;
     if (segment == nullptr || target < *logStart) {
-        step.text = logStart ? text(CORE_TEXT("core", "Offset %1 lies below the log start %2: the broker says that it "
-                                                      "is out of range."),
-                                    {arg::offset(target.value), arg::offset(logStart->value)})
-                             : text(CORE_TEXT("core", "There is no segment."));
+        step.text =
+            logStart
+                ? text(CORE_TEXT(
+                           "core",
+                           "Offset %1 is below the log start offset %2, so the broker reports it as out of range."),
+                       {arg::offset(target.value), arg::offset(logStart->value)})
+                : text(CORE_TEXT("core", "There is no segment."));
         result_.steps.push_back(std::move(step));
         return std::move(result_);
     }
     step.segment = segment->base;
     step.file = segment->log.name;
-    step.text = text(CORE_TEXT("core", "Segment %1 holds offset %2: its base is the greatest that is not above it."),
+    step.text = text(CORE_TEXT("core", "Segment %1 has the largest base offset at or below offset %2."),
                      {arg::offset(segment->base.value), arg::offset(target.value)});
     result_.steps.push_back(std::move(step));
     for (const Segment* const end = partition_.segments.data() + partition_.segments.size(); segment != end;) {
@@ -244,8 +248,9 @@ Result<LookupResult> Lookup::offset()
         next.kind = LookupStep::Kind::Segment;
         next.segment = segment->base;
         next.file = segment->log.name;
-        next.text = text(CORE_TEXT("core", "No batch there reaches offset %1, so the broker goes on to segment %2."),
-                         {arg::offset(target.value), arg::offset(segment->base.value)});
+        next.text = text(
+            CORE_TEXT("core", "No batch in that segment reaches offset %1, so the broker continues with segment %2."),
+            {arg::offset(target.value), arg::offset(segment->base.value)});
         result_.steps.push_back(std::move(next));
     }
     return std::move(result_);
@@ -282,15 +287,16 @@ const Segment* Lookup::chooseByTime()
         step.segment = chosen->base;
         step.file = chosen->log.name;
         step.taken = passed;
-        const Sentence byIndex{CORE_TEXT_N("core", "Segment %1 is the first whose largest timestamp, %2, is not before "
-                                                   "%3; %n segments are passed over."),
-                               "Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segment is "
-                               "passed over."};
+        const Sentence byIndex{
+            CORE_TEXT_N(
+                "core",
+                "Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segments are skipped."),
+            "Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segment is skipped."};
         const Sentence byFileTime{
-            CORE_TEXT_N("core", "The time index of segment %1 knows no timestamp, so the time of "
-                                "its .log counts: %2, not before %3; %n segments are passed over."),
-            "The time index of segment %1 knows no timestamp, so the time of its .log counts: %2, "
-            "not before %3; %n segment is passed over."};
+            CORE_TEXT_N("core", "The time index of segment %1 has no timestamp, so the modification time of its .log "
+                                "file is used: %2, not before %3; %n segments are skipped."),
+            "The time index of segment %1 has no timestamp, so the modification time of its .log file is used: %2, not "
+            "before %3; %n segment is skipped."};
         step.text = {largest.isFileTime ? byFileTime : byIndex,
                      {arg::offset(chosen->base.value), arg::time(largest.timestamp), arg::time(target)},
                      static_cast<std::int64_t>(passed)};
@@ -330,14 +336,13 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
     } else {
         const TimeEntry entry = index.at(*step.taken);
         offset = entry.offset;
-        step.text = {
-            {CORE_TEXT_N("core", "After %n comparisons the broker takes entry %1 of %2 as the last one that is "
-                                 "not later than %3: timestamp %4, offset %5."),
-             "After %n comparison the broker takes entry %1 of %2 as the last one that is not later than %3: "
-             "timestamp %4, offset %5."},
-            {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::time(target),
-             arg::time(entry.timestamp.value), arg::offset(entry.offset.value)},
-            static_cast<std::int64_t>(compared.size())};
+        step.text = {{CORE_TEXT_N("core", "After %n comparisons the broker selects entry %1 of %2, the last one at or "
+                                          "before %3: timestamp %4, offset %5."),
+                      "After %n comparison the broker selects entry %1 of %2, the last one at or before %3: timestamp "
+                      "%4, offset %5."},
+                     {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::time(target),
+                      arg::time(entry.timestamp.value), arg::offset(entry.offset.value)},
+                     static_cast<std::int64_t>(compared.size())};
     }
     result_.steps.push_back(std::move(step));
     return offset;
@@ -360,15 +365,16 @@ Result<LookupResult> Lookup::timestamp()
 Text truthText(const LookupResult& result, bool outOfRange)
 {
     if (!result.truth) {
-        return text(CORE_TEXT("core", "Reading everything finds no such record: an index leads the broker astray."));
+        return text(CORE_TEXT("core", "A full scan finds no such record: an index gives the broker a wrong result."));
     }
-    const char* sentence = CORE_TEXT("core", "Reading past what stops the broker finds offset %1, in the batch at byte "
-                                             "%2 of segment %3.");
+    const char* sentence = CORE_TEXT(
+        "core",
+        "Scanning past the point where the broker fails finds offset %1, in the batch at position %2 of segment %3.");
     if (result.indexWrong) {
-        sentence = CORE_TEXT("core", "Reading everything finds offset %1, in the batch at byte %2 of segment %3: an "
-                                     "index leads the broker astray.");
+        sentence = CORE_TEXT("core", "A full scan finds offset %1, in the batch at position %2 of segment %3: an index "
+                                     "gives the broker a wrong result.");
     } else if (outOfRange) {
-        sentence = CORE_TEXT("core", "The files hold offset %1 all the same, in the batch at byte %2 of segment %3.");
+        sentence = CORE_TEXT("core", "The files still contain offset %1, in the batch at position %2 of segment %3.");
     }
     return text(sentence, {arg::offset(result.truth->offset.value), arg::byte(result.truth->batch.pos.value),
                            arg::offset(result.truth->segment.value)});
@@ -417,16 +423,16 @@ Text controlText(const RecordPlace& place)
     const auto offset = arg::offset(place.offset.value);
     const auto batch = arg::byte(place.batch.pos.value);
     if (!endsTransaction) {
-        return {{CORE_TEXT("core", "Offset %1 is a control record, %2, in the batch at byte %3; consumers never get "
-                                   "it.")},
-                {offset, name, batch},
-                {}};
+        return {
+            {CORE_TEXT("core",
+                       "Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.")},
+            {offset, name, batch},
+            {}};
     }
-    return {
-        {CORE_TEXT("core", "Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at byte %5; it takes "
-                           "an offset, but consumers never get it.")},
-        {offset, name, arg::number(place.batch.producerId), arg::number(place.batch.producerEpoch), batch},
-        {}};
+    return {{CORE_TEXT("core", "Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it "
+                               "occupies an offset, but consumers never receive it.")},
+            {offset, name, arg::number(place.batch.producerId), arg::number(place.batch.producerEpoch), batch},
+            {}};
 }
 
 Result<LookupResult> findOffset(const PartitionDir& partition, Offset target, const RunContext& context,

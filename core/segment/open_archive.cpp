@@ -126,17 +126,17 @@ public:
         facts->logDirs = logDirs_;
         if (logDirs_ > 1) {
             facts->notes.push_back(
-                {Sentence{CORE_TEXT_N("core", "%1 holds %n log dirs: their partitions are shown together, without what "
-                                              "root files say of them."),
-                          "%1 holds %n log dir."},
+                {Sentence{CORE_TEXT_N("core", "%1 contains %n log directories. Their partitions are shown together, "
+                                              "ignoring each directory's top-level files."),
+                          "%1 contains %n log directory."},
                  {arg::name(escapeName(facts->name))},
                  static_cast<std::int64_t>(logDirs_)});
         }
         if (tree_->leftOut() > 0) {
             facts->notes.push_back(
-                {Sentence{CORE_TEXT_N("core", "%n entries of %1 are left out: their names lead out of it or are none. "
-                                              "The first is %2."),
-                          "%n entry of %1 is left out: its name leads out of it or is none. It is %2."},
+                {Sentence{CORE_TEXT_N("core", "Skipped %n entries of %1 whose paths are invalid or point outside the "
+                                              "archive. The first is %2."),
+                          "Skipped %n entry of %1 whose path is invalid or points outside the archive: %2."},
                  {arg::name(escapeName(facts->name)), arg::name(escapeName(tree_->firstLeftOut()))},
                  static_cast<std::int64_t>(tree_->leftOut())});
         }
@@ -199,7 +199,7 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
     for (int level = 0; TreeLook(tree).empty(); ++level) {
         if (level == depth && !innerArchives(tree).empty()) {
             return Error{Errc::Unsupported,
-                         escapeName(tree.name()) + " holds archives in archives, deeper than " + std::to_string(depth)};
+                         escapeName(tree.name()) + " contains archives nested deeper than " + std::to_string(depth)};
         }
         const Result<std::size_t> opened = level < depth ? openInnerArchives(tree, context) : Result<std::size_t>(0U);
         if (!opened) {
@@ -207,8 +207,8 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
         }
         if (opened.value() == 0) {
             return tree.damage() ? *tree.damage()
-                                 : Error{Errc::Unsupported,
-                                         escapeName(tree.name()) + " holds nothing of a partition or a log dir"};
+                                 : Error{Errc::Unsupported, escapeName(tree.name()) +
+                                                                " contains no Kafka partition or log directory files"};
         }
     }
     TreeChoice choice(std::make_shared<const ArchiveTree>(std::move(tree)));

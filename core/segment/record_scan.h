@@ -66,6 +66,6 @@ private:
     BatchDecoder decoder_;
 };
 
-inline const Error kLookupStopped{Errc::Cancelled, "the look-up was stopped"};
+inline const Error kLookupStopped{Errc::Cancelled, "the lookup was cancelled"};
 
 } // namespace core

@@ -35,7 +35,7 @@ Result<std::shared_ptr<const RecordStream>> RecordStream::read(const FileContent
     while (const Record* record = reader.next()) {
         if (stream->records_ % kSpacing == 0) {
             if (context.stopRequested()) {
-                return Error{Errc::Cancelled, "reading the records was stopped",
+                return Error{Errc::Cancelled, "reading the records was cancelled",
                              static_cast<std::uint64_t>(header.pos.value)};
             }
             stream->marks_.push_back(record->pos);

@@ -82,7 +82,7 @@ std::optional<std::int64_t> parseNumber(std::string_view text)
 
 Error notInRange(const std::string& name, const std::string& value, std::int64_t least, std::int64_t most)
 {
-    return {Errc::Malformed, fmt::format("{} takes a whole number from {} to {}, not \"{}\"", escapeName(name), least,
+    return {Errc::Malformed, fmt::format("{} expects an integer from {} to {}, not \"{}\"", escapeName(name), least,
                                          most, escapeName(value))};
 }
 
@@ -125,8 +125,9 @@ Status setCleanupPolicy(Settings& settings, const std::string& name, const std::
         policy.remove_prefix(std::min(policy.find_first_not_of(' '), policy.size()));
         policy = policy.substr(0, policy.find_last_not_of(' ') + 1);
         if (policy != "compact" && policy != "delete") {
-            return Error{Errc::Malformed, fmt::format("{} takes compact, delete or both with a comma, not \"{}\"",
-                                                      escapeName(name), escapeName(value))};
+            return Error{Errc::Malformed,
+                         fmt::format("{} expects compact, delete or both separated by a comma, not \"{}\"",
+                                     escapeName(name), escapeName(value))};
         }
         rest = comma == std::string_view::npos ? std::string_view{} : rest.substr(comma + 1);
     }

@@ -13,7 +13,7 @@ namespace core {
 
 namespace {
 
-const Error kWalkStopped{Errc::Cancelled, "the walk was stopped"};
+const Error kWalkStopped{Errc::Cancelled, "the scan was cancelled"};
 
 // One segment of a partition on its way: opened when its first range is walked, closed when its last is joined.
 class SegmentWalk {

@@ -4,20 +4,20 @@
 <context>
     <name>ui::BytesPanel</name>
     <message numerus="yes">
-        <source>byte %1, %Ln long</source>
+        <source>position %1, length %Ln</source>
         <translation>
-            <numerusform>byte %1, %Ln long</numerusform>
-            <numerusform>byte %1, %Ln long</numerusform>
+            <numerusform>position %1, length %Ln</numerusform>
+            <numerusform>position %1, length %Ln</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::Change</name>
     <message numerus="yes">
-        <source>Put %Ln file(s) of %1 back?</source>
+        <source>Restore %Ln file(s) of %1?</source>
         <translation>
-            <numerusform>Put %Ln file of %1 back?</numerusform>
-            <numerusform>Put %Ln files of %1 back?</numerusform>
+            <numerusform>Restore %Ln file of %1?</numerusform>
+            <numerusform>Restore %Ln file(s) of %1?</numerusform>
         </translation>
     </message>
 </context>
@@ -92,13 +92,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Do now what the broker would do to %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>Do now what the broker would do to %1: %Ln step</numerusform>
-            <numerusform>Do now what the broker would do to %1: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Truncate %1 at offset %2: %Ln step(s)</source>
         <translation>
             <numerusform>Truncate %1 at offset %2: %Ln step</numerusform>
@@ -110,13 +103,6 @@
         <translation>
             <numerusform>Salvage %1 into a copy: %Ln step</numerusform>
             <numerusform>Salvage %1 into a copy: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %Ln leftover(s) of %1</source>
-        <translation>
-            <numerusform>Remove %Ln leftover of %1</numerusform>
-            <numerusform>Remove %Ln leftovers of %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -154,6 +140,20 @@
             <numerusform>%Ln files of %1 were changed</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Apply the broker&apos;s startup changes to %1: %Ln step(s)</source>
+        <translation>
+            <numerusform>Apply the broker&apos;s startup changes to %1: %Ln step</numerusform>
+            <numerusform>Apply the broker&apos;s startup changes to %1: %Ln step(s)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln leftover file(s) from %1</source>
+        <translation>
+            <numerusform>Remove %Ln leftover file from %1</numerusform>
+            <numerusform>Remove %Ln leftover file(s) from %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanStepsModel</name>
@@ -179,10 +179,10 @@
 <context>
     <name>ui::PlanTopicId</name>
     <message numerus="yes">
-        <source>No topic id: %Ln character(s) of %1.</source>
+        <source>Invalid topic id: %Ln character(s), expected %1.</source>
         <translation>
-            <numerusform>No topic id: %Ln character of %1.</numerusform>
-            <numerusform>No topic id: %Ln characters of %1.</numerusform>
+            <numerusform>Invalid topic id: %Ln character, expected %1.</numerusform>
+            <numerusform>Invalid topic id: %Ln character(s), expected %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -196,37 +196,37 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln file(s) of %1 are as they were before</source>
-        <translation>
-            <numerusform>%Ln file of %1 are as they were before</numerusform>
-            <numerusform>%Ln files of %1 are as they were before</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln partition(s)</source>
         <translation>
             <numerusform>%Ln partition</numerusform>
             <numerusform>%Ln partitions</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln file(s) of %1 were restored</source>
+        <translation>
+            <numerusform>%Ln file of %1 was restored</numerusform>
+            <numerusform>%Ln file(s) of %1 were restored</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ReportDialog</name>
     <message numerus="yes">
-        <source>The %Ln chosen partition(s)</source>
+        <source>The %Ln selected partition(s)</source>
         <translation>
-            <numerusform>The %Ln chosen partition</numerusform>
-            <numerusform>The %Ln chosen partitions</numerusform>
+            <numerusform>The %Ln selected partition</numerusform>
+            <numerusform>The %Ln selected partition(s)</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::Screenshot</name>
     <message numerus="yes">
-        <source>%1 was not read to the end in %n second(s).</source>
+        <source>%1 did not finish loading within %n second(s).</source>
         <translation>
-            <numerusform>%1 was not read to the end in %n second.</numerusform>
-            <numerusform>%1 was not read to the end in %n seconds.</numerusform>
+            <numerusform>%1 did not finish loading within %n second.</numerusform>
+            <numerusform>%1 did not finish loading within %n second(s).</numerusform>
         </translation>
     </message>
 </context>
@@ -254,17 +254,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln damaged range(s) hold no batch: %1.</source>
-        <translation>
-            <numerusform>%Ln damaged range holds no batch: %1.</numerusform>
-            <numerusform>%Ln damaged ranges hold no batch: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln batch(es) fail the checksum.</source>
         <translation>
             <numerusform>%Ln batch fails the checksum.</numerusform>
             <numerusform>%Ln batches fail the checksum.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln corrupt range(s) contain no batch: %1.</source>
+        <translation>
+            <numerusform>%Ln corrupt range contains no batch: %1.</numerusform>
+            <numerusform>%Ln corrupt range(s) contain no batch: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -282,17 +282,17 @@
 <context>
     <name>ui::StartupSide</name>
     <message numerus="yes">
-        <source>and %Ln segment(s) more</source>
-        <translation>
-            <numerusform>and %Ln segment more</numerusform>
-            <numerusform>and %Ln segments more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln segment(s), %1</source>
         <translation>
             <numerusform>%Ln segment, %1</numerusform>
             <numerusform>%Ln segments, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more segment(s)</source>
+        <translation>
+            <numerusform>and %Ln more segment</numerusform>
+            <numerusform>and %Ln more segment(s)</numerusform>
         </translation>
     </message>
 </context>

@@ -8,16 +8,8 @@
         <translation>条目不能短于 14 字节。</translation>
     </message>
     <message>
-        <source>The entry reaches %1 past the end.</source>
-        <translation>条目超出末尾 %1。</translation>
-    </message>
-    <message>
-        <source>Not a version of Kafka; the broker reads such a batch as magic 2.</source>
-        <translation>不是 Kafka 的版本；broker 把这样的批次当作 magic 2 读取。</translation>
-    </message>
-    <message>
         <source>last offset %1</source>
-        <translation>末位移 %1</translation>
+        <translation>最后偏移量 %1</translation>
     </message>
     <message>
         <source>delete horizon %1</source>
@@ -25,51 +17,27 @@
     </message>
     <message>
         <source>last sequence %1</source>
-        <translation>末序号 %1</translation>
-    </message>
-    <message>
-        <source>The batch would end before it begins.</source>
-        <translation>批次的结尾会在开头之前。</translation>
+        <translation>最后序列号 %1</translation>
     </message>
     <message>
         <source>A count cannot be negative.</source>
         <translation>数量不能为负。</translation>
     </message>
     <message>
-        <source>The header of a batch has 61 bytes.</source>
-        <translation>批次头有 61 字节。</translation>
-    </message>
-    <message>
         <source>offsets %1 to %2</source>
-        <translation>位移 %1 至 %2</translation>
+        <translation>偏移量 %1 至 %2</translation>
     </message>
     <message>
         <source>offset %1</source>
-        <translation>位移 %1</translation>
-    </message>
-    <message>
-        <source>Too few bytes for an entry: the broker takes them for the end of the data.</source>
-        <translation>字节数不足一个条目：broker 把它们当作数据的末尾。</translation>
+        <translation>偏移量 %1</translation>
     </message>
     <message>
         <source>Offset of the first record of the batch as it was appended. Compaction keeps it even when that record is gone. The CRC does not cover it.</source>
-        <translation>批次追加时第一条记录的位移。即使该记录已不在，整理也会保留此值。CRC 不覆盖它。</translation>
-    </message>
-    <message>
-        <source>Bytes that follow this field; the whole batch is 12 bytes longer. A batch without records has 49. The broker takes a value below 14 for corruption, and one that reaches past the end of the file for the end of the data. The CRC does not cover it.</source>
-        <translation>此字段之后的字节数；整个批次还要长 12 字节。没有记录的批次为 49。broker 把小于 14 的值当作损坏，把超出文件末尾的值当作数据的末尾。CRC 不覆盖它。</translation>
+        <translation>批次追加时第一条记录的偏移量。即使该记录已不在，压实也会保留此值。CRC 不覆盖它。</translation>
     </message>
     <message>
         <source>Epoch of the leader that appended the batch; -1 when unknown. The leader writes it after the producer computed the CRC, which therefore does not cover it.</source>
-        <translation>追加该批次的 leader 的纪元；未知时为 -1。leader 在生产者算出 CRC 之后才写入它，因此 CRC 不覆盖它。</translation>
-    </message>
-    <message>
-        <source>Version of the format: 2 since Kafka 0.11. It stands at byte 16 in every version, so that a reader knows the layout before it reads on. The CRC does not cover it.</source>
-        <translation>格式版本：自 Kafka 0.11 起为 2。在每个版本中都位于第 16 字节，读取者因此先知道布局再往下读。CRC 不覆盖它。</translation>
-    </message>
-    <message>
-        <source>CRC-32C (Castagnoli) of everything from the attributes to the end of the batch. Base offset, length, leader epoch and magic are outside of it, so damage there goes unnoticed.</source>
-        <translation>从属性到批次末尾全部内容的 CRC-32C（Castagnoli）。起始位移、长度、leader 纪元和 magic 不在其中，那里的损坏不会被发现。</translation>
+        <translation>追加该批次的 leader 的 Epoch；未知时为 -1。leader 在生产者算出 CRC 之后才写入它，因此 CRC 不覆盖它。</translation>
     </message>
     <message>
         <source>Bits 0 to 2 are the codec, bit 3 the timestamp type, bit 4 transactional, bit 5 control batch, bit 6 says that the base timestamp holds a delete horizon. The other bits are unused.</source>
@@ -77,215 +45,71 @@
     </message>
     <message>
         <source>Last offset of the batch as it was appended, minus its base offset. Compaction keeps it, so it may be larger than the number of records minus one.</source>
-        <translation>批次追加时的末位移减去起始位移。整理会保留它，因此可能大于记录数减一。</translation>
-    </message>
-    <message>
-        <source>Timestamp of the first record when the batch was built; the records store differences to it. With bit 6 of the attributes it is the delete horizon instead. It is no minimum.</source>
-        <translation>构建批次时第一条记录的时间戳；各记录存的是与它的差。属性第 6 位为 1 时，它是删除界限。它不是最小值。</translation>
-    </message>
-    <message>
-        <source>Largest timestamp of the records, or with LogAppendTime the broker&apos;s clock at the append, which then is the timestamp of every record. Retention by time and the time index use it.</source>
-        <translation>各记录时间戳的最大值；使用 LogAppendTime 时是追加时 broker 的时钟，也就是每条记录的时间戳。按时间保留和时间索引都用它。</translation>
+        <translation>批次追加时的最后偏移量减去起始偏移量。压实会保留它，因此可能大于记录数减一。</translation>
     </message>
     <message>
         <source>Id of the idempotent or transactional producer; -1 for others.</source>
-        <translation>幂等或事务生产者的 id；其他生产者为 -1。</translation>
-    </message>
-    <message>
-        <source>Epoch of the producer id; a newer epoch fences the older ones off. -1 without a producer id.</source>
-        <translation>生产者 id 的纪元；较新的纪元会隔离较旧的。没有生产者 id 时为 -1。</translation>
-    </message>
-    <message>
-        <source>Sequence number of the first record; each next record has one more, and after 2147483647 comes 0. The broker finds duplicates and gaps with it. -1 without a sequence.</source>
-        <translation>第一条记录的序号；之后每条加一，2147483647 之后是 0。broker 靠它发现重复和缺口。没有序号时为 -1。</translation>
-    </message>
-    <message>
-        <source>Number of records that stand in the batch. 0 in a batch that compaction emptied; never more than the last offset delta plus one.</source>
-        <translation>批次中的记录数。被整理清空的批次为 0；不会超过末位移差加一。</translation>
-    </message>
-    <message>
-        <source>The records one after the other, or one compressed stream of them all. Nothing states the size that the stream decompresses to.</source>
-        <translation>依次排列的记录，或把它们全部压缩成的一个流。没有字段说明该流解压后的大小。</translation>
-    </message>
-    <message>
-        <source>Bytes of this record that follow this field. The fields must fill them exactly.</source>
-        <translation>此记录在该字段之后的字节数。各字段必须正好填满。</translation>
-    </message>
-    <message>
-        <source>Unused; 0. What holds for a record stands in the attributes of its batch.</source>
-        <translation>未使用；为 0。对记录有效的内容在其批次的属性中。</translation>
-    </message>
-    <message>
-        <source>Timestamp minus the batch&apos;s base timestamp; may be negative. Without meaning when the batch has LogAppendTime.</source>
-        <translation>时间戳减去批次的基准时间戳；可以为负。批次使用 LogAppendTime 时没有意义。</translation>
+        <translation>幂等或事务生产者的 ID；其他生产者为 -1。</translation>
     </message>
     <message>
         <source>Offset of the record minus the batch&apos;s base offset. The sequence number of the record is the batch&apos;s base sequence plus the same number.</source>
-        <translation>记录的位移减去批次的起始位移。记录的序号等于批次的起始序号加上同一个数。</translation>
-    </message>
-    <message>
-        <source>Bytes of the key; negative (-1) when there is no key. Compacted topics need keys.</source>
-        <translation>键的字节数；没有键时为负（-1）。整理型主题需要键。</translation>
+        <translation>记录的偏移量减去批次的起始偏移量。记录的序列号等于批次的起始序列号加上同一个数。</translation>
     </message>
     <message>
         <source>The key as the producer&apos;s serializer wrote it. Compaction keeps the last record of each key.</source>
-        <translation>生产者序列化器写下的键。整理保留每个键的最后一条记录。</translation>
-    </message>
-    <message>
-        <source>Bytes of the value; negative (-1) when there is none. On a compacted topic a record without value is a tombstone: it deletes its key.</source>
-        <translation>值的字节数；没有值时为负（-1）。在整理型主题上，没有值的记录是墓碑：它删除对应的键。</translation>
+        <translation>生产者序列化器写入的键。压实保留每个键的最后一条记录。</translation>
     </message>
     <message>
         <source>The value as the producer&apos;s serializer wrote it.</source>
-        <translation>生产者序列化器写下的值。</translation>
+        <translation>生产者序列化器写入的值。</translation>
     </message>
     <message>
         <source>Number of headers that follow; never negative.</source>
-        <translation>后面标头的个数；不会为负。</translation>
+        <translation>后面消息头的个数；不会为负。</translation>
     </message>
     <message>
         <source>Headers in the producer&apos;s order. The same key may occur more than once.</source>
-        <translation>标头按生产者的顺序排列。同一个键可以出现多次。</translation>
-    </message>
-    <message>
-        <source>Bytes of the header&apos;s key; must not be negative.</source>
-        <translation>标头键的字节数；不能为负。</translation>
+        <translation>消息头按生产者的顺序排列。同一个键可以出现多次。</translation>
     </message>
     <message>
         <source>Key of the header, UTF-8.</source>
-        <translation>标头的键，UTF-8。</translation>
-    </message>
-    <message>
-        <source>Bytes of the header&apos;s value; negative (-1) when there is none.</source>
-        <translation>标头值的字节数；没有值时为负（-1）。</translation>
+        <translation>消息头的键，UTF-8。</translation>
     </message>
     <message>
         <source>Value of the header; any bytes.</source>
-        <translation>标头的值；可为任意字节。</translation>
-    </message>
-    <message>
-        <source>Offset of the message. Of a compressed wrapper it is the offset of its last inner message; of a message inside a wrapper of magic 1 it counts from the wrapper&apos;s first. The CRC does not cover it.</source>
-        <translation>消息的位移。压缩外层的位移是其最后一条内层消息的位移；magic 1 外层中的消息则从该外层的第一条起计数。CRC 不覆盖它。</translation>
-    </message>
-    <message>
-        <source>Bytes that follow this field; the whole entry is 12 bytes longer. The broker takes a value below 14 for corruption. The CRC does not cover it.</source>
-        <translation>此字段之后的字节数；整个条目还要长 12 字节。broker 把小于 14 的值当作损坏。CRC 不覆盖它。</translation>
+        <translation>消息头的值；可为任意字节。</translation>
     </message>
     <message>
         <source>CRC-32 (IEEE, as in zlib) of everything from the magic byte to the end of the message.</source>
         <translation>从 magic 字节到消息末尾全部内容的 CRC-32（IEEE，与 zlib 相同）。</translation>
     </message>
     <message>
-        <source>Version of the format: 0 up to Kafka 0.9, 1 in 0.10. It stands at byte 16 in every version. The CRC covers it.</source>
-        <translation>格式版本：Kafka 0.9 及以前为 0，0.10 为 1。在每个版本中都位于第 16 字节。CRC 覆盖它。</translation>
-    </message>
-    <message>
-        <source>When the producer made the message, or with LogAppendTime when the broker appended it; -1 without one. A wrapper has the largest of its inner messages, or the append time.</source>
-        <translation>生产者创建消息的时间，使用 LogAppendTime 时为 broker 追加的时间；没有时为 -1。外层为其内层消息的最大值，或追加时间。</translation>
-    </message>
-    <message>
-        <source>Bytes of the key; negative (-1) when there is no key. A wrapper has none.</source>
-        <translation>键的字节数；没有键时为负（-1）。外层没有键。</translation>
-    </message>
-    <message>
         <source>The key as the producer&apos;s serializer wrote it. Compaction keeps the last message of each key.</source>
-        <translation>生产者序列化器写下的键。整理保留每个键的最后一条消息。</translation>
-    </message>
-    <message>
-        <source>Bytes of the value; negative (-1) when there is none. On a compacted topic a message without value is a tombstone: it deletes its key.</source>
-        <translation>值的字节数；没有值时为负（-1）。在整理型主题上，没有值的消息是墓碑：它删除对应的键。</translation>
-    </message>
-    <message>
-        <source>The value as the producer&apos;s serializer wrote it; of a wrapper the compressed inner messages.</source>
-        <translation>生产者序列化器写下的值；外层的值是压缩后的内层消息。</translation>
+        <translation>生产者序列化器写入的键。压实保留每个键的最后一条消息。</translation>
     </message>
     <message>
         <source>Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4. The other bits are unused.</source>
         <translation>第 0 至 2 位是压缩方式：0 无，1 gzip，2 snappy，3 lz4。其余位未使用。</translation>
     </message>
     <message>
-        <source>Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4; bit 3 is the timestamp type, which holds for the inner messages too. The other bits are unused.</source>
-        <translation>第 0 至 2 位是压缩方式：0 无，1 gzip，2 snappy，3 lz4；第 3 位是时间戳类型，对内层消息同样有效。其余位未使用。</translation>
-    </message>
-    <message>
-        <source>A record batch: what one append of a producer wrote. It is stored, checked and compressed as a whole.</source>
-        <translation>记录批次：生产者一次追加写下的内容。它作为整体存储、校验和压缩。</translation>
-    </message>
-    <message>
-        <source>One record. It has no checksum of its own; the batch&apos;s covers it.</source>
-        <translation>一条记录。它没有自己的校验和；由批次的校验和覆盖。</translation>
-    </message>
-    <message>
         <source>A header of the record: a key and a value.</source>
-        <translation>记录的一个标头：一个键和一个值。</translation>
-    </message>
-    <message>
-        <source>A message of the old formats. A compressed one is a wrapper: its value holds messages.</source>
-        <translation>旧格式的消息。压缩的消息是外层：它的值中含有消息。</translation>
-    </message>
-    <message>
-        <source>No number in range: %1</source>
-        <translation>不是范围内的数字：%1</translation>
-    </message>
-    <message>
-        <source>The line holds bytes that are not UTF-8.</source>
-        <translation>该行含有非 UTF-8 字节。</translation>
-    </message>
-    <message>
-        <source>The version must be 0, here it is: %1</source>
-        <translation>版本必须是 0，这里是：%1</translation>
-    </message>
-    <message>
-        <source>The number of entries is no number: %1</source>
-        <translation>条目数不是数字：%1</translation>
-    </message>
-    <message>
-        <source>The number of entries is negative: %1</source>
-        <translation>条目数为负：%1</translation>
-    </message>
-    <message>
-        <source>The file announces %1 entries and holds %2.</source>
-        <translation>文件声明有 %1 个条目，实际有 %2 个。</translation>
-    </message>
-    <message>
-        <source>An entry has %1 fields, the line is: %2</source>
-        <translation>条目应有 %1 个字段，该行是：%2</translation>
+        <translation>记录的一个消息头：一个键和一个值。</translation>
     </message>
     <message>
         <source>null</source>
         <translation>null</translation>
     </message>
     <message>
-        <source>The key of a control record has 4 bytes at least.</source>
-        <translation>控制记录的键至少有 4 字节。</translation>
-    </message>
-    <message>
         <source>The value is too short for its fields.</source>
         <translation>值太短，容不下其字段。</translation>
     </message>
     <message>
-        <source>Version of the key; 0. A higher one is read as 0, a negative one is refused.</source>
-        <translation>键的版本；为 0。更高的按 0 读取，负数会被拒绝。</translation>
-    </message>
-    <message>
-        <source>What the control record says: 0 abort and 1 commit end a transaction, 2 to 6 belong to the metadata log of KRaft. Other types are ignored by readers.</source>
-        <translation>控制记录的含义：0 中止、1 提交，结束一个事务；2 至 6 属于 KRaft 的元数据日志。读取者忽略其他类型。</translation>
-    </message>
-    <message>
-        <source>Version of the marker; 0.</source>
-        <translation>标记的版本；为 0。</translation>
-    </message>
-    <message>
         <source>Epoch of the transaction coordinator that ended the transaction.</source>
-        <translation>结束该事务的事务协调器的纪元。</translation>
+        <translation>结束该事务的事务协调器的 Epoch。</translation>
     </message>
     <message>
         <source>Version of the message.</source>
         <translation>消息的版本。</translation>
-    </message>
-    <message>
-        <source>How many entries or bytes follow. Strings and arrays state one more than they have, so that 0 can stand for null.</source>
-        <translation>后面条目或字节的个数。字符串和数组写的是实际个数加一，因此 0 可以表示 null。</translation>
     </message>
     <message>
         <source>Number of the tagged field.</source>
@@ -296,20 +120,16 @@
         <translation>带标签字段的字节数。</translation>
     </message>
     <message>
-        <source>Fields that readers may skip; normally none.</source>
-        <translation>读取者可以跳过的字段；通常没有。</translation>
-    </message>
-    <message>
         <source>Node id of the controller.</source>
-        <translation>控制器的节点 id。</translation>
+        <translation>控制器的节点 ID。</translation>
     </message>
     <message>
         <source>Id of the directory that holds the controller&apos;s metadata log, as in its meta.properties.</source>
-        <translation>存放控制器元数据日志的目录的 id，与其 meta.properties 中的相同。</translation>
+        <translation>存放控制器元数据日志的目录的 ID，与其 meta.properties 中的相同。</translation>
     </message>
     <message>
         <source>Node id of the controller that was elected leader of the metadata log.</source>
-        <translation>被选为元数据日志 leader 的控制器的节点 id。</translation>
+        <translation>被选为元数据日志 leader 的控制器的节点 ID。</translation>
     </message>
     <message>
         <source>Controllers that may vote.</source>
@@ -322,10 +142,6 @@
     <message>
         <source>Append time of the last record that the snapshot replaces.</source>
         <translation>快照所取代的最后一条记录的追加时间。</translation>
-    </message>
-    <message>
-        <source>The kraft.version that holds from here on: 0 fixed voters, 1 voters that change.</source>
-        <translation>从此处起有效的 kraft.version：0 为固定的投票者，1 为可变的投票者。</translation>
     </message>
     <message>
         <source>Name of the listener.</source>
@@ -348,28 +164,12 @@
         <translation>控制器支持的最高 kraft.version。</translation>
     </message>
     <message>
-        <source>Where the controller listens.</source>
-        <translation>控制器监听的位置。</translation>
-    </message>
-    <message>
         <source>Versions that the controller supports.</source>
         <translation>控制器支持的版本。</translation>
     </message>
     <message>
         <source>The controllers that form the quorum from here on.</source>
         <translation>从此处起组成 quorum 的控制器。</translation>
-    </message>
-    <message>
-        <source>Bytes that are not taken apart here.</source>
-        <translation>此处不再拆解的字节。</translation>
-    </message>
-    <message>
-        <source>Bytes that cannot be what should stand here.</source>
-        <translation>不可能是此处应有内容的字节。</translation>
-    </message>
-    <message>
-        <source>%1, as computed</source>
-        <translation>%1，与计算值相同</translation>
     </message>
     <message>
         <source>stored %1, computed %2</source>
@@ -379,147 +179,39 @@
         <source>none</source>
         <translation>无</translation>
     </message>
-    <message>
-        <source>Leads from an offset to a byte of the .log: entries of 8 bytes, without header or checksum.</source>
-        <translation>从位移指向 .log 的字节：每个条目 8 字节，没有头部和校验和。</translation>
-    </message>
-    <message>
-        <source>Leads from a timestamp to an offset: entries of 12 bytes, without header or checksum.</source>
-        <translation>从时间戳指向位移：每个条目 12 字节，没有头部和校验和。</translation>
-    </message>
-    <message>
-        <source>Lists the aborted transactions of the segment, so that readers of committed data can skip them: entries of 34 bytes.</source>
-        <translation>列出该段中已中止的事务，使读取已提交数据的消费者可以跳过它们：每个条目 34 字节。</translation>
-    </message>
-    <message>
-        <source>One entry of the index.</source>
-        <translation>索引的一个条目。</translation>
-    </message>
-    <message>
-        <source>Zeros that the broker allocated ahead. They are cut off when the segment is closed or the broker stops cleanly.</source>
-        <translation>broker 预分配的零。段关闭或 broker 正常停止时会被截掉。</translation>
-    </message>
-    <message>
-        <source>Bytes after the last whole entry. The length of the file should be a multiple of the entry&apos;s.</source>
-        <translation>最后一个完整条目之后的字节。文件长度应是条目长度的整数倍。</translation>
-    </message>
     <message numerus="yes">
         <source>%n empty entries</source>
         <translation>
-            <numerusform>%n 个空条目</numerusform>
+            <numerusform>%n 个空索引项</numerusform>
         </translation>
     </message>
     <message>
         <source>%n empty entry</source>
-        <translation>%n 个空条目</translation>
-    </message>
-    <message>
-        <source>The only version is 0.</source>
-        <translation>只有版本 0。</translation>
-    </message>
-    <message>
-        <source>Offset minus the base offset in the file&apos;s name. It is the last offset of the batch at the position, or of the group of batches that one append wrote there; it rises from entry to entry.</source>
-        <translation>位移减去文件名中的起始位移。它是该处批次的末位移，或一次追加写在那里的一组批次的末位移；逐条递增。</translation>
-    </message>
-    <message>
-        <source>Where in the .log a batch starts. A look-up begins to read there, so every batch before it must end below the entry&apos;s offset. Never 0: the first batch of a segment is not indexed.</source>
-        <translation>.log 中批次开始的字节。查找从这里开始读取，因此之前的每个批次都必须在条目的位移之前结束。不会是 0：段的第一个批次不进索引。</translation>
-    </message>
-    <message>
-        <source>The largest timestamp of the segment up to the entry&apos;s offset; it rises from entry to entry. Retention by time uses the last one of a closed segment.</source>
-        <translation>到条目的位移为止段中最大的时间戳；逐条递增。按时间保留使用已关闭段的最后一个。</translation>
-    </message>
-    <message>
-        <source>Offset of the batch, or in old releases of the record, that first reached the timestamp, minus the base offset in the file&apos;s name.</source>
-        <translation>首次达到该时间戳的批次（旧版本为记录）的位移，减去文件名中的起始位移。</translation>
-    </message>
-    <message>
-        <source>Version of the entry; 0. With another one the broker cannot load the partition.</source>
-        <translation>条目的版本；为 0。若是其他版本，broker 无法加载该分区。</translation>
+        <translation>%n 个空索引项</translation>
     </message>
     <message>
         <source>Producer whose transaction was aborted.</source>
         <translation>事务被中止的生产者。</translation>
     </message>
     <message>
-        <source>First offset of the transaction in this partition; may lie in an earlier segment. Absolute, unlike the offsets of the other indexes.</source>
-        <translation>事务在此分区的第一个位移；可能在更早的段中。与其他索引不同，这是绝对位移。</translation>
-    </message>
-    <message>
-        <source>Offset of the ABORT marker, in this segment; it rises from entry to entry.</source>
-        <translation>ABORT 标记的位移，在本段内；逐条递增。</translation>
-    </message>
-    <message>
         <source>First offset of the oldest transaction of another producer that was still open when the abort was appended; the offset after the marker when there was none.</source>
-        <translation>追加中止标记时，其他生产者仍未结束的最早事务的第一个位移；没有时为标记之后的位移。</translation>
-    </message>
-    <message>
-        <source>Version of the snapshot; 1. With another one the broker deletes the file and takes the snapshot before it.</source>
-        <translation>快照的版本；为 1。若是其他版本，broker 会删除该文件并使用之前的快照。</translation>
-    </message>
-    <message>
-        <source>CRC-32C of everything from the entry count to the end of the file. A snapshot with a wrong one is deleted and the one before it is used.</source>
-        <translation>从条目数到文件末尾全部内容的 CRC-32C。校验和错误的快照会被删除，并使用之前的快照。</translation>
+        <translation>追加中止标记时，其他生产者仍未结束的最早事务的第一个偏移量；没有时为标记之后的偏移量。</translation>
     </message>
     <message>
         <source>Number of producers that follow, 46 bytes each.</source>
         <translation>后面生产者的个数，每个 46 字节。</translation>
     </message>
     <message>
-        <source>The producer. The order of the entries has no meaning.</source>
-        <translation>生产者。条目的顺序没有意义。</translation>
-    </message>
-    <message>
-        <source>Newest epoch seen of this producer.</source>
-        <translation>该生产者出现过的最新纪元。</translation>
-    </message>
-    <message>
-        <source>Sequence number of the producer&apos;s last record; -1 when none is known. The next batch must go on from it.</source>
-        <translation>该生产者最后一条记录的序号；未知时为 -1。下一个批次必须接着它。</translation>
-    </message>
-    <message>
         <source>Last offset of the producer&apos;s last batch; -1 when none is known.</source>
-        <translation>该生产者最后一个批次的末位移；未知时为 -1。</translation>
+        <translation>该生产者最后一个批次的最后偏移量；未知时为 -1。</translation>
     </message>
     <message>
         <source>Last offset minus base offset of the producer&apos;s last batch.</source>
-        <translation>该生产者最后一个批次的末位移减去起始位移。</translation>
-    </message>
-    <message>
-        <source>Largest timestamp of the producer&apos;s last batch, or timestamp of its last marker. Producers idle for longer than producer.id.expiration.ms are dropped.</source>
-        <translation>该生产者最后一个批次的最大时间戳，或其最后一个标记的时间戳。空闲超过 producer.id.expiration.ms 的生产者会被丢弃。</translation>
-    </message>
-    <message>
-        <source>Epoch of the transaction coordinator that wrote the last marker; -1 without one. A marker of an older epoch is refused.</source>
-        <translation>写下最后一个标记的事务协调器的纪元；没有时为 -1。更旧纪元的标记会被拒绝。</translation>
-    </message>
-    <message>
-        <source>First offset of the transaction that is open; -1 when none is. Readers of committed data cannot pass it.</source>
-        <translation>未结束事务的第一个位移；没有时为 -1。读取已提交数据的消费者无法越过它。</translation>
-    </message>
-    <message>
-        <source>The file is far too long for its one JSON object: %1.</source>
-        <translation>对一个 JSON 对象来说文件过长：%1。</translation>
-    </message>
-    <message>
-        <source>The text is no JSON from here on.</source>
-        <translation>从这里起不是 JSON。</translation>
-    </message>
-    <message>
-        <source>The JSON is no object.</source>
-        <translation>JSON 不是对象。</translation>
-    </message>
-    <message>
-        <source>%1 holds something else than it should.</source>
-        <translation>%1 的内容不是应有的内容。</translation>
+        <translation>该生产者最后一个批次的最后偏移量减去起始偏移量。</translation>
     </message>
     <message>
         <source>data_version is missing.</source>
         <translation>缺少 data_version。</translation>
-    </message>
-    <message>
-        <source>data_version is %1; known are 0 and 1.</source>
-        <translation>data_version 是 %1；已知的是 0 和 1。</translation>
     </message>
     <message>
         <source>bytes</source>
@@ -527,11 +219,7 @@
     </message>
     <message>
         <source>offset</source>
-        <translation>位移</translation>
-    </message>
-    <message>
-        <source>offsets after the base</source>
-        <translation>相对起始位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>ms since 1970 UTC</source>
@@ -540,10 +228,6 @@
     <message>
         <source>ms after the base timestamp</source>
         <translation>相对基准时间戳的毫秒</translation>
-    </message>
-    <message>
-        <source>byte in the .log</source>
-        <translation>.log 中的字节</translation>
     </message>
     <message>
         <source>records</source>
@@ -562,14 +246,6 @@
         <translation>版本既不是 0 也不是 1：%1</translation>
     </message>
     <message>
-        <source>%1 is no number: %2</source>
-        <translation>%1 不是数字：%2</translation>
-    </message>
-    <message>
-        <source>%1 is missing; version 1 needs it.</source>
-        <translation>缺少 %1；版本 1 需要它。</translation>
-    </message>
-    <message>
         <source>\u is not followed by four hexadecimal digits: %1</source>
         <translation>\u 后面不是四位十六进制数字：%1</translation>
     </message>
@@ -578,152 +254,40 @@
         <translation>缺少这一行。</translation>
     </message>
     <message>
-        <source>Not a name, a colon, a space and a value: %1</source>
-        <translation>不是“名称、冒号、空格、值”的形式：%1</translation>
-    </message>
-    <message>
-        <source>The version is no number from 0 on: %1</source>
-        <translation>版本不是从 0 起的数字：%1</translation>
-    </message>
-    <message>
         <source>The topic id is all zeros: %1</source>
-        <translation>主题 id 全为零：%1</translation>
+        <translation>主题 ID 全为零：%1</translation>
     </message>
     <message>
         <source>The topic id is not 22 characters of base64: %1</source>
-        <translation>主题 id 不是 22 个 base64 字符：%1</translation>
-    </message>
-    <message>
-        <source>What the broker knew of each idempotent or transactional producer before the offset in the file&apos;s name.</source>
-        <translation>在文件名中的位移之前，broker 对每个幂等或事务生产者的了解。</translation>
+        <translation>主题 ID 不是 22 个 base64 字符：%1</translation>
     </message>
     <message>
         <source>One producer.</source>
         <translation>一个生产者。</translation>
     </message>
     <message>
-        <source>The only version is 1.</source>
-        <translation>只有版本 1。</translation>
-    </message>
-    <message>
-        <source>The header of a snapshot has 10 bytes.</source>
-        <translation>快照头有 10 字节。</translation>
-    </message>
-    <message>
-        <source>Bytes that the number of entries does not account for.</source>
-        <translation>条目数未涵盖的字节。</translation>
-    </message>
-    <message>
-        <source>The file has room for %1.</source>
-        <translation>文件可容纳 %1。</translation>
-    </message>
-    <message>
-        <source>A record reaches past the end of the records.</source>
-        <translation>有记录超出记录区的末尾。</translation>
-    </message>
-    <message>
-        <source>A variable-length number does not end.</source>
-        <translation>变长数字没有结束。</translation>
-    </message>
-    <message>
-        <source>The fields of a record do not fill its length exactly.</source>
-        <translation>记录的字段没有正好填满其长度。</translation>
-    </message>
-    <message>
-        <source>The number of headers is negative, or larger than the bytes that are left.</source>
-        <translation>标头数为负，或大于剩余的字节数。</translation>
-    </message>
-    <message>
         <source>The length of a header&apos;s key is negative.</source>
-        <translation>标头键的长度为负。</translation>
-    </message>
-    <message>
-        <source>The batch holds another number of records than its header says.</source>
-        <translation>批次中的记录数与批次头所写的不同。</translation>
-    </message>
-    <message>
-        <source>Bytes follow the last record.</source>
-        <translation>最后一条记录之后还有字节。</translation>
-    </message>
-    <message>
-        <source>An inner message cannot be one.</source>
-        <translation>内层消息不可能是这样。</translation>
-    </message>
-    <message>
-        <source>A message that is cut: readers stop here.</source>
-        <translation>被截断的消息：读取者在此停止。</translation>
-    </message>
-    <message>
-        <source>The header says that there are no records.</source>
-        <translation>批次头说没有记录。</translation>
-    </message>
-    <message>
-        <source>The fields of the message reach past its end.</source>
-        <translation>消息的字段超出其末尾。</translation>
-    </message>
-    <message>
-        <source>Not a version of Kafka; the broker reads such a message as magic 1.</source>
-        <translation>不是 Kafka 的版本；broker 把这样的消息当作 magic 1 读取。</translation>
-    </message>
-    <message>
-        <source>%1 is no codec of this format.</source>
-        <translation>%1 不是此格式的压缩方式。</translation>
+        <translation>消息头键的长度为负。</translation>
     </message>
     <message>
         <source>%1, compressed with %2</source>
         <translation>%1，以 %2 压缩</translation>
     </message>
     <message>
-        <source>Text without a meaning of its own: a comment, a bracket, an empty line.</source>
-        <translation>没有独立含义的文字：注释、括号或空行。</translation>
-    </message>
-    <message>
-        <source>A text file of the broker, UTF-8.</source>
-        <translation>broker 的文本文件，UTF-8。</translation>
-    </message>
-    <message>
         <source>One entry; its fields are separated by a space.</source>
         <translation>一个条目；字段以空格分隔。</translation>
-    </message>
-    <message>
-        <source>Nothing reads what follows the second line.</source>
-        <translation>第二行之后的内容没有程序读取。</translation>
     </message>
     <message>
         <source>First line: version of the file, 0.</source>
         <translation>第一行：文件的版本，为 0。</translation>
     </message>
     <message>
-        <source>Second line: number of the lines that follow. A file that ends before it is valid and empty; with another number of lines the broker takes the file for broken.</source>
-        <translation>第二行：后面的行数。在此之前结束的文件有效且为空；行数不符时 broker 认为文件已损坏。</translation>
-    </message>
-    <message>
         <source>Name of the topic.</source>
         <translation>主题的名称。</translation>
     </message>
     <message>
-        <source>Number of the partition.</source>
-        <translation>分区的编号。</translation>
-    </message>
-    <message>
-        <source>What the checkpoint is about: recovery point, log start offset, high watermark or first offset that is not cleaned.</source>
-        <translation>检查点的内容：恢复点、日志起始位移、高水位，或第一个未整理的位移。</translation>
-    </message>
-    <message>
-        <source>A leader epoch; rises from line to line.</source>
-        <translation>leader 纪元；逐行递增。</translation>
-    </message>
-    <message>
-        <source>First offset that was written in the epoch; rises from line to line.</source>
-        <translation>该纪元写下的第一个位移；逐行递增。</translation>
-    </message>
-    <message>
         <source>Version of the file; 0. Higher ones are accepted.</source>
         <translation>文件的版本；为 0。更高的也可接受。</translation>
-    </message>
-    <message>
-        <source>Id of the topic, 22 characters of base64. A broker refuses the replica when the cluster knows the topic by another id.</source>
-        <translation>主题的 id，22 个 base64 字符。若集群中该主题的 id 不同，broker 会拒绝该副本。</translation>
     </message>
     <message>
         <source>Version of the file: 0 with ZooKeeper, 1 with KRaft.</source>
@@ -731,39 +295,19 @@
     </message>
     <message>
         <source>Id of the broker that the directory belongs to, in version 0.</source>
-        <translation>目录所属 broker 的 id，用于版本 0。</translation>
-    </message>
-    <message>
-        <source>Id of the node that the directory belongs to. A node with another id does not start with it.</source>
-        <translation>目录所属节点的 id。id 不同的节点不会使用该目录启动。</translation>
-    </message>
-    <message>
-        <source>Id of the cluster. A node of another cluster does not start with the directory.</source>
-        <translation>集群的 id。其他集群的节点不会使用该目录启动。</translation>
-    </message>
-    <message>
-        <source>Id of this directory, since Kafka 3.7. The controller keeps which replica lies in which one.</source>
-        <translation>此目录的 id，自 Kafka 3.7 起。控制器记录哪个副本在哪个目录。</translation>
+        <translation>目录所属 broker 的 ID，用于版本 0。</translation>
     </message>
     <message>
         <source>Id of the cluster; empty in practice.</source>
-        <translation>集群的 id；实际为空。</translation>
-    </message>
-    <message>
-        <source>Node id of the leader of the metadata log that this node knows; -1 for none.</source>
-        <translation>此节点所知的元数据日志 leader 的节点 id；没有时为 -1。</translation>
+        <translation>集群的 ID；实际为空。</translation>
     </message>
     <message>
         <source>Newest leader epoch that this node has seen.</source>
-        <translation>此节点见过的最新 leader 纪元。</translation>
-    </message>
-    <message>
-        <source>Node id of the candidate that this node voted for in the epoch; -1 for none. It must not vote twice, which is why this is kept.</source>
-        <translation>此节点在该纪元投票给的候选者的节点 id；没有时为 -1。不能投两次票，所以要记录。</translation>
+        <translation>此节点见过的最新 Leader Epoch。</translation>
     </message>
     <message>
         <source>Directory id of that candidate, in version 1.</source>
-        <translation>该候选者的目录 id，用于版本 1。</translation>
+        <translation>该候选者的目录 ID，用于版本 1。</translation>
     </message>
     <message>
         <source>0 in practice.</source>
@@ -771,15 +315,7 @@
     </message>
     <message>
         <source>Node ids of the controllers that may vote, in version 0.</source>
-        <translation>可以投票的控制器的节点 id，用于版本 0。</translation>
-    </message>
-    <message>
-        <source>Version of the data: 0, or 1 with voters that change.</source>
-        <translation>数据的版本：0，投票者可变时为 1。</translation>
-    </message>
-    <message>
-        <source>Epoch of the broker&apos;s registration when it stopped cleanly. That the marker exists is what counts; its content may be anything.</source>
-        <translation>broker 正常停止时其注册的纪元。重要的是标记存在；内容可以是任何东西。</translation>
+        <translation>可以投票的控制器的节点 ID，用于版本 0。</translation>
     </message>
     <message>
         <source>Nothing to do.</source>
@@ -795,7 +331,7 @@
     </message>
     <message>
         <source>Base offset of the batch</source>
-        <translation>批次的起始位移</translation>
+        <translation>批次的起始偏移量</translation>
     </message>
     <message>
         <source>Stored CRC</source>
@@ -807,7 +343,7 @@
     </message>
     <message>
         <source>Last offset of the batch</source>
-        <translation>批次的末位移</translation>
+        <translation>批次的最后偏移量</translation>
     </message>
     <message>
         <source>Flipped bit</source>
@@ -823,7 +359,7 @@
     </message>
     <message>
         <source>Base offset of the first batch</source>
-        <translation>第一个批次的起始位移</translation>
+        <translation>第一个批次的起始偏移量</translation>
     </message>
     <message>
         <source>The incomplete batch.</source>
@@ -847,7 +383,7 @@
     </message>
     <message>
         <source>Base offset</source>
-        <translation>起始位移</translation>
+        <translation>起始偏移量</translation>
     </message>
     <message>
         <source>segment.index.bytes</source>
@@ -859,7 +395,7 @@
     </message>
     <message>
         <source>Missing offset index</source>
-        <translation>缺少位移索引</translation>
+        <translation>缺少偏移量索引</translation>
     </message>
     <message>
         <source>Offset index ends in zeros</source>
@@ -919,55 +455,15 @@
     </message>
     <message>
         <source>No findings.</source>
-        <translation>没有发现。</translation>
-    </message>
-    <message>
-        <source>Write the offset index anew from the log</source>
-        <translation>从日志重写位移索引</translation>
-    </message>
-    <message>
-        <source>Write the time index anew from the log</source>
-        <translation>从日志重写时间索引</translation>
+        <translation>未发现问题。</translation>
     </message>
     <message>
         <source>There is no segment %1.</source>
-        <translation>没有段 %1。</translation>
-    </message>
-    <message>
-        <source>%1 is left of an interrupted compaction or split, which a broker has to finish or undo first.</source>
-        <translation>%1 是被中断的整理或拆分遗留的，须先由 broker 完成或撤销。</translation>
+        <translation>没有日志段 %1。</translation>
     </message>
     <message>
         <source>The file cannot be read: %1.</source>
         <translation>无法读取文件：%1。</translation>
-    </message>
-    <message>
-        <source>%1 is no regular file.</source>
-        <translation>%1 不是普通文件。</translation>
-    </message>
-    <message>
-        <source>The log changed while it was read.</source>
-        <translation>日志在读取时有变化。</translation>
-    </message>
-    <message>
-        <source>The log has %1, more than a broker can open.</source>
-        <translation>日志有 %1，超过 broker 能打开的大小。</translation>
-    </message>
-    <message>
-        <source>The log is damaged at byte %1. Its indexes would not reach what stands behind the damage.</source>
-        <translation>日志在第 %1 字节处损坏。其索引无法到达损坏之后的内容。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 has an offset that does not fit this segment.</source>
-        <translation>第 %1 字节处批次的位移不属于该段。</translation>
-    </message>
-    <message>
-        <source>Offsets go backwards at byte %1, which no index can tell.</source>
-        <translation>位移在第 %1 字节处倒退，索引无法表达。</translation>
-    </message>
-    <message>
-        <source>At byte %1 the index is full: segment.index.bytes is %2, too little for this log.</source>
-        <translation>在第 %1 字节处索引已满：segment.index.bytes 为 %2，对该日志太小。</translation>
     </message>
     <message>
         <source>The file is missing.</source>
@@ -976,36 +472,6 @@
     <message>
         <source>Its size is not a multiple of %1 bytes.</source>
         <translation>其大小不是 %1 字节的整数倍。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n empty slots stand at its end.</source>
-        <translation>
-            <numerusform>其末尾有 %n 个空槽位。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its entries are not those that the log gives.</source>
-        <translation>其条目与日志得出的不同。</translation>
-    </message>
-    <message>
-        <source>No broker holds %1.</source>
-        <translation>没有 broker 占用 %1。</translation>
-    </message>
-    <message>
-        <source>There is no %1, so no broker has this log dir open.</source>
-        <translation>没有 %1，因此没有 broker 打开此日志目录。</translation>
-    </message>
-    <message>
-        <source>A broker holds %1. Stop it first.</source>
-        <translation>有 broker 占用 %1。请先停止它。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read, so a broker may have this log dir open.</source>
-        <translation>无法读取 %1，可能有 broker 打开此日志目录。</translation>
-    </message>
-    <message>
-        <source>The log dir&apos;s own files are not here, so nothing tells whether a broker has it open.</source>
-        <translation>这里没有日志目录自身的文件，无从得知是否有 broker 打开它。</translation>
     </message>
     <message>
         <source>No file has changed since the plan was made.</source>
@@ -1016,34 +482,6 @@
         <translation>%1 在制定计划后有变化。请重新计划。</translation>
     </message>
     <message>
-        <source>%1 can be written.</source>
-        <translation>%1 可写。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written by this user.</source>
-        <translation>当前用户无法写入 %1。</translation>
-    </message>
-    <message>
-        <source>%1 has room for %2, and the change needs %3 for a moment.</source>
-        <translation>%1 有 %2 空间，更改过程中暂需 %3。</translation>
-    </message>
-    <message>
-        <source>The backup of %1 goes to %2.</source>
-        <translation>%1 的备份存到 %2。</translation>
-    </message>
-    <message>
-        <source>The backup would lie in %1, where the broker may read or delete it. Choose another folder.</source>
-        <translation>备份会位于 %1，broker 可能读取或删除它。请选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>The backup folder %1 cannot be written by this user.</source>
-        <translation>当前用户无法写入备份文件夹 %1。</translation>
-    </message>
-    <message>
-        <source>“%1” has no meaning here.</source>
-        <translation>“%1”在此没有意义。</translation>
-    </message>
-    <message>
         <source>There are too many parentheses.</source>
         <translation>括号过多。</translation>
     </message>
@@ -1052,54 +490,12 @@
         <translation>缺少右括号。</translation>
     </message>
     <message>
-        <source>Something is missing at the end.</source>
-        <translation>末尾缺少内容。</translation>
-    </message>
-    <message>
         <source>Batches have no field “%1”.</source>
         <translation>批次没有字段“%1”。</translation>
     </message>
     <message>
-        <source>“%1” is no kind, state, codec or offset.</source>
-        <translation>“%1”不是类型、状态、压缩方式或位移。</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be asked of this field.</source>
-        <translation>此字段不能用“%1”。</translation>
-    </message>
-    <message>
         <source>A value is missing.</source>
         <translation>缺少值。</translation>
-    </message>
-    <message>
-        <source>“%1” is no value of this field.</source>
-        <translation>“%1”不是此字段的值。</translation>
-    </message>
-    <message>
-        <source>Bytes of the log that hold no whole batch with a valid checksum. Readers of records stop at the first of them; a broker that starts uncleanly cuts the log there.</source>
-        <translation>日志中不含校验和有效的完整批次的字节。读取者停在其第一个字节；不干净启动的 broker 会在那里截断日志。</translation>
-    </message>
-    <message>
-        <source>A batch begins here by its place, and is not whole. Its fields are shown as far as there are bytes for them; none is proved by a checksum.</source>
-        <translation>按位置这里有批次开始，但不完整。字段显示到有字节为止；都没有校验和证实。</translation>
-    </message>
-    <message>
-        <source>Zeros where batches should stand. Whole pages of them were never written: the power failed, the volume was full, or the file was allocated ahead.</source>
-        <translation>应有批次的位置是零。整页从未写入：断电、卷已满，或文件被预分配。</translation>
-    </message>
-    <message>
-        <source>Bytes up to the next batch that is whole and has a valid checksum. They may hold the rest of a batch whose start is gone.</source>
-        <translation>直到下一个完整且校验和有效的批次为止的字节。可能是开头已丢失的批次的剩余部分。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes of a batch that was not written whole</source>
-        <translation>
-            <numerusform>未写完整的批次的 %n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%n byte of a batch that was not written whole</source>
-        <translation>未写完整的批次的 %n 字节</translation>
     </message>
     <message numerus="yes">
         <source>%n bytes of a batch that ends in zeros</source>
@@ -1110,36 +506,6 @@
     <message>
         <source>%n byte of a batch that ends in zeros</source>
         <translation>以零结尾的批次的 %n 字节</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes behind a size that reaches past the end of the file</source>
-        <translation>
-            <numerusform>大小超出文件末尾之处后的 %n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%n byte behind a size that reaches past the end of the file</source>
-        <translation>大小超出文件末尾之处后的 %n 字节</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes behind a size that no batch has</source>
-        <translation>
-            <numerusform>大小不可能的批次后的 %n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%n byte behind a size that no batch has</source>
-        <translation>大小不可能的批次后的 %n 字节</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes that are no batch</source>
-        <translation>
-            <numerusform>不是批次的 %n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%n byte that is no batch</source>
-        <translation>不是批次的 %n 字节</translation>
     </message>
     <message numerus="yes">
         <source>%n bytes of zeros, whole pages of %1</source>
@@ -1161,20 +527,6 @@
         <source>%n byte of zeros</source>
         <translation>%n 字节的零</translation>
     </message>
-    <message numerus="yes">
-        <source>%n bytes skipped up to the next good batch</source>
-        <translation>
-            <numerusform>到下一个完好批次跳过 %n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%n byte skipped up to the next good batch</source>
-        <translation>到下一个完好批次跳过 %n 字节</translation>
-    </message>
-    <message>
-        <source>torn tail</source>
-        <translation>尾部不完整</translation>
-    </message>
     <message>
         <source>zeros at the end of the log</source>
         <translation>日志末尾的零</translation>
@@ -1184,142 +536,24 @@
         <translation>日志中间的零</translation>
     </message>
     <message>
-        <source>size that no batch has</source>
-        <translation>批次不可能有的大小</translation>
-    </message>
-    <message>
-        <source>size that reaches past the end</source>
-        <translation>超出末尾的大小</translation>
-    </message>
-    <message>
-        <source>bytes that are no batch</source>
-        <translation>不是批次的字节</translation>
-    </message>
-    <message>
-        <source>A file without bytes.</source>
-        <translation>没有字节的文件。</translation>
-    </message>
-    <message>
-        <source>There is no %1, so reading starts at byte 0.</source>
-        <translation>没有 %1，因此从第 0 字节开始读取。</translation>
-    </message>
-    <message>
-        <source>%1 has no entries, so reading starts at byte 0.</source>
-        <translation>%1 没有条目，因此从第 0 字节开始读取。</translation>
-    </message>
-    <message>
-        <source>The first entry of %1 is already above offset %2, so reading starts at byte 0.</source>
-        <translation>%1 的第一个条目已大于位移 %2，因此从第 0 字节开始读取。</translation>
-    </message>
-    <message numerus="yes">
-        <source>After %n comparisons the broker takes entry %1 of %2 as the last one that is not above offset %3: offset %4 at byte %5.</source>
-        <translation>
-            <numerusform>经过 %n 次比较，broker 取 %2 的条目 %1 为不大于位移 %3 的最后一个：位移 %4，第 %5 字节。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Entry %1 of %2, which the broker takes, points before the start of the file: the broker fails there.</source>
-        <translation>broker 所取的 %2 的条目 %1 指向文件开头之前：broker 在那里失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>From byte %1 the broker passes %n batches; the one at byte %2 reaches what is looked for.</source>
-        <translation>
-            <numerusform>从第 %1 字节起 broker 经过 %n 个批次；第 %2 字节处的批次到达所找的内容。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>From byte %1 the broker passes %n batches; at byte %2 stands no batch, and the broker fails there.</source>
-        <translation>
-            <numerusform>从第 %1 字节起 broker 经过 %n 个批次；第 %2 字节处没有批次，broker 在那里失败。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>From byte %1 the broker passes %n batches up to the end of the data at byte %2; none reaches what is looked for.</source>
-        <translation>
-            <numerusform>从第 %1 字节起 broker 经过 %n 个批次，直到第 %2 字节的数据末尾；都没有到达所找的内容。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 should hold it, but its records cannot be read.</source>
-        <translation>第 %1 字节处的批次应含有它，但无法读取其记录。</translation>
-    </message>
-    <message>
-        <source>The first record in it that is not older than %1 has offset %2 and timestamp %3.</source>
-        <translation>其中不早于 %1 的第一条记录的位移是 %2，时间戳是 %3。</translation>
-    </message>
-    <message>
-        <source>The record with offset %1 is in the batch at byte %2.</source>
-        <translation>位移 %1 的记录在第 %2 字节处的批次中。</translation>
-    </message>
-    <message>
-        <source>There is no record with offset %1; the next one is offset %2, in the batch at byte %3.</source>
-        <translation>没有位移 %1 的记录；下一条是位移 %2，在第 %3 字节处的批次中。</translation>
-    </message>
-    <message>
-        <source>Offset %1 lies below the log start %2: the broker says that it is out of range.</source>
-        <translation>位移 %1 低于日志起点 %2：broker 会回答超出范围。</translation>
-    </message>
-    <message>
         <source>There is no segment.</source>
-        <translation>没有段。</translation>
-    </message>
-    <message>
-        <source>Segment %1 holds offset %2: its base is the greatest that is not above it.</source>
-        <translation>段 %1 含有位移 %2：其起始位移是不大于它的最大者。</translation>
-    </message>
-    <message>
-        <source>No batch there reaches offset %1, so the broker goes on to segment %2.</source>
-        <translation>那里没有批次到达位移 %1，因此 broker 转到段 %2。</translation>
+        <translation>没有日志段。</translation>
     </message>
     <message>
         <source>No segment has a largest timestamp of %1 or later, so the broker finds nothing.</source>
-        <translation>没有段的最大时间戳达到 %1，因此 broker 什么也找不到。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segments are passed over.</source>
-        <translation>
-            <numerusform>段 %1 是最大时间戳 %2 不早于 %3 的第一段；跳过 %n 段。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The time index of segment %1 knows no timestamp, so the time of its .log counts: %2, not before %3; %n segments are passed over.</source>
-        <translation>
-            <numerusform>段 %1 的时间索引没有时间戳，因此以 .log 的时间为准：%2，不早于 %3；跳过 %n 段。</numerusform>
-        </translation>
+        <translation>没有日志段的最大时间戳达到 %1，因此 broker 什么也找不到。</translation>
     </message>
     <message>
         <source>%1 has no entries, so the segment is searched from its start.</source>
-        <translation>%1 没有条目，因此从段的开头查找。</translation>
+        <translation>%1 没有索引项，因此从日志段的开头查找。</translation>
     </message>
     <message>
         <source>There is no %1, so the segment is searched from its start.</source>
-        <translation>没有 %1，因此从段的开头查找。</translation>
+        <translation>没有 %1，因此从日志段的开头查找。</translation>
     </message>
     <message>
         <source>The first entry of %1 is already later than %2, so the segment is searched from its start.</source>
-        <translation>%1 的第一个条目已晚于 %2，因此从段的开头查找。</translation>
-    </message>
-    <message numerus="yes">
-        <source>After %n comparisons the broker takes entry %1 of %2 as the last one that is not later than %3: timestamp %4, offset %5.</source>
-        <translation>
-            <numerusform>经过 %n 次比较，broker 取 %2 的条目 %1 为不晚于 %3 的最后一个：时间戳 %4，位移 %5。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Reading everything finds no such record: an index leads the broker astray.</source>
-        <translation>读取全部内容也没有这样的记录：索引误导了 broker。</translation>
-    </message>
-    <message>
-        <source>Reading past what stops the broker finds offset %1, in the batch at byte %2 of segment %3.</source>
-        <translation>越过阻止 broker 之处继续读取，可找到位移 %1，在段 %3 第 %2 字节处的批次中。</translation>
-    </message>
-    <message>
-        <source>Reading everything finds offset %1, in the batch at byte %2 of segment %3: an index leads the broker astray.</source>
-        <translation>读取全部内容可找到位移 %1，在段 %3 第 %2 字节处的批次中：索引误导了 broker。</translation>
-    </message>
-    <message>
-        <source>The files hold offset %1 all the same, in the batch at byte %2 of segment %3.</source>
-        <translation>文件中仍有位移 %1，在段 %3 第 %2 字节处的批次中。</translation>
+        <translation>%1 的第一个索引项已晚于 %2，因此从日志段的开头查找。</translation>
     </message>
     <message numerus="yes">
         <source>%n records</source>
@@ -1341,7 +575,7 @@
     </message>
     <message>
         <source>The batch at offset %1 is not transactional, but its producer %2 has an open transaction.</source>
-        <translation>位移 %1 处的批次不是事务性的，但其生产者 %2 有打开的事务。</translation>
+        <translation>偏移量 %1 处的批次不是事务性的，但其生产者 %2 有打开的事务。</translation>
     </message>
     <message>
         <source>The name %1 does not begin with a number.</source>
@@ -1357,15 +591,15 @@
     </message>
     <message>
         <source>leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.</source>
-        <translation>leader-epoch-checkpoint 含负数条目：纪元 %1 始于位移 %2。</translation>
+        <translation>leader-epoch-checkpoint 含负数条目：Epoch %1 始于偏移量 %2。</translation>
     </message>
     <message>
         <source>The start is unclean and segment %1 may hold records from the recovery point %2 on.</source>
-        <translation>启动不干净，段 %1 可能含有从恢复点 %2 起的记录。</translation>
+        <translation>上次为非正常关闭，日志段 %1 可能含有从恢复点 %2 起的记录。</translation>
     </message>
     <message>
         <source>Segment %1, which comes before it, was cut, so all later segments go.</source>
-        <translation>它之前的段 %1 被截断，因此之后的段全部删除。</translation>
+        <translation>它之前的日志段 %1 被截断，因此之后的日志段全部删除。</translation>
     </message>
     <message>
         <source>The log ends at %1, before its start at %2 by log-start-offset-checkpoint.</source>
@@ -1373,11 +607,11 @@
     </message>
     <message>
         <source>No segment is left, so an empty one is made at offset %1.</source>
-        <translation>没有剩余的段，因此在位移 %1 处新建一个空段。</translation>
+        <translation>没有剩余的日志段，因此在偏移量 %1 处新建一个空日志段。</translation>
     </message>
     <message>
         <source>The indexes of the active segment get their full size, segment.index.bytes.</source>
-        <translation>活动段的索引扩展到完整大小 segment.index.bytes。</translation>
+        <translation>活跃段的索引扩展到完整大小 segment.index.bytes。</translation>
     </message>
     <message>
         <source>%1 has %2 bytes of entries, more than segment.index.bytes allows, %3.</source>
@@ -1385,7 +619,7 @@
     </message>
     <message>
         <source>Leader epochs from the log end %1 on are dropped, and those below the log start are cut to it.</source>
-        <translation>从日志末端 %1 起的 leader 纪元被丢弃，日志起点以下的被截到起点。</translation>
+        <translation>从日志末端偏移量 %1 起的 Leader Epoch 被丢弃，日志起始偏移量以下的被截断到起点。</translation>
     </message>
     <message>
         <source>Line %1 of partition.metadata is missing or malformed.</source>
@@ -1425,7 +659,7 @@
     </message>
     <message>
         <source>The producer snapshot belongs to no segment and is not the newest one.</source>
-        <translation>该生产者快照不属于任何段，也不是最新的。</translation>
+        <translation>该生产者快照不属于任何日志段，也不是最新的。</translation>
     </message>
     <message>
         <source>The last batch of %1, at byte %2, is torn.</source>
@@ -1441,27 +675,27 @@
     </message>
     <message>
         <source>The batch at offset %1 has leader epoch %2, which was not known.</source>
-        <translation>位移 %1 处的批次带有此前未知的 leader 纪元 %2。</translation>
+        <translation>偏移量 %1 处的批次带有此前未知的 Leader Epoch %2。</translation>
     </message>
     <message>
         <source>An index of segment %1 is full: segment.index.bytes is too small for it.</source>
-        <translation>段 %1 的一个索引已满：segment.index.bytes 对它太小。</translation>
+        <translation>日志段 %1 的一个索引已满：segment.index.bytes 对它太小。</translation>
     </message>
     <message>
         <source>Recovery of segment %1 builds its indexes anew.</source>
-        <translation>恢复段 %1 时重新建立其索引。</translation>
+        <translation>恢复日志段 %1 时重建其索引。</translation>
     </message>
     <message>
         <source>Recovery of segment %1 failed half-way and left its indexes as they were then.</source>
-        <translation>段 %1 的恢复中途失败，索引停留在当时的状态。</translation>
+        <translation>日志段 %1 的恢复中途失败，索引停留在当时的状态。</translation>
     </message>
     <message>
         <source>An offset of segment %1 goes backwards, so the segment is emptied.</source>
-        <translation>段 %1 的某个位移倒退，因此该段被清空。</translation>
+        <translation>日志段 %1 的某个偏移量倒退，因此该日志段被清空。</translation>
     </message>
     <message>
         <source>The offset index was missing and is made, pre-allocated, when it is first used.</source>
-        <translation>位移索引缺失，在首次使用时按预分配大小创建。</translation>
+        <translation>偏移量索引缺失，在首次使用时按预分配大小创建。</translation>
     </message>
     <message>
         <source>There is no %1 for this index.</source>
@@ -1477,15 +711,15 @@
     </message>
     <message>
         <source>%1 has %2 bytes, more than a segment can have.</source>
-        <translation>%1 有 %2 字节，超过一个段的上限。</translation>
+        <translation>%1 有 %2 字节，超过一个日志段的上限。</translation>
     </message>
     <message>
         <source>Opening the segment makes index files that are missing.</source>
-        <translation>打开该段时会创建缺少的索引文件。</translation>
+        <translation>打开该日志段时会创建缺少的索引文件。</translation>
     </message>
     <message>
         <source>The offset index of segment %1 is missing.</source>
-        <translation>段 %1 缺少位移索引。</translation>
+        <translation>日志段 %1 缺少偏移量索引。</translation>
     </message>
     <message>
         <source>%1 fails its check.</source>
@@ -1493,11 +727,11 @@
     </message>
     <message>
         <source>An offset of segment %1 goes backwards, so its index cannot be built.</source>
-        <translation>段 %1 的某个位移倒退，因此无法建立其索引。</translation>
+        <translation>日志段 %1 的某个偏移量倒退，因此无法建立其索引。</translation>
     </message>
     <message>
         <source>The time index of segment %1 is missing; an empty one takes its place.</source>
-        <translation>段 %1 缺少时间索引；由一个空索引代替。</translation>
+        <translation>日志段 %1 缺少时间索引；由一个空索引代替。</translation>
     </message>
     <message>
         <source>Entry %1 of %2 has an unknown version, %3.</source>
@@ -1505,11 +739,11 @@
     </message>
     <message>
         <source>Segment %1 has an offset that does not fit it, but not as its last one, so it cannot be split.</source>
-        <translation>段 %1 有放不下的位移，但不在最后，因此无法拆分。</translation>
+        <translation>日志段 %1 有放不下的偏移量，但不在最后，因此无法拆分。</translation>
     </message>
     <message>
         <source>Segment %1 holds offsets that do not fit it and is split.</source>
-        <translation>段 %1 含有放不下的位移，因此被拆分。</translation>
+        <translation>日志段 %1 存在偏移量溢出，因此被拆分。</translation>
     </message>
     <message>
         <source>A leftover of a deletion.</source>
@@ -1529,7 +763,7 @@
     </message>
     <message>
         <source>Its number lies in the range that swapped-in segments cover, %1 to %2.</source>
-        <translation>其编号落在换入的段所覆盖的范围 %1 至 %2 内。</translation>
+        <translation>其编号落在换入的日志段所覆盖的范围 %1 至 %2 内。</translation>
     </message>
     <message>
         <source>Owner</source>
@@ -1537,7 +771,7 @@
     </message>
     <message>
         <source>Topic id</source>
-        <translation>主题 id</translation>
+        <translation>主题 ID</translation>
     </message>
     <message>
         <source>The broker will not start.</source>
@@ -1557,35 +791,27 @@
     </message>
     <message>
         <source>Last offset delta</source>
-        <translation>末位移增量</translation>
+        <translation>最后偏移量增量</translation>
     </message>
     <message>
         <source>Attributes</source>
         <translation>属性</translation>
     </message>
     <message>
-        <source>Log end</source>
-        <translation>日志末端</translation>
-    </message>
-    <message>
         <source>Recovery point</source>
         <translation>恢复点</translation>
     </message>
     <message>
-        <source>Log start</source>
-        <translation>日志起点</translation>
-    </message>
-    <message>
         <source>Snapshot offset</source>
-        <translation>快照位移</translation>
+        <translation>快照偏移量</translation>
     </message>
     <message>
         <source>Leader epoch of the batch</source>
-        <translation>批次的 leader 纪元</translation>
+        <translation>批次的 Leader Epoch</translation>
     </message>
     <message>
         <source>Segment of the batch</source>
-        <translation>批次所在的段</translation>
+        <translation>批次所在的日志段</translation>
     </message>
     <message>
         <source>Line</source>
@@ -1601,7 +827,7 @@
     </message>
     <message>
         <source>Segments were deleted after the file was written.</source>
-        <translation>写入该文件之后有段被删除。</translation>
+        <translation>写入该文件之后有日志段被删除。</translation>
     </message>
     <message>
         <source>Files</source>
@@ -1613,23 +839,23 @@
     </message>
     <message>
         <source>Segments</source>
-        <translation>段</translation>
+        <translation>日志段</translation>
     </message>
     <message>
         <source>First missing offset</source>
-        <translation>第一个缺少的位移</translation>
+        <translation>第一个缺少的偏移量</translation>
     </message>
     <message>
         <source>Last missing offset</source>
-        <translation>最后一个缺少的位移</translation>
+        <translation>最后一个缺少的偏移量</translation>
     </message>
     <message>
         <source>Missing offsets</source>
-        <translation>缺少的位移</translation>
+        <translation>缺少的偏移量</translation>
     </message>
     <message>
         <source>Base offset of the next segment</source>
-        <translation>下一段的起始位移</translation>
+        <translation>下一个日志段的起始偏移量</translation>
     </message>
     <message>
         <source>partition.metadata is missing</source>
@@ -1641,11 +867,11 @@
     </message>
     <message>
         <source>Offset of the batch</source>
-        <translation>批次的位移</translation>
+        <translation>批次的偏移量</translation>
     </message>
     <message>
         <source>Producer epoch</source>
-        <translation>生产者纪元</translation>
+        <translation>生产者 Epoch</translation>
     </message>
     <message>
         <source>First sequence number</source>
@@ -1673,7 +899,7 @@
     </message>
     <message>
         <source>Last stable offset</source>
-        <translation>最后稳定位移</translation>
+        <translation>最后稳定偏移量</translation>
     </message>
     <message>
         <source>Command</source>
@@ -1768,18 +994,6 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Damage inside a log is never mended in place: salvage writes what is good into another directory.</source>
-        <translation>日志内部的损坏从不就地修复：抢救会把完好的内容写入另一个目录。</translation>
-    </message>
-    <message>
-        <source>partition.metadata has two lines, &quot;version: 0&quot; and &quot;topic_id: ID&quot;. The id is the cluster&apos;s: take it from another replica and give it with --topic-id.</source>
-        <translation>partition.metadata 有两行：“version: 0”和“topic_id: ID”。该 id 由集群决定：从另一副本取得，用 --topic-id 指定。</translation>
-    </message>
-    <message>
-        <source>The next start checks the log and cuts it at the first damage it meets. Salvage what is good before a broker starts.</source>
-        <translation>下次启动会检查日志，并在遇到的第一处损坏截断。请在 broker 启动之前抢救完好的内容。</translation>
-    </message>
-    <message>
         <source>Partitions</source>
         <translation>分区</translation>
     </message>
@@ -1821,15 +1035,15 @@
     </message>
     <message>
         <source>Base offset of the first segment</source>
-        <translation>第一段的起始位移</translation>
+        <translation>第一个日志段的起始偏移量</translation>
     </message>
     <message>
         <source>The records before the first segment.</source>
-        <translation>第一段之前的记录。</translation>
+        <translation>第一个日志段之前的记录。</translation>
     </message>
     <message>
         <source>Log starts above offset 0</source>
-        <translation>日志起点高于位移 0</translation>
+        <translation>日志起始偏移量高于偏移量 0</translation>
     </message>
     <message>
         <source>End of the log is missing</source>
@@ -1837,7 +1051,7 @@
     </message>
     <message>
         <source>Empty segment</source>
-        <translation>空段</translation>
+        <translation>空日志段</translation>
     </message>
     <message>
         <source>Empty partition</source>
@@ -1892,40 +1106,6 @@
         <translation>事务索引为空</translation>
     </message>
     <message>
-        <source>The transaction holds more than %1.</source>
-        <translation>该事务的内容超过 %1。</translation>
-    </message>
-    <message>
-        <source>A record is about a topic that the log does not name: %1.</source>
-        <translation>有记录涉及日志中没有的主题：%1。</translation>
-    </message>
-    <message>
-        <source>A record changes partition %1 of topic %2, which the log does not name.</source>
-        <translation>有记录更改主题 %2 的分区 %1，而日志中没有该分区。</translation>
-    </message>
-    <message>
-        <source>A record removes a topic that the log does not name: %1.</source>
-        <translation>有记录移除日志中没有的主题：%1。</translation>
-    </message>
-    <message>
-        <source>The snapshot has no end, so an older one is taken.</source>
-        <translation>该快照没有结尾，因此采用较旧的快照。</translation>
-    </message>
-    <message>
-        <source>The records from offset %1 to %2 are in no file.</source>
-        <translation>位移 %1 到 %2 的记录不在任何文件中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes hold no whole batch.</source>
-        <translation>
-            <numerusform>%n 字节不含完整的批次。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The checksum of a batch is wrong.</source>
-        <translation>有批次的校验和错误。</translation>
-    </message>
-    <message>
         <source>The records of a batch cannot be decoded.</source>
         <translation>有批次的记录无法解码。</translation>
     </message>
@@ -1944,32 +1124,8 @@
         </translation>
     </message>
     <message>
-        <source>Frame version %1 of a metadata record is not known.</source>
-        <translation>未知的元数据记录帧版本 %1。</translation>
-    </message>
-    <message>
-        <source>The value is no metadata record: its frame cannot be read.</source>
-        <translation>该值不是元数据记录：无法读取其帧。</translation>
-    </message>
-    <message>
-        <source>Metadata records of kind %1 are not known.</source>
-        <translation>未知的元数据记录类型 %1。</translation>
-    </message>
-    <message>
-        <source>Version %1 of a %2 is not known; the newest known is %3.</source>
-        <translation>未知的 %2 版本 %1；已知的最新版本是 %3。</translation>
-    </message>
-    <message>
-        <source>Delete the mark of a clean shutdown</source>
-        <translation>删除正常关闭标记</translation>
-    </message>
-    <message>
         <source>Lower the recovery point</source>
         <translation>调低恢复点</translation>
-    </message>
-    <message>
-        <source>The log dir&apos;s own files are not here. Before a broker starts on the changed log, its %1 has to go, and the line of the partition in %2.</source>
-        <translation>日志目录自身的文件不在这里。在 broker 于更改后的日志上启动之前，须移除其 %1，以及 %2 中该分区的行。</translation>
     </message>
     <message>
         <source>Create the directory</source>
@@ -1984,18 +1140,6 @@
         <translation>把文件重命名为 %1</translation>
     </message>
     <message>
-        <source>Cut the file</source>
-        <translation>截短文件</translation>
-    </message>
-    <message>
-        <source>Put zeros at the end of the file</source>
-        <translation>在文件末尾补零</translation>
-    </message>
-    <message>
-        <source>Write the file anew</source>
-        <translation>重写文件</translation>
-    </message>
-    <message>
         <source>Write a new file</source>
         <translation>写入新文件</translation>
     </message>
@@ -2008,210 +1152,34 @@
         <translation>把目录移入备份</translation>
     </message>
     <message>
-        <source>Put %1 in its place</source>
-        <translation>用 %1 替换它</translation>
-    </message>
-    <message>
-        <source>It keeps %1 of %2.</source>
-        <translation>保留 %2 中的 %1。</translation>
-    </message>
-    <message>
         <source>It grows from %1 to %2.</source>
         <translation>从 %1 增大到 %2。</translation>
-    </message>
-    <message>
-        <source>Its content changes, from %1 to %2.</source>
-        <translation>其内容改变，从 %1 到 %2。</translation>
-    </message>
-    <message>
-        <source>There is no such file yet; it gets %1.</source>
-        <translation>尚无此文件；新文件为 %1。</translation>
-    </message>
-    <message>
-        <source>The repaired log dir has no such file.</source>
-        <translation>修复后的日志目录中没有此文件。</translation>
-    </message>
-    <message>
-        <source>Its content stays as it is.</source>
-        <translation>其内容保持不变。</translation>
-    </message>
-    <message>
-        <source>New files go there.</source>
-        <translation>新文件放在那里。</translation>
-    </message>
-    <message>
-        <source>It stays there whole, so that undo can put it back.</source>
-        <translation>它完整地留在那里，以便撤销时放回。</translation>
-    </message>
-    <message>
-        <source>It takes the place and the name of the original.</source>
-        <translation>它取代原件的位置和名称。</translation>
-    </message>
-    <message>
-        <source>%1 is moved into the backup, and %2 lies on another file system. Choose a folder on the same one with --backup.</source>
-        <translation>%1 会移入备份，而 %2 在另一个文件系统上。请用 --backup 选择同一文件系统上的文件夹。</translation>
-    </message>
-    <message>
-        <source>The backup needs %1, and %2 has room for %3. Choose another folder with --backup.</source>
-        <translation>备份需要 %1，而 %2 有 %3 空间。请用 --backup 选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>All files are plain files of one file system.</source>
-        <translation>所有文件都是同一文件系统上的普通文件。</translation>
-    </message>
-    <message>
-        <source>%1 is not there.</source>
-        <translation>%1 不存在。</translation>
-    </message>
-    <message>
-        <source>%1 lies on a file system that is mounted read-only.</source>
-        <translation>%1 所在的文件系统以只读方式挂载。</translation>
-    </message>
-    <message>
-        <source>%1 lies on another file system than %2, where a broker expects one.</source>
-        <translation>%1 与 %2 不在同一个文件系统上，而 broker 要求它们在同一个。</translation>
-    </message>
-    <message>
-        <source>%1 is a link. A change would break it, or change a file elsewhere. Replace it by the file first.</source>
-        <translation>%1 是链接。更改会破坏它，或改动别处的文件。请先用文件替换它。</translation>
-    </message>
-    <message>
-        <source>%1 has %2 names (hard links). Its other names would see the change, or lose it. Copy it first.</source>
-        <translation>%1 有 %2 个名称（硬链接）。其他名称会受更改影响，或得不到更改。请先复制它。</translation>
-    </message>
-    <message>
-        <source>The backup and the new files together need %1, and %2 has room for %3. Choose another folder with --backup.</source>
-        <translation>备份和新文件共需要 %1，而 %2 有 %3 空间。请用 --backup 选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>Segment %1 holds offsets that do not fit it and has to be split first.</source>
-        <translation>段 %1 含有与其不符的位移，须先拆分。</translation>
-    </message>
-    <message>
-        <source>The log of segment %1 is damaged at byte %2. What producers did behind the damage cannot be replayed.</source>
-        <translation>段 %1 的日志在第 %2 字节处损坏。损坏之后生产者的操作无法重放。</translation>
-    </message>
-    <message>
-        <source>The root files of the log dir are not here, so its checkpoints stay as they are.</source>
-        <translation>日志目录的根文件不在这里，因此其检查点保持不变。</translation>
-    </message>
-    <message>
-        <source>Set the line of %1 to %2</source>
-        <translation>把 %1 的行设为 %2</translation>
-    </message>
-    <message>
-        <source>Drop the line of %1</source>
-        <translation>删除 %1 的行</translation>
     </message>
     <message>
         <source>Empty the checkpoint</source>
         <translation>清空检查点</translation>
     </message>
     <message>
-        <source>A broker cannot read it, and an empty one says the same as none.</source>
-        <translation>broker 无法读取它，而空的检查点等同于没有。</translation>
-    </message>
-    <message>
-        <source>The log ends at %1 now.</source>
-        <translation>日志现在结束于 %1。</translation>
-    </message>
-    <message>
-        <source>Remove the leftover</source>
-        <translation>移除遗留文件</translation>
-    </message>
-    <message>
-        <source>%1 belongs to an interrupted swap that the next start completes; recover does it now.</source>
-        <translation>%1 属于一次被中断的交换，下次启动会完成它；recover 现在就完成。</translation>
-    </message>
-    <message>
-        <source>A snapshot of the metadata log that was not written to its end.</source>
-        <translation>没有写完的元数据日志快照。</translation>
-    </message>
-    <message>
-        <source>A deleted snapshot; a newer one stands beside it.</source>
-        <translation>已删除的快照；旁边有更新的。</translation>
-    </message>
-    <message>
         <source>%1 may be the only snapshot of the metadata log.</source>
         <translation>%1 可能是元数据日志唯一的快照。</translation>
-    </message>
-    <message>
-        <source>%1 may be the only copy of its records: the live log does not hold all of its offsets. Renamed without .deleted, it can be read again.</source>
-        <translation>%1 可能是其记录的唯一副本：在用日志不含其全部位移。去掉名称中的 .deleted 后可以重新读取。</translation>
-    </message>
-    <message>
-        <source>It was deleted and waited for its removal; the live log does without it.</source>
-        <translation>它已被删除并等待移除；在用日志不需要它。</translation>
-    </message>
-    <message>
-        <source>%1 holds offsets that the live log does not hold.</source>
-        <translation>%1 含有在用日志没有的位移。</translation>
-    </message>
-    <message>
-        <source>A compaction or split that did not get to its end; the original segments are whole.</source>
-        <translation>没有完成的整理或拆分；原来的段是完整的。</translation>
-    </message>
-    <message>
-        <source>An interrupted write; the file itself is there.</source>
-        <translation>被中断的写入；文件本身存在。</translation>
-    </message>
-    <message>
-        <source>%1 may be the only copy: the file that it was to replace is not there.</source>
-        <translation>%1 可能是唯一的副本：它要替换的文件不存在。</translation>
-    </message>
-    <message>
-        <source>An index without its log; the live log holds its offsets, or starts behind them.</source>
-        <translation>没有日志的索引；在用日志含有其位移，或起点在其之后。</translation>
-    </message>
-    <message>
-        <source>%1 is the last trace of a segment that is missing. Find its log before this is removed.</source>
-        <translation>%1 是一个缺失的段最后的痕迹。移除它之前，请先找到其日志。</translation>
     </message>
     <message>
         <source>leader-epoch-checkpoint cannot be read.</source>
         <translation>无法读取 leader-epoch-checkpoint。</translation>
     </message>
-    <message>
-        <source>Its entries do not go with the log or with each other.</source>
-        <translation>其条目与日志不符，或彼此不符。</translation>
-    </message>
-    <message>
-        <source>Its entries are not those of the batches.</source>
-        <translation>其条目与批次中的不同。</translation>
-    </message>
     <message numerus="yes">
         <source>Write %n leader epochs</source>
         <translation>
-            <numerusform>写入 %n 个 leader 纪元</numerusform>
+            <numerusform>写入 %n 个 Leader Epoch</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 is no topic id: 22 characters of URL-safe base64.</source>
-        <translation>%1 不是主题 id：应为 22 个 URL 安全的 base64 字符。</translation>
-    </message>
-    <message>
         <source>Write partition.metadata with topic id %1</source>
-        <translation>写入 partition.metadata，主题 id 为 %1</translation>
-    </message>
-    <message>
-        <source>The topic id was given by a person.</source>
-        <translation>主题 id 由人工给出。</translation>
-    </message>
-    <message>
-        <source>Release %1 keeps no transaction indexes and no producer snapshots.</source>
-        <translation>版本 %1 不保存事务索引和生产者快照。</translation>
-    </message>
-    <message>
-        <source>A broker could not load the partition: %1</source>
-        <translation>broker 无法加载该分区：%1</translation>
+        <translation>写入 partition.metadata，主题 ID 为 %1</translation>
     </message>
     <message>
         <source>Remove the producer snapshot</source>
         <translation>移除生产者快照</translation>
-    </message>
-    <message>
-        <source>A recovery keeps no snapshot at this offset.</source>
-        <translation>恢复不会在此位移保留快照。</translation>
     </message>
     <message>
         <source>Remove %1</source>
@@ -2226,40 +1194,20 @@
         <translation>创建 %1</translation>
     </message>
     <message>
-        <source>Bring %1 to its full size</source>
-        <translation>把 %1 扩展到完整大小</translation>
-    </message>
-    <message>
-        <source>Cut %1 to %2</source>
-        <translation>把 %1 截到 %2</translation>
-    </message>
-    <message>
         <source>Rebuild the indexes of segment %1</source>
-        <translation>重建段 %1 的索引</translation>
-    </message>
-    <message>
-        <source>Write %1 anew</source>
-        <translation>重写 %1</translation>
+        <translation>重建日志段 %1 的索引</translation>
     </message>
     <message>
         <source>Rename the files of segment %1 to .deleted</source>
-        <translation>把段 %1 的文件重命名为 .deleted</translation>
+        <translation>把日志段 %1 的文件重命名为 .deleted</translation>
     </message>
     <message>
         <source>Write the producer snapshot %1</source>
         <translation>写入生产者快照 %1</translation>
     </message>
     <message>
-        <source>Drop leader epochs</source>
-        <translation>丢弃 leader 纪元</translation>
-    </message>
-    <message>
         <source>Add leader epochs</source>
-        <translation>添加 leader 纪元</translation>
-    </message>
-    <message>
-        <source>Let the first leader epoch begin at the log start</source>
-        <translation>使第一个 leader 纪元始于日志起点</translation>
+        <translation>添加 Leader Epoch</translation>
     </message>
     <message>
         <source>Write leader-epoch-checkpoint</source>
@@ -2267,131 +1215,15 @@
     </message>
     <message>
         <source>Split segment %1</source>
-        <translation>拆分段 %1</translation>
+        <translation>拆分日志段 %1</translation>
     </message>
     <message>
         <source>Start an empty log at offset %1</source>
-        <translation>在位移 %1 开始空日志</translation>
-    </message>
-    <message>
-        <source>This is the clean start, which leaves the log of %1 unchecked. It uses the marker up, so the start after it checks the log and cuts it at offset %2.</source>
-        <translation>这是干净启动，不检查 %1 的日志。它会用掉标记，因此再次启动会检查日志，并在位移 %2 处截断。</translation>
-    </message>
-    <message>
-        <source>The clean start, which would fail: %1 The unclean one works.</source>
-        <translation>干净启动会失败：%1 不干净启动可行。</translation>
-    </message>
-    <message>
-        <source>The start would take the log dir offline: %1</source>
-        <translation>启动会使日志目录离线：%1</translation>
-    </message>
-    <message>
-        <source>The start would abort: %1</source>
-        <translation>启动会中止：%1</translation>
-    </message>
-    <message>
-        <source>There is no batch that could be salvaged.</source>
-        <translation>没有可以抢救的批次。</translation>
-    </message>
-    <message>
-        <source>Leave the file out</source>
-        <translation>略去该文件</translation>
-    </message>
-    <message>
-        <source>It belongs to no segment.</source>
-        <translation>它不属于任何段。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %1 has offset %2, but at least %3 is due there.</source>
-        <translation>第 %1 字节处的批次的位移是 %2，但那里至少应为 %3。</translation>
-    </message>
-    <message>
-        <source>The checksum of the batch at byte %1, offset %2, is wrong: %3 of its %4 records can be decoded and are put into a new batch.</source>
-        <translation>第 %1 字节处、位移 %2 的批次校验和错误：其 %4 条记录中有 %3 条可以解码，会放入新批次。</translation>
-    </message>
-    <message>
-        <source>No batch of segment %1 is left.</source>
-        <translation>段 %1 没有留下任何批次。</translation>
-    </message>
-    <message>
-        <source>Write the log without what is damaged</source>
-        <translation>写出不含损坏内容的日志</translation>
-    </message>
-    <message>
-        <source>Good batches stand around the damage, and keep their offsets.</source>
-        <translation>完好的批次在损坏处前后，并保持其位移。</translation>
-    </message>
-    <message>
-        <source>The offsets of segment %1 fit it, so there is nothing to split.</source>
-        <translation>段 %1 的位移与其相符，因此无需拆分。</translation>
-    </message>
-    <message>
-        <source>The log of segment %1 is damaged, so a split would lose %2 of it.</source>
-        <translation>段 %1 的日志已损坏，因此拆分会丢失其中的 %2。</translation>
+        <translation>在偏移量 %1 开始空日志</translation>
     </message>
     <message>
         <source>Remove the file</source>
         <translation>移除文件</translation>
-    </message>
-    <message>
-        <source>Write the part of the log from offset %1 on</source>
-        <translation>写出日志从位移 %1 起的部分</translation>
-    </message>
-    <message>
-        <source>It holds only what stands at or behind offset %1.</source>
-        <translation>它只含位移 %1 及之后的内容。</translation>
-    </message>
-    <message>
-        <source>Cut the transaction index</source>
-        <translation>截短事务索引</translation>
-    </message>
-    <message>
-        <source>Entries from offset %1 on are of transactions that end in what is dropped.</source>
-        <translation>从位移 %1 起的条目所属的事务在被丢弃的部分中结束。</translation>
-    </message>
-    <message>
-        <source>The log ends at %1 now, and these began at or behind it.</source>
-        <translation>日志现在止于 %1，而这些纪元始于该处或其后。</translation>
-    </message>
-    <message>
-        <source>There is no segment that could be truncated.</source>
-        <translation>没有可以截断的段。</translation>
-    </message>
-    <message>
-        <source>The log starts at %1, so it cannot be truncated to %2.</source>
-        <translation>日志始于 %1，因此无法截断到 %2。</translation>
-    </message>
-    <message>
-        <source>The log ends at %1 already, so truncating it to %2 has no effect.</source>
-        <translation>日志已止于 %1，因此截断到 %2 没有效果。</translation>
-    </message>
-    <message>
-        <source>Everything from offset %1 on is dropped.</source>
-        <translation>从位移 %1 起的全部内容被丢弃。</translation>
-    </message>
-    <message>
-        <source>Everything from offset %1 on is dropped. The batch that holds it goes as a whole, so the log ends at %2.</source>
-        <translation>从位移 %1 起的全部内容被丢弃。含有它的批次整个去掉，因此日志止于 %2。</translation>
-    </message>
-    <message>
-        <source>Cut the log to %1</source>
-        <translation>将日志截断到 %1</translation>
-    </message>
-    <message>
-        <source>No batch can be read from byte %1 on.</source>
-        <translation>从第 %1 字节起读不到批次。</translation>
-    </message>
-    <message>
-        <source>%1 is left of an interrupted compaction or split, which a start has to finish or undo first.</source>
-        <translation>%1 是被中断的整理或拆分的残留，须先由启动完成或撤销。</translation>
-    </message>
-    <message>
-        <source>Write the transaction index anew from the log</source>
-        <translation>从日志重写事务索引</translation>
-    </message>
-    <message>
-        <source>Write the producer snapshot anew from the log</source>
-        <translation>从日志重写生产者快照</translation>
     </message>
     <message>
         <source>No log dir has a meta.properties that can be read.</source>
@@ -2435,11 +1267,11 @@
     </message>
     <message>
         <source>The disk is full when segment %1 is recovered; the broker takes that for an invalid offset and empties the segment.</source>
-        <translation>恢复段 %1 时磁盘已满；broker 把这当作无效位移，并清空该段。</translation>
+        <translation>恢复日志段 %1 时磁盘已满；broker 把这当作无效偏移量，并清空该日志段。</translation>
     </message>
     <message>
         <source>The broker may not write what recovery of segment %1 makes; it takes that for an invalid offset and empties the segment.</source>
-        <translation>broker 无权写入恢复段 %1 时生成的内容；它把这当作无效位移，并清空该段。</translation>
+        <translation>broker 无权写入恢复日志段 %1 时生成的内容；它把这当作无效偏移量，并清空该日志段。</translation>
     </message>
     <message>
         <source>The log dir has no directory.id, so it gets a new one.</source>
@@ -2467,7 +1299,7 @@
     </message>
     <message>
         <source>The snapshot ends before the log start, %1.</source>
-        <translation>快照的结尾早于日志起点 %1。</translation>
+        <translation>快照的结尾早于日志起始偏移量 %1。</translation>
     </message>
     <message>
         <source>The metadata log starts at %1 and no snapshot reaches that far.</source>
@@ -2494,16 +1326,8 @@
         <translation>%1 的报告</translation>
     </message>
     <message>
-        <source>Root files of the log dir</source>
-        <translation>日志目录的根文件</translation>
-    </message>
-    <message>
         <source>Normal, nothing to do</source>
         <translation>正常，无需处理</translation>
-    </message>
-    <message>
-        <source>What the next start does to root files</source>
-        <translation>下次启动对根文件的操作</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -2511,51 +1335,19 @@
     </message>
     <message>
         <source>Worst finding</source>
-        <translation>最严重的发现</translation>
+        <translation>最严重的检查结果</translation>
     </message>
     <message>
         <source>Findings</source>
-        <translation>发现</translation>
-    </message>
-    <message>
-        <source>Size of the logs</source>
-        <translation>日志大小</translation>
-    </message>
-    <message>
-        <source>Every partition of the log dir</source>
-        <translation>日志目录的所有分区</translation>
+        <translation>检查结果</translation>
     </message>
     <message>
         <source>No file is changed.</source>
         <translation>不更改任何文件。</translation>
     </message>
     <message>
-        <source>Actions in their order</source>
-        <translation>按顺序的操作</translation>
-    </message>
-    <message>
-        <source>Sizes of the files of each segment</source>
-        <translation>各段文件的大小</translation>
-    </message>
-    <message>
-        <source>How this report was made</source>
-        <translation>报告的生成方式</translation>
-    </message>
-    <message>
-        <source>Settings that were used</source>
-        <translation>使用的设置</translation>
-    </message>
-    <message>
         <source>Timeline of %1</source>
         <translation>%1 的时间线</translation>
-    </message>
-    <message>
-        <source>%1 segments, offsets %2 to %3, findings above information: %4.</source>
-        <translation>%1 个段，位移 %2 至 %3，高于“信息”级的发现：%4。</translation>
-    </message>
-    <message>
-        <source>log start</source>
-        <translation>日志起点</translation>
     </message>
     <message>
         <source>recovery point</source>
@@ -2566,36 +1358,28 @@
         <translation>高水位</translation>
     </message>
     <message>
-        <source>cleaner point</source>
-        <translation>整理点</translation>
-    </message>
-    <message>
         <source>end</source>
         <translation>末端</translation>
     </message>
     <message>
         <source>leader epoch</source>
-        <translation>leader 纪元</translation>
+        <translation>Leader Epoch</translation>
     </message>
     <message>
         <source>segments</source>
-        <translation>段</translation>
+        <translation>日志段</translation>
     </message>
     <message>
         <source>Segment %1, %2</source>
-        <translation>段 %1，%2</translation>
+        <translation>日志段 %1，%2</translation>
     </message>
     <message>
         <source>indexes</source>
         <translation>索引</translation>
     </message>
     <message>
-        <source>The next start discards offsets %1 to %2.</source>
-        <translation>下次启动会丢弃位移 %1 至 %2。</translation>
-    </message>
-    <message>
         <source>findings</source>
-        <translation>发现</translation>
+        <translation>检查结果</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -2638,32 +1422,12 @@
         <translation>broker 无法启动</translation>
     </message>
     <message>
-        <source>Log dir goes offline</source>
-        <translation>日志目录离线</translation>
-    </message>
-    <message>
-        <source>Loses data</source>
-        <translation>丢失数据</translation>
-    </message>
-    <message>
-        <source>Gives wrong answers</source>
-        <translation>给出错误结果</translation>
-    </message>
-    <message>
-        <source>Holds up</source>
-        <translation>造成阻滞</translation>
-    </message>
-    <message>
         <source>Information</source>
         <translation>信息</translation>
     </message>
     <message>
         <source>segment %1</source>
-        <translation>段 %1</translation>
-    </message>
-    <message>
-        <source>byte %1</source>
-        <translation>第 %1 字节</translation>
+        <translation>日志段 %1</translation>
     </message>
     <message>
         <source>%1 times</source>
@@ -2674,72 +1438,36 @@
         <translation>可能原因</translation>
     </message>
     <message>
-        <source>The broker</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
         <source>Repair</source>
         <translation>修复</translation>
     </message>
     <message>
-        <source>It costs</source>
-        <translation>代价</translation>
-    </message>
-    <message>
-        <source>Broker does</source>
-        <translation>broker 的操作</translation>
-    </message>
-    <message>
         <source>File or segment</source>
-        <translation>文件或段</translation>
+        <translation>文件或日志段</translation>
     </message>
     <message>
         <source>Size or offset</source>
-        <translation>大小或位移</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>原因</translation>
+        <translation>大小或偏移量</translation>
     </message>
     <message>
         <source>Rule</source>
         <translation>规则</translation>
     </message>
     <message>
-        <source>It is not loaded: %1</source>
-        <translation>未加载：%1</translation>
-    </message>
-    <message>
-        <source>Then: log start %1, log end %2, recovery point %3, segments %4.</source>
-        <translation>之后：日志起点 %1，日志末端 %2，恢复点 %3，段数 %4。</translation>
-    </message>
-    <message>
         <source>Lost: offsets %1 to %2, %3.</source>
-        <translation>丢失：位移 %1 至 %2，%3。</translation>
-    </message>
-    <message>
-        <source>Cut: %1 that hold no whole batch.</source>
-        <translation>截掉：%1，其中没有完整批次。</translation>
+        <translation>丢失：偏移量 %1 至 %2，%3。</translation>
     </message>
     <message>
         <source>Segment</source>
-        <translation>段</translation>
+        <translation>日志段</translation>
     </message>
     <message>
         <source>Size</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>First time</source>
-        <translation>首个时间</translation>
-    </message>
-    <message>
-        <source>Last time known</source>
-        <translation>已知的末个时间</translation>
-    </message>
-    <message>
         <source>Offset index</source>
-        <translation>位移索引</translation>
+        <translation>偏移量索引</translation>
     </message>
     <message>
         <source>Time index</source>
@@ -2758,10 +1486,6 @@
         <translation>主题、分区</translation>
     </message>
     <message>
-        <source>Clean-shutdown marker</source>
-        <translation>正常关闭标记</translation>
-    </message>
-    <message>
         <source>present</source>
         <translation>存在</translation>
     </message>
@@ -2774,24 +1498,8 @@
         <translation>值</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>来源</translation>
-    </message>
-    <message>
-        <source>Made by</source>
-        <translation>生成工具</translation>
-    </message>
-    <message>
-        <source>Made at</source>
-        <translation>生成时间</translation>
-    </message>
-    <message>
         <source>Path</source>
         <translation>路径</translation>
-    </message>
-    <message>
-        <source>Broker release</source>
-        <translation>broker 版本</translation>
     </message>
     <message>
         <source>Depth</source>
@@ -2807,127 +1515,25 @@
     </message>
     <message>
         <source>Keys, values and headers</source>
-        <translation>键、值和标头</translation>
+        <translation>键、值和消息头</translation>
     </message>
     <message>
         <source>not shown</source>
         <translation>不显示</translation>
     </message>
     <message>
-        <source>shown, as was asked for</source>
-        <translation>按要求显示</translation>
-    </message>
-    <message>
-        <source>Offset %1 is a control record, %2, in the batch at byte %3; consumers never get it.</source>
-        <translation>位移 %1 是控制记录 %2，在第 %3 字节处的批次中；消费者永远不会收到它。</translation>
-    </message>
-    <message>
-        <source>Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at byte %5; it takes an offset, but consumers never get it.</source>
-        <translation>位移 %1 是生产者 %3（纪元 %4）的 %2 标记，在第 %5 字节处的批次中；它占用一个位移，但消费者永远不会收到它。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 holds %n log dirs: their partitions are shown together, without what root files say of them.</source>
-        <translation>
-            <numerusform>%1 含有 %n 个日志目录：其分区一起显示，不含根文件中关于它们的信息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of %1 are left out: their names lead out of it or are none. The first is %2.</source>
-        <translation>
-            <numerusform>略去 %1 的 %n 个条目：其名称指向它之外，或不是有效名称。第一个是 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>To delete the records sooner, use kafka-delete-records or retention.bytes.</source>
         <translation>要更早删除这些记录，请使用 kafka-delete-records 或 retention.bytes。</translation>
     </message>
     <message>
-        <source>No copy can be written: %1.</source>
-        <translation>无法写入拷贝：%1。</translation>
-    </message>
-    <message>
-        <source>The result goes to %1; %2 is only read.</source>
-        <translation>结果写入 %1；%2 只读取，不改动。</translation>
-    </message>
-    <message>
-        <source>The copy takes at most %1, and there is room for %2.</source>
-        <translation>拷贝最多占用 %1，可用空间为 %2。</translation>
-    </message>
-    <message>
         <source>Findings in %1</source>
-        <translation>%1 中的发现</translation>
-    </message>
-    <message>
-        <source>Goes: it ends below the log start %1.</source>
-        <translation>删除：它在日志起点 %1 之前结束。</translation>
-    </message>
-    <message>
-        <source>Goes: without it the log still has retention.bytes %1.</source>
-        <translation>删除：没有它，日志仍达到 retention.bytes %1。</translation>
-    </message>
-    <message>
-        <source>Goes: it tells of no time, and its .log was last written at %1, more than retention.ms %2 ago.</source>
-        <translation>删除：它不含时间信息，其 .log 最后写入于 %1，距今超过 retention.ms %2。</translation>
-    </message>
-    <message>
-        <source>Goes: its newest record is of %1, more than retention.ms %2 ago.</source>
-        <translation>删除：其最新记录的时间为 %1，距今超过 retention.ms %2。</translation>
-    </message>
-    <message>
-        <source>Stays: an empty active segment is never deleted.</source>
-        <translation>不删除：空的活动段从不删除。</translation>
-    </message>
-    <message>
-        <source>Stays: it is old enough, but reaches above the high watermark %1.</source>
-        <translation>不删除：它已足够旧，但超出高水位 %1。</translation>
-    </message>
-    <message>
-        <source>Stays: segment %1 before it stays, and deleting ends at the first segment that does.</source>
-        <translation>不删除：它之前的段 %1 留下，而删除止于第一个留下的段。</translation>
-    </message>
-    <message>
-        <source>Stays: neither time nor size is limited.</source>
-        <translation>不删除：时间和大小都没有限制。</translation>
-    </message>
-    <message>
-        <source>Stays: compaction alone; only what ends below the log start is deleted.</source>
-        <translation>不删除：只启用了整理；只有在日志起点之前结束的段才会删除。</translation>
-    </message>
-    <message>
-        <source>The metadata log is cut by its snapshots, not by retention of topics.</source>
-        <translation>元数据日志由其快照截短，不受主题的保留控制。</translation>
-    </message>
-    <message>
-        <source>Stays until %1: it tells of no time, and its .log was last written at %2.</source>
-        <translation>%1 之前不删除：它不含时间信息，其 .log 最后写入于 %2。</translation>
-    </message>
-    <message>
-        <source>Stays until %1: its newest record is of the future, %2, and holds back all that come after it.</source>
-        <translation>%1 之前不删除：其最新记录的时间 %2 在未来，并使其后的所有段都留下。</translation>
-    </message>
-    <message>
-        <source>Stays until %1: its newest record is of %2.</source>
-        <translation>%1 之前不删除：其最新记录的时间为 %2。</translation>
-    </message>
-    <message>
-        <source>Stays: without it the log would have less than retention.bytes %1.</source>
-        <translation>不删除：没有它，日志会少于 retention.bytes %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Retention deletes nothing at %1: all %n segments stay.</source>
-        <translation>
-            <numerusform>在 %1，保留不删除任何内容：全部 %n 个段都留下。</numerusform>
-        </translation>
+        <translation>%1 中的检查结果</translation>
     </message>
     <message numerus="yes">
         <source>At %1 retention deletes %2 of %n segments, %3 of %4 bytes (%5 %).</source>
         <translation>
-            <numerusform>在 %1，保留会删除 %n 个段中的 %2 个，即 %4 字节中的 %3 字节（%5 %）。</numerusform>
+            <numerusform>在 %1，保留策略会删除 %n 个日志段中的 %2 个，即 %4 字节中的 %3 字节（%5 %）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Rolled by size: %1 bytes, and %2 more would have been above segment.bytes %3.</source>
-        <translation>按大小滚动：已有 %1 字节，再加 %2 字节会超过 segment.bytes %3。</translation>
     </message>
     <message>
         <source>Rolled by time: the next batch was %1 newer than the first one, more than segment.ms %2.</source>
@@ -2935,43 +1541,23 @@
     </message>
     <message>
         <source>Rolled because an index was full: %1 entries in the offset index, %2 in the time index, with segment.index.bytes %3.</source>
-        <translation>因索引已满而滚动：位移索引有 %1 个条目，时间索引有 %2 个，segment.index.bytes 为 %3。</translation>
+        <translation>因索引已满而滚动：偏移量索引有 %1 个条目，时间索引有 %2 个，segment.index.bytes 为 %3。</translation>
     </message>
     <message>
         <source>Rolled because the next offset was more than 2147483647 above the base offset.</source>
-        <translation>因下一个位移比起始位移大 2147483647 以上而滚动。</translation>
-    </message>
-    <message>
-        <source>No rule explains the roll with these settings; segment.bytes below %1 or segment.ms below %2 would.</source>
-        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 或 segment.ms 低于 %2 才能解释。</translation>
-    </message>
-    <message>
-        <source>No rule explains the roll with these settings; segment.bytes below %1 would.</source>
-        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 才能解释。</translation>
+        <translation>因下一个偏移量比起始偏移量大 2147483647 以上而滚动。</translation>
     </message>
     <message>
         <source>Nothing was appended after the roll, so its reason is not known.</source>
         <translation>滚动之后没有追加任何内容，因此原因未知。</translation>
     </message>
     <message>
-        <source>A record of kind %1, which only early-access releases wrote, fits none of their layouts.</source>
-        <translation>%1 只有抢先体验版本写过，而此处与这些版本的布局都不符。</translation>
-    </message>
-    <message>
         <source>The record has no value.</source>
         <translation>该记录没有值。</translation>
     </message>
     <message>
-        <source>The key is too short to tell a type.</source>
-        <translation>键太短，无法得知类型。</translation>
-    </message>
-    <message>
         <source>The record has no key.</source>
         <translation>该记录没有键。</translation>
-    </message>
-    <message>
-        <source>The value is too short to tell a version.</source>
-        <translation>值太短，无法得知版本。</translation>
     </message>
     <message>
         <source>A group record of type %1, which Kafka 4.4 does not know.</source>
@@ -2991,11 +1577,11 @@
     </message>
     <message>
         <source>group %1, %2: committed offset removed</source>
-        <translation>消费组 %1，%2：已提交的位移已移除</translation>
+        <translation>消费组 %1，%2：已提交的偏移量已移除</translation>
     </message>
     <message>
         <source>group %1, %2: offset %3</source>
-        <translation>消费组 %1，%2：位移 %3</translation>
+        <translation>消费组 %1，%2：偏移量 %3</translation>
     </message>
     <message>
         <source>group %1: removed</source>
@@ -3017,7 +1603,7 @@
     </message>
     <message>
         <source>transactional id %1: %2, producer id %3, epoch %4</source>
-        <translation>事务 id %1：%2，生产者 id %3，纪元 %4</translation>
+        <translation>事务 ID %1：%2，生产者 ID %3，Epoch %4</translation>
     </message>
     <message>
         <source>%1: removed</source>
@@ -3028,370 +1614,38 @@
         <translation>%1 的字段超过 %2 个，过多而无法显示。</translation>
     </message>
     <message>
-        <source>%1 was changed again since, and undo would lose that.</source>
-        <translation>%1 此后又有更改，撤销会丢失这些更改。</translation>
-    </message>
-    <message>
-        <source>The backup %1 of %2 is missing or damaged.</source>
-        <translation>%2 的备份 %1 缺失或损坏。</translation>
-    </message>
-    <message>
         <source>%1 has changed since the repair was interrupted.</source>
         <translation>修复中断之后，%1 有变化。</translation>
-    </message>
-    <message>
-        <source>The new content %1 is missing or damaged; undo takes back what was done.</source>
-        <translation>新内容 %1 缺失或损坏；撤销会撤回已做的部分。</translation>
-    </message>
-    <message>
-        <source>The change has ended as it was planned.</source>
-        <translation>更改已按计划完成。</translation>
-    </message>
-    <message>
-        <source>The change was taken back; nothing of it is left to be done.</source>
-        <translation>更改已撤销；没有剩余的步骤。</translation>
-    </message>
-    <message>
-        <source>The change is being taken back; undo ends that.</source>
-        <translation>更改正在撤销中；撤销会完成它。</translation>
-    </message>
-    <message>
-        <source>The change was interrupted before its first step; undo removes what is left of it.</source>
-        <translation>更改在第一步之前被中断；撤销会移除其残留。</translation>
-    </message>
-    <message>
-        <source>It is taken back already.</source>
-        <translation>更改已经撤销。</translation>
-    </message>
-    <message>
-        <source>A Seglens is changing %1 just now.</source>
-        <translation>有 Seglens 正在更改 %1。</translation>
-    </message>
-    <message>
-        <source>Either can be kept: compaction takes records that have a newer one with their key, old tombstones and end markers, and replicas are compacted at different times.</source>
-        <translation>保留哪一份都可以：整理会移除已有同键较新记录的记录、旧的墓碑和结束标记，而各副本整理的时间不同。</translation>
-    </message>
-    <message>
-        <source>Neither A nor B holds a batch.</source>
-        <translation>A 和 B 都没有批次。</translation>
-    </message>
-    <message>
-        <source>A and B hold the same records, up to offset %1; %2 batches of A and %3 of B are built otherwise.</source>
-        <translation>A 和 B 的记录相同，直到位移 %1；A 的 %2 个批次和 B 的 %3 个批次构成不同。</translation>
-    </message>
-    <message numerus="yes">
-        <source>A and B hold the same %n batches, up to offset %1.</source>
-        <translation>
-            <numerusform>A 和 B 的 %n 个批次相同，直到位移 %1。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Either can be kept.</source>
         <translation>保留哪一份都可以。</translation>
     </message>
     <message>
-        <source>Where A and B both have records they agree; %1 goes on to offset %2, %3 ends before offset %4.</source>
-        <translation>A 和 B 都有记录的部分一致；%1 延续到位移 %2，%3 在位移 %4 之前结束。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has the newer records. What %2 has before offset %3 lies below the log of %1, where retention deletes.</source>
-        <translation>保留 %1：它有较新的记录。%2 在位移 %3 之前的内容早于 %1 的日志，属于保留会删除的部分。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has all that %2 has, and more.</source>
-        <translation>保留 %1：%2 有的它都有，而且更多。</translation>
-    </message>
-    <message>
-        <source>Where A and B both have records they agree, to the end; %1 begins earlier, at offset %2, %3 at offset %4.</source>
-        <translation>A 和 B 都有记录的部分一致，直到末尾；%1 开始得更早，始于位移 %2，%3 始于位移 %4。</translation>
-    </message>
-    <message>
-        <source>A and B are the same but for records that compaction removes: A lacks %1 records, B %2.</source>
-        <translation>除整理会移除的记录外，A 和 B 相同：A 缺少 %1 条记录，B 缺少 %2 条。</translation>
-    </message>
-    <message>
-        <source>Each lacks records that compaction would not remove: A %1, first offset %2; B %3, first offset %4.</source>
-        <translation>两者各缺少整理不会移除的记录：A 缺少 %1 条，第一个位移是 %2；B 缺少 %3 条，第一个位移是 %4。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: neither has all records.</source>
-        <translation>仅凭文件无法决定保留哪一份：两者的记录都不全。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 lacks %n records in the middle of its log that compaction would not remove, from offset %2 on.</source>
-        <translation>
-            <numerusform>%1 的日志中间缺少 %n 条整理不会移除的记录，从位移 %2 起。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keep %1: it has these records, and no newer ones with their keys. Aborted records would be removed too; they are not told apart here.</source>
-        <translation>保留 %1：它有这些记录，且没有键相同的较新记录。已中止的记录也会被移除；此处没有区分它们。</translation>
-    </message>
-    <message>
-        <source>A and B agree but for damage, which both have, first at offset %1.</source>
-        <translation>除损坏外 A 和 B 一致；两者都有损坏，第一处在位移 %1。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: each has records that the other has lost. A salvage of both shows what is left.</source>
-        <translation>仅凭文件无法决定保留哪一份：每一份都有另一份已丢失的记录。对两者进行抢救可看出还剩下什么。</translation>
-    </message>
-    <message>
-        <source>A and B agree but for damage: from offset %1 on %2 has bytes that are no batches with a right checksum, where %3 is whole.</source>
-        <translation>除损坏外 A 和 B 一致：从位移 %1 起，%2 有字节不构成校验和正确的批次，而 %3 在该处完整。</translation>
-    </message>
-    <message>
-        <source>Where A and B both have records they agree; %1 ends before offset %2, %3 goes on to offset %4, with damage from offset %5 on.</source>
-        <translation>A 和 B 都有记录的部分一致；%1 在位移 %2 之前结束，%3 延续到位移 %4，从位移 %5 起有损坏。</translation>
-    </message>
-    <message>
-        <source>A and B hold the same whole batches, to the end of %1 before offset %2; behind them %3 has damage alone.</source>
-        <translation>A 和 B 的完整批次相同，直到 %1 在位移 %2 之前的末尾；其后 %3 只有损坏内容。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: %1 is whole, but %2 has records that it lacks. A salvage of %2 keeps those.</source>
-        <translation>仅凭文件无法决定保留哪一份：%1 完整，但 %2 有它缺少的记录。对 %2 进行抢救可留住这些记录。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has all that %2 has whole.</source>
-        <translation>保留 %1：%2 中完整的内容它都有。</translation>
-    </message>
-    <message>
         <source>Keep %1: it has the records that %2 has lost.</source>
         <translation>保留 %1：它有 %2 已丢失的记录。</translation>
     </message>
     <message>
-        <source>A and B differ at offset %1, and are the same again from offset %2 on.</source>
-        <translation>A 和 B 从位移 %1 起不同，从位移 %2 起又相同。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: replicas that part do not come together again by themselves, so one of the two was changed afterwards.</source>
-        <translation>仅凭文件无法决定保留哪一份：副本分叉后不会自行重新一致，因此两者之一事后被更改过。</translation>
-    </message>
-    <message>
-        <source>A and B part at offset %1: from there on they hold other records.</source>
-        <translation>A 和 B 从位移 %1 起分叉：从该处起两者的记录不同。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: the batches carry no leader epoch.</source>
-        <translation>仅凭文件无法决定保留哪一份：批次没有 leader 纪元。</translation>
-    </message>
-    <message>
-        <source>A and B part at offset %1: %2 goes on in leader epoch %3; %4 ends there, and was led in epoch %5 from there on.</source>
-        <translation>A 和 B 从位移 %1 起分叉：%2 以 leader 纪元 %3 延续；%4 在该处结束，从该处起处于 leader 纪元 %5。</translation>
-    </message>
-    <message>
-        <source>A and B part at offset %1: from there on A holds records of leader epoch %2, B of epoch %3.</source>
-        <translation>A 和 B 从位移 %1 起分叉：从该处起 A 的记录属于 leader 纪元 %2，B 的属于纪元 %3。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: an epoch has one leader, so one of the two was changed afterwards, or written by a leader without this epoch&apos;s records.</source>
-        <translation>仅凭文件无法决定保留哪一份：一个纪元只有一个 leader，因此两者之一事后被更改过，或由没有该纪元记录的 leader 写入。</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: where they part %1 has the newer epoch, but the newest of all, %2, is known to %3.</source>
-        <translation>仅凭文件无法决定保留哪一份：在分叉处 %1 的纪元较新，但所有纪元中最新的 %2 只有 %3 知道。</translation>
-    </message>
-    <message>
-        <source>Keep %1: its leader epoch is newer, and a broker that follows it cuts what %2 has from offset %3 on.</source>
-        <translation>保留 %1：它的 leader 纪元较新，跟随它的 broker 会截掉 %2 从位移 %3 起的内容。</translation>
-    </message>
-    <message>
-        <source>The high watermark of %1 is %2, so nothing that goes was committed there.</source>
-        <translation>%1 的高水位是 %2，因此被截掉的内容在那里都未提交。</translation>
-    </message>
-    <message>
-        <source>The high watermark of %1 is %2: offsets %3 to %4 were committed there and go all the same, as after an unclean leader election.</source>
-        <translation>%1 的高水位是 %2：位移 %3 至 %4 在那里已提交，但仍会被截掉，与不干净的 leader 选举之后一样。</translation>
-    </message>
-    <message>
         <source>The topic ids differ, %1 and %2: these are not replicas of one partition.</source>
-        <translation>主题 id 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
-        <source>%1 has damage: %2 bytes without a batch, %3 batches with a wrong checksum, %4 out of order.</source>
-        <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
+        <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
     </message>
     <message>
         <source>This is normal, so there is nothing to repair.</source>
         <translation>这是正常的，无需修复。</translation>
     </message>
     <message>
-        <source>The log dir itself is no part of a repair: chown and chmod it by hand.</source>
-        <translation>日志目录本身不在修复范围内：请手动执行 chown 和 chmod。</translation>
-    </message>
-    <message>
-        <source>Some of the fields have no certain value, or are too many for one repair. Check again afterwards.</source>
-        <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
-    </message>
-    <message>
-        <source>With it, the next start would trust the log unseen. Without it, the broker checks each partition of this log dir from its recovery point on.</source>
-        <translation>有它时，下次启动会不经检查就信任日志。没有它时，broker 会从恢复点起检查该日志目录的每个分区。</translation>
-    </message>
-    <message>
-        <source>The next start checks the log from the recovery point on, and has to begin with segment %1.</source>
-        <translation>下次启动从恢复点起检查日志，且必须从段 %1 开始。</translation>
-    </message>
-    <message>
-        <source>Set owner, mode and time</source>
-        <translation>设置所有者、权限和时间</translation>
-    </message>
-    <message>
-        <source>%1 lies on a %2 file system, where a file cannot be replaced in one go. Let --output DIR write the result into a copy on a local disk, or copy the directory there first.</source>
-        <translation>%1 位于 %2 文件系统上，那里无法一步替换文件。请用 --output DIR 将结果写入本地磁盘上的拷贝，或先将该目录复制到本地磁盘。</translation>
-    </message>
-    <message>
-        <source>%1 is a file system of its own, mounted here, so it cannot be moved. Unmount it first.</source>
-        <translation>%1 是挂载在此处的独立文件系统，因此无法移动。请先卸载它。</translation>
-    </message>
-    <message>
-        <source>%1 is marked immutable or append-only, so nobody may change it. Take the mark away with chattr first.</source>
-        <translation>%1 被标记为不可更改（immutable）或只可追加（append-only），因此任何人都不能更改它。请先用 chattr 去掉该标记。</translation>
-    </message>
-    <message>
         <source>Only the owner of %1, or root, may change its owner and mode. Run this as root.</source>
         <translation>只有 %1 的所有者或 root 可以更改其所有者和权限。请以 root 身份运行。</translation>
     </message>
     <message>
-        <source>The log dir&apos;s own files are not here, so it is not known which user runs the broker.</source>
-        <translation>这里没有日志目录自身的文件，因此不知道由哪个用户运行 broker。</translation>
-    </message>
-    <message>
-        <source>The log dir belongs to root, so it is not known which other user runs the broker.</source>
-        <translation>日志目录属于 root，因此不知道由哪个其他用户运行 broker。</translation>
-    </message>
-    <message>
-        <source>Let its owner, user %1, read and write it</source>
-        <translation>允许其所有者（用户 %1）读写它</translation>
-    </message>
-    <message>
-        <source>Give it to user %1, who owns the log dir</source>
-        <translation>把它交给日志目录的所有者（用户 %1）</translation>
-    </message>
-    <message>
-        <source>It belongs to user %1, and the broker runs as the owner of the log dir.</source>
-        <translation>它属于用户 %1，而 broker 以日志目录的所有者身份运行。</translation>
-    </message>
-    <message>
-        <source>No record of segment %1 has a timestamp, so nothing tells its time.</source>
-        <translation>段 %1 没有带时间戳的记录，因此无从得知其时间。</translation>
-    </message>
-    <message>
-        <source>Set its time to %1</source>
-        <translation>将其时间设为 %1</translation>
-    </message>
-    <message>
-        <source>That is its newest record&apos;s; it was modified on %1.</source>
-        <translation>那是其最新记录的时间；文件的修改时间是 %1。</translation>
-    </message>
-    <message>
-        <source>Move it out, into the backup</source>
-        <translation>将其移出，放入备份</translation>
-    </message>
-    <message>
-        <source>%1 holds data already, so no other file can get that name.</source>
-        <translation>%1 已含有数据，因此其他文件不能使用该名称。</translation>
-    </message>
-    <message>
-        <source>Its log is empty, and the data stands under another name.</source>
-        <translation>其日志为空，数据在另一个名称下。</translation>
-    </message>
-    <message>
         <source>Rename it to %1</source>
         <translation>改名为 %1</translation>
-    </message>
-    <message>
-        <source>A broker looks for that name, and does not read this one.</source>
-        <translation>broker 查找的是那个名称，不读取此名称。</translation>
-    </message>
-    <message>
-        <source>Its name ends like one of Kafka&apos;s and is none, so that no broker starts.</source>
-        <translation>其名称的结尾像 Kafka 的文件，但不是，因此任何 broker 都无法启动。</translation>
-    </message>
-    <message>
-        <source>A broker ignores it; %1 stands beside it.</source>
-        <translation>broker 会忽略它；旁边有 %1。</translation>
-    </message>
-    <message>
-        <source>A broker ignores it, and the index is written anew from the log.</source>
-        <translation>broker 会忽略它，索引会从日志重写。</translation>
-    </message>
-    <message>
-        <source>lost+found belongs to the file system and stays. Make a directory below this one the log dir.</source>
-        <translation>lost+found 属于文件系统，会保留。请把此目录下的一个子目录用作日志目录。</translation>
-    </message>
-    <message>
-        <source>%1 is no longer as it was when it was checked.</source>
-        <translation>%1 与检查时相比已发生变化。</translation>
-    </message>
-    <message>
-        <source>With the header fields put right, a batch of %1 still fails its checksum.</source>
-        <translation>改正批次头字段后，%1 中仍有一个批次校验和不符。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Put %n header fields right</source>
-        <translation>
-            <numerusform>改正 %n 个批次头字段</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No checksum covers them, and one value alone goes with the rest; the first is at byte %1: %2 becomes %3.</source>
-        <translation>
-            <numerusform>校验和不覆盖它们，且各自只有一个值与其余内容相符；第一个在第 %1 字节处：%2 改为 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>From byte %1 on, %2 hold no batch at which the log could be split.</source>
-        <translation>从第 %1 字节起，%2 内没有可以拆分日志的批次。</translation>
-    </message>
-    <message>
-        <source>A part would begin with offset %1, and the next segment begins with %2.</source>
-        <translation>有一部分会从位移 %1 开始，而下一个段从 %2 开始。</translation>
-    </message>
-    <message>
-        <source>There is a segment %1 already.</source>
-        <translation>段 %1 已存在。</translation>
-    </message>
-    <message>
-        <source>The log of segment %1 has %2, and a broker opens none of more than %3.</source>
-        <translation>段 %1 的日志有 %2，而 broker 不打开超过 %3 的日志。</translation>
-    </message>
-    <message>
-        <source>Release %1 recovers what it swaps in; recover does that, with the rest of a start.</source>
-        <translation>版本 %1 会恢复换入的段；请用 recover 完成，它会连同启动的其余步骤一起进行。</translation>
-    </message>
-    <message>
-        <source>It is left as it is: %1.</source>
-        <translation>保持原样：%1。</translation>
     </message>
     <message numerus="yes">
         <source>group %1: generation %2, %n members</source>
         <translation>
             <numerusform>消费组 %1：第 %2 代，%n 个成员</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 belongs to another user or group, which only root could give to what replaces it. Run as its owner.</source>
-        <translation>%1 属于另一个用户或组，只有 root 能让替换它的文件也属于该用户或组。请以其所有者身份运行。</translation>
-    </message>
-    <message>
-        <source>No earlier change waits to be ended.</source>
-        <translation>没有尚待完成的先前更改。</translation>
-    </message>
-    <message>
-        <source>An earlier change was interrupted: %1. Resume it or undo it first; where neither is possible any more, choose another folder with --backup.</source>
-        <translation>先前的更改被中断：%1。请先继续或撤销它；若两者都已不可能，请用 --backup 选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>%1 is left of an interrupted change. Undo that change, with the folder of its backup, or remove the file.</source>
-        <translation>%1 是被中断的更改遗留的。请用其备份的文件夹撤销该更改，或删除该文件。</translation>
-    </message>
-    <message>
-        <source>The chosen partitions</source>
-        <translation>所选分区</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 partitions of this log dir are in this report.</source>
-        <translation>该日志目录的 %2 个分区中，有 %1 个在此报告中。</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -3427,7 +1681,7 @@
     </message>
     <message>
         <source>Delete segment</source>
-        <translation>删除段</translation>
+        <translation>删除日志段</translation>
     </message>
     <message>
         <source>Write snapshot</source>
@@ -3438,64 +1692,24 @@
         <translation>删除快照</translation>
     </message>
     <message>
-        <source>Drop epochs</source>
-        <translation>丢弃纪元</translation>
-    </message>
-    <message>
         <source>Add epochs</source>
-        <translation>添加纪元</translation>
+        <translation>添加 Epoch</translation>
     </message>
     <message>
         <source>Move an epoch</source>
-        <translation>移动纪元</translation>
+        <translation>移动 Epoch</translation>
     </message>
     <message>
         <source>Write epochs</source>
-        <translation>写入纪元</translation>
+        <translation>写入 Epoch</translation>
     </message>
     <message>
         <source>Split</source>
         <translation>拆分</translation>
     </message>
     <message>
-        <source>Set aside</source>
-        <translation>隔离</translation>
-    </message>
-    <message>
-        <source>Give the dir up</source>
-        <translation>放弃目录</translation>
-    </message>
-    <message>
-        <source>Stop the start</source>
-        <translation>停止启动</translation>
-    </message>
-    <message>
-        <source>Begin empty</source>
-        <translation>从空日志开始</translation>
-    </message>
-    <message>
         <source>%1 to %2 bytes</source>
         <translation>%1 至 %2 字节</translation>
-    </message>
-    <message>
-        <source>Which one to keep cannot be decided from the files: both have lost the records of these offsets.</source>
-        <translation>仅凭文件无法决定保留哪一份：两者都已丢失这些位移的记录。</translation>
-    </message>
-    <message>
-        <source>Stays: it, or a segment before it, tells of no time, so it is not known until when.</source>
-        <translation>不删除：它或它之前的某段没有时间，因此不知道会留到何时。</translation>
-    </message>
-    <message>
-        <source>The newest record of segment %1 is of the future, %2, so its time is of no use.</source>
-        <translation>段 %1 最新的记录位于未来，时间为 %2，因此该时间无法使用。</translation>
-    </message>
-    <message>
-        <source>Only %1 of the missing records were looked at, so whether compaction explains all of them is not known.</source>
-        <translation>缺失的记录只查看了 %1 条，因此不知道是否全部由整理移除。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has all that %2 has but records that compaction removes, and more.</source>
-        <translation>保留 %1：它拥有 %2 的全部内容（整理会移除的记录除外），而且更多。</translation>
     </message>
     <message>
         <source>Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.</source>
@@ -7909,6 +6123,1784 @@
         <source>Acknowledged records are missing or corrupt.</source>
         <translation>已确认的记录缺失或损坏。</translation>
     </message>
+    <message>
+        <source>%1 was modified after this change; undo would overwrite those modifications.</source>
+        <translation>%1 此后又有更改，撤销会丢失这些更改。</translation>
+    </message>
+    <message>
+        <source>The backup %1 of %2 is missing or corrupt.</source>
+        <translation>%2 的备份 %1 缺失或损坏。</translation>
+    </message>
+    <message>
+        <source>The staged file %1 is missing or corrupt. Undo reverts the completed steps.</source>
+        <translation>暂存文件 %1 缺失或损坏。撤销可还原已完成的步骤。</translation>
+    </message>
+    <message>
+        <source>The change has already completed.</source>
+        <translation>更改已完成。</translation>
+    </message>
+    <message>
+        <source>The change was undone, so there is nothing to resume.</source>
+        <translation>更改已撤销，无需继续。</translation>
+    </message>
+    <message>
+        <source>The change is partly undone. Run undo again to finish.</source>
+        <translation>更改已部分撤销。请再次撤销以完成。</translation>
+    </message>
+    <message>
+        <source>The change was interrupted before its first step. Undo removes its temporary files.</source>
+        <translation>更改在第一步之前被中断。撤销会删除其临时文件。</translation>
+    </message>
+    <message>
+        <source>Truncate the file</source>
+        <translation>截断文件</translation>
+    </message>
+    <message>
+        <source>Pad the file with zeros</source>
+        <translation>在文件末尾补零</translation>
+    </message>
+    <message>
+        <source>Rewrite the file</source>
+        <translation>重写文件</translation>
+    </message>
+    <message>
+        <source>Set owner, permissions and modification time</source>
+        <translation>设置所有者、权限和修改时间</translation>
+    </message>
+    <message>
+        <source>Replace it with %1</source>
+        <translation>用 %1 替换它</translation>
+    </message>
+    <message>
+        <source>Keeps %1 of %2.</source>
+        <translation>保留 %2 中的 %1。</translation>
+    </message>
+    <message>
+        <source>The content changes (size %1 before, %2 after).</source>
+        <translation>内容改变（之前 %1，之后 %2）。</translation>
+    </message>
+    <message>
+        <source>The file does not exist yet; its size will be %1.</source>
+        <translation>尚无此文件；新文件为 %1。</translation>
+    </message>
+    <message>
+        <source>The file is not part of the repaired log directory.</source>
+        <translation>修复后的日志目录中没有此文件。</translation>
+    </message>
+    <message>
+        <source>The content is unchanged.</source>
+        <translation>其内容保持不变。</translation>
+    </message>
+    <message>
+        <source>Needed for the new files.</source>
+        <translation>用于存放新文件。</translation>
+    </message>
+    <message>
+        <source>It is kept intact so that undo can restore it.</source>
+        <translation>完整保留，以便撤销时还原。</translation>
+    </message>
+    <message>
+        <source>It replaces the original under the same name.</source>
+        <translation>以相同名称替换原目录。</translation>
+    </message>
+    <message>
+        <source>No broker has locked %1.</source>
+        <translation>没有 broker 锁定 %1。</translation>
+    </message>
+    <message>
+        <source>There is no %1, so no broker has this log directory open.</source>
+        <translation>没有 %1，因此没有 broker 打开此日志目录。</translation>
+    </message>
+    <message>
+        <source>A broker has locked %1. Stop the broker first.</source>
+        <translation>有 broker 锁定了 %1。请先停止该 broker。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, so a broker may have this log directory open.</source>
+        <translation>无法读取 %1，可能有 broker 打开此日志目录。</translation>
+    </message>
+    <message>
+        <source>The log directory&apos;s top-level files are missing, so a running broker cannot be detected.</source>
+        <translation>缺少日志目录的顶层文件，无法检测是否有 broker 正在运行。</translation>
+    </message>
+    <message>
+        <source>%1 is writable.</source>
+        <translation>%1 可写。</translation>
+    </message>
+    <message>
+        <source>%1 is not writable by this user.</source>
+        <translation>当前用户无法写入 %1。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another user or group, and only root could preserve that ownership. Run as its owner.</source>
+        <translation>%1 属于另一个用户或组，只有 root 能让替换它的文件也属于该用户或组。请以其所有者身份运行。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 free, and the change temporarily needs %3.</source>
+        <translation>%1 的可用空间为 %2，更改过程中临时需要 %3。</translation>
+    </message>
+    <message>
+        <source>The backup (%1) is written to %2.</source>
+        <translation>备份（%1）将写入 %2。</translation>
+    </message>
+    <message>
+        <source>The backup would be inside %1, where the broker may read or delete it. Choose another folder.</source>
+        <translation>备份会位于 %1，broker 可能读取或删除它。请选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>The backup folder %1 is not writable by this user.</source>
+        <translation>当前用户无法写入备份文件夹 %1。</translation>
+    </message>
+    <message>
+        <source>%1 must be moved into the backup, but %2 is on another file system. Use --backup to choose a folder on the same one.</source>
+        <translation>%1 会移入备份，而 %2 在另一个文件系统上。请用 --backup 选择同一文件系统上的文件夹。</translation>
+    </message>
+    <message>
+        <source>The backup needs %1, but %2 has %3 free. Choose another folder with --backup.</source>
+        <translation>备份需要 %1，而 %2 有 %3 空间。请用 --backup 选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>No earlier change is incomplete.</source>
+        <translation>没有未完成的更改。</translation>
+    </message>
+    <message>
+        <source>An earlier change was interrupted: %1. Resume or undo it first; if neither is possible, choose another folder with --backup.</source>
+        <translation>先前的更改被中断：%1。请先继续或撤销它；若两者都已不可能，请用 --backup 选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 is left over from an interrupted change. Undo that change using its backup folder, or remove the file.</source>
+        <translation>%1 是被中断的更改遗留的。请用其备份的文件夹撤销该更改，或删除该文件。</translation>
+    </message>
+    <message>
+        <source>All files are regular files on one file system.</source>
+        <translation>所有文件都是同一文件系统上的普通文件。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>%1 is on a read-only file system.</source>
+        <translation>%1 所在的文件系统以只读方式挂载。</translation>
+    </message>
+    <message>
+        <source>%1 is on a %2 file system, which cannot replace files atomically. Use --output DIR to write the result to a local disk, or copy the directory there first.</source>
+        <translation>%1 位于 %2 文件系统上，无法原子地替换文件。请用 --output DIR 将结果写入本地磁盘上的拷贝，或先将该目录复制到本地磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 is a mount point and cannot be moved. Unmount it first.</source>
+        <translation>%1 是挂载点，无法移动。请先卸载它。</translation>
+    </message>
+    <message>
+        <source>%1 is immutable or append-only and cannot be modified. Clear the attribute with chattr first.</source>
+        <translation>%1 被标记为不可更改（immutable）或只可追加（append-only），因此任何人都不能更改它。请先用 chattr 去掉该标记。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are on different file systems, but the broker expects them on the same one.</source>
+        <translation>%1 与 %2 不在同一个文件系统上，而 broker 要求它们在同一个。</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link. A change would break the link or modify a file elsewhere. Replace it with its target first.</source>
+        <translation>%1 是符号链接。更改会破坏链接或改动别处的文件。请先用目标文件替换它。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 hard links. A change would also modify the other links, or detach them. Copy the file first.</source>
+        <translation>%1 有 %2 个硬链接。更改会同时改动其他链接，或使它们脱离。请先复制该文件。</translation>
+    </message>
+    <message>
+        <source>The backup and the new files together need %1, but %2 has %3 free. Choose another folder with --backup.</source>
+        <translation>备份和新文件共需要 %1，而 %2 有 %3 空间。请用 --backup 选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>The change has already been undone.</source>
+        <translation>更改已经撤销。</translation>
+    </message>
+    <message>
+        <source>Another Seglens process is modifying %1.</source>
+        <translation>另一个 Seglens 进程正在更改 %1。</translation>
+    </message>
+    <message>
+        <source>Cannot write the copy: %1.</source>
+        <translation>无法写入拷贝：%1。</translation>
+    </message>
+    <message>
+        <source>The result is written to %1; %2 is not modified.</source>
+        <translation>结果写入 %1；%2 只读取，不改动。</translation>
+    </message>
+    <message>
+        <source>The copy needs at most %1; free space is %2.</source>
+        <translation>拷贝最多占用 %1，可用空间为 %2。</translation>
+    </message>
+    <message>
+        <source>Neither A nor B contains any batches.</source>
+        <translation>A 和 B 都没有批次。</translation>
+    </message>
+    <message>
+        <source>A and B contain the same records up to offset %1, but batched or encoded differently (batches affected: %2 in A, %3 in B).</source>
+        <translation>A 和 B 到偏移量 %1 为止的记录相同，但分批或编码方式不同（涉及 A 的 %2 个批次、B 的 %3 个批次）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A and B contain the same %n batches, up to offset %1.</source>
+        <translation>
+            <numerusform>A 和 B 的 %n 个批次相同，直到偏移量 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap; %1 continues to offset %2, %3 ends before offset %4.</source>
+        <translation>A 和 B 都有记录的部分一致；%1 延续到偏移量 %2，%3 在偏移量 %4 之前结束。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has the newer records. The records of %2 before offset %3 precede the log of %1, in the range that retention deletes.</source>
+        <translation>保留 %1：它有较新的记录。%2 在偏移量 %3 之前的记录早于 %1 的日志，属于保留策略删除的范围。</translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap and end at the same offset; %1 starts earlier, at offset %2, and %3 at offset %4.</source>
+        <translation>A 和 B 都有记录的部分一致，直到末尾；%1 开始得更早，始于偏移量 %2，%3 始于偏移量 %4。</translation>
+    </message>
+    <message>
+        <source>A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.</source>
+        <translation>除压实会移除的记录外，A 和 B 相同：A 缺少 %1 条记录，B 缺少 %2 条。</translation>
+    </message>
+    <message>
+        <source>Either can be kept: replicas are compacted at different times, and compaction removes superseded records, old tombstones and transaction markers.</source>
+        <translation>保留哪一份都可以：压实会移除已有同键较新记录的记录、旧的墓碑消息和事务标记，而各副本压实的时间不同。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the missing records were examined, so compaction may not explain all of them.</source>
+        <translation>缺失的记录只查看了 %1 条，因此不知道是否全部由压实移除。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything in %2, except records that compaction removes, and more.</source>
+        <translation>保留 %1：它拥有 %2 的全部内容（压实会移除的记录除外），而且更多。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything in %2, and more.</source>
+        <translation>保留 %1：%2 有的它都有，而且更多。</translation>
+    </message>
+    <message>
+        <source>Both are missing records that compaction would not remove: %1 in A, first at offset %2; %3 in B, first at offset %4.</source>
+        <translation>两者各缺少压实不会移除的记录：A 缺少 %1 条，第一个偏移量是 %2；B 缺少 %3 条，第一个偏移量是 %4。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: neither has all records.</source>
+        <translation>仅凭文件无法决定保留哪一份：两者的记录都不全。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is missing %n records in the middle of its log that compaction would not remove, starting at offset %2.</source>
+        <translation>
+            <numerusform>%1 的日志中间缺少 %n 条压实不会移除的记录，从偏移量 %2 起。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keep %1: it has these records, and no newer records with the same keys. Compaction also removes aborted records, which this comparison does not identify.</source>
+        <translation>保留 %1：它有这些记录，且没有键相同的较新记录。已中止的记录也会被移除；此处没有区分它们。</translation>
+    </message>
+    <message>
+        <source>A and B match except for corrupt data in both, first at offset %1.</source>
+        <translation>除损坏外 A 和 B 一致；两者都有损坏，第一处在偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: each has records that the other has lost. Run salvage on both to see what can be recovered.</source>
+        <translation>仅凭文件无法决定保留哪一份：每一份都有另一份已丢失的记录。对两者进行抢救可看出还剩下什么。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: both have lost the records at these offsets.</source>
+        <translation>仅凭文件无法决定保留哪一份：两者都已丢失这些偏移量的记录。</translation>
+    </message>
+    <message>
+        <source>A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.</source>
+        <translation>除损坏的数据外 A 和 B 一致：%2 从偏移量 %1 起有损坏，而 %3 在该处完好。</translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap; %1 ends before offset %2, %3 continues to offset %4 with corrupt data starting at offset %5.</source>
+        <translation>A 和 B 都有记录的部分一致；%1 在偏移量 %2 之前结束，%3 延续到偏移量 %4，从偏移量 %5 起有损坏。</translation>
+    </message>
+    <message>
+        <source>A and B contain the same valid batches up to the end of %1, before offset %2; after that, %3 has only corrupt data.</source>
+        <translation>A 和 B 的完整批次相同，直到 %1 在偏移量 %2 之前的末尾；其后 %3 只有损坏内容。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: %1 is intact, but %2 has records that it lacks. Run salvage on %2 to recover them.</source>
+        <translation>仅凭文件无法决定保留哪一份：%1 完整，但 %2 有它缺少的记录。对 %2 进行抢救可留住这些记录。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything that is intact in %2.</source>
+        <translation>保留 %1：%2 中完整的内容它都有。</translation>
+    </message>
+    <message>
+        <source>A and B differ at offset %1 and match again from offset %2.</source>
+        <translation>A 和 B 从偏移量 %1 起不同，从偏移量 %2 起又相同。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: diverged replicas do not converge again by themselves, so one of the two was modified afterwards.</source>
+        <translation>仅凭文件无法决定保留哪一份：副本分叉后不会自行重新一致，因此两者之一事后被更改过。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: they contain different records from there on.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：从该处起两者的记录不同。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: the batches carry no leader epoch.</source>
+        <translation>仅凭文件无法决定保留哪一份：批次没有 Leader Epoch。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: %2 continues in leader epoch %3; %4 ends there, at the start of its leader epoch %5.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：%2 以 Leader Epoch %3 延续；%4 在该处结束，从该处起处于 Leader Epoch %5。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：从该处起 A 的记录属于 Leader Epoch %2，B 的属于 Epoch %3。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: an epoch has one leader, so one of the two was modified afterwards, or written by a leader without this epoch&apos;s records.</source>
+        <translation>仅凭文件无法决定保留哪一份：一个 Epoch 只有一个 leader，因此两者之一事后被更改过，或由没有该 Epoch 记录的 leader 写入。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: %1 has the newer epoch where they diverge, but %3 has the latest epoch overall, %2.</source>
+        <translation>仅凭文件无法决定保留哪一份：在分叉处 %1 的 Epoch 较新，但所有 Epoch 中最新的 %2 只有 %3 知道。</translation>
+    </message>
+    <message>
+        <source>Keep %1: its leader epoch is newer. As its follower, %2 would be truncated to offset %3.</source>
+        <translation>保留 %1：它的 Leader Epoch 较新。%2 作为其 follower 会被截断到偏移量 %3。</translation>
+    </message>
+    <message>
+        <source>The high watermark of %1 is %2, so none of the truncated records were committed on that replica.</source>
+        <translation>%1 的高水位是 %2，因此被截断的记录在该副本上都未提交。</translation>
+    </message>
+    <message>
+        <source>The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica but would be truncated, as after an unclean leader election.</source>
+        <translation>%1 的高水位是 %2：偏移量 %3 至 %4 在该副本上已提交，但仍会被截断，与 Unclean Leader 选举之后一样。</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches out of order: %4.</source>
+        <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
+    </message>
+    <message>
+        <source>The entry extends %1 past the end.</source>
+        <translation>条目超出末尾 %1。</translation>
+    </message>
+    <message>
+        <source>Unknown magic value; the broker reads this batch as magic 2.</source>
+        <translation>未知的 magic 值；broker 按 magic 2 读取此批次。</translation>
+    </message>
+    <message>
+        <source>The last offset would be less than the base offset.</source>
+        <translation>最后偏移量会小于起始偏移量。</translation>
+    </message>
+    <message>
+        <source>A batch header is 61 bytes long.</source>
+        <translation>批次头有 61 字节。</translation>
+    </message>
+    <message>
+        <source>Too few bytes for a batch. The broker treats this as the end of the log.</source>
+        <translation>字节数不足一个批次。broker 将此处视为日志末尾。</translation>
+    </message>
+    <message>
+        <source>Number of bytes after this field: the batch size minus 12, or 49 for an empty batch. The broker treats a value below 14 as corruption, and one that extends past the end of the file as the end of the data. The CRC does not cover it.</source>
+        <translation>此字段之后的字节数；整个批次还要长 12 字节。没有记录的批次为 49。broker 把小于 14 的值当作损坏，把超出文件末尾的值当作数据的末尾。CRC 不覆盖它。</translation>
+    </message>
+    <message>
+        <source>Message format version: 2 since Kafka 0.11. It is byte 16 in every version, so it can be read before the layout is known. The CRC does not cover it.</source>
+        <translation>消息格式版本：自 Kafka 0.11 起为 2。在所有版本中都位于第 16 字节，因此可先读取它来确定布局。CRC 不覆盖它。</translation>
+    </message>
+    <message>
+        <source>CRC-32C (Castagnoli) of everything from the attributes to the end of the batch. Base offset, length, leader epoch and magic are not covered, so it cannot detect corruption in them.</source>
+        <translation>从属性到批次末尾全部内容的 CRC-32C（Castagnoli）。起始偏移量、长度、Leader Epoch 和 magic 不在其中，那里的损坏不会被发现。</translation>
+    </message>
+    <message>
+        <source>Timestamp of the first record when the batch was built, not necessarily the smallest. Records store deltas from it. If attribute bit 6 is set, this is the delete horizon instead.</source>
+        <translation>构建批次时第一条记录的时间戳；各记录存的是与它的差。属性第 6 位为 1 时，它是删除界限。它不是最小值。</translation>
+    </message>
+    <message>
+        <source>Largest record timestamp. With LogAppendTime it is the broker&apos;s append time and applies to every record. Used by time-based retention and the time index.</source>
+        <translation>各记录时间戳的最大值；使用 LogAppendTime 时是追加时 broker 的时钟，也就是每条记录的时间戳。按时间保留和时间索引都用它。</translation>
+    </message>
+    <message>
+        <source>Producer epoch; a newer epoch fences older ones. -1 without a producer id.</source>
+        <translation>生产者 ID 的 Epoch；较新的 Epoch 会隔离较旧的。没有生产者 ID 时为 -1。</translation>
+    </message>
+    <message>
+        <source>Sequence number of the first record. It increases by one per record and wraps from 2147483647 to 0. The broker uses it to detect duplicates and gaps. -1 if there is none.</source>
+        <translation>第一条记录的序列号；之后每条加一，2147483647 之后是 0。broker 靠它发现重复和缺口。没有序列号时为 -1。</translation>
+    </message>
+    <message>
+        <source>Number of records in the batch. 0 in a batch that compaction emptied; never more than the last offset delta plus one.</source>
+        <translation>批次中的记录数。被压实清空的批次为 0；不会超过最后偏移量增量加一。</translation>
+    </message>
+    <message>
+        <source>The records in sequence, or a single compressed stream of them. The batch header does not store the decompressed size.</source>
+        <translation>依次排列的记录，或把它们全部压缩成的一个流。批次头不记录该流解压后的大小。</translation>
+    </message>
+    <message>
+        <source>Length of the record after this field, in bytes. The fields must fill it exactly.</source>
+        <translation>此记录在该字段之后的字节数。各字段必须正好填满。</translation>
+    </message>
+    <message>
+        <source>Unused; 0. The batch attributes apply to all its records.</source>
+        <translation>未使用；为 0。批次的属性适用于其所有记录。</translation>
+    </message>
+    <message>
+        <source>Timestamp minus the batch&apos;s base timestamp; may be negative. Ignored when the batch has LogAppendTime.</source>
+        <translation>时间戳减去批次的基准时间戳；可以为负。批次使用 LogAppendTime 时没有意义。</translation>
+    </message>
+    <message>
+        <source>Key length in bytes; negative (-1) when there is no key. Compacted topics need keys.</source>
+        <translation>键的字节数；没有键时为负（-1）。压实主题需要键。</translation>
+    </message>
+    <message>
+        <source>Value length in bytes; negative (-1) when there is none. On a compacted topic a record with a null value is a tombstone: it deletes its key.</source>
+        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的记录是墓碑消息：它删除对应的键。</translation>
+    </message>
+    <message>
+        <source>Header key length in bytes; must not be negative.</source>
+        <translation>消息头键的字节数；不能为负。</translation>
+    </message>
+    <message>
+        <source>Header value length in bytes; negative (-1) when there is none.</source>
+        <translation>消息头值的字节数；没有值时为负（-1）。</translation>
+    </message>
+    <message>
+        <source>Offset of the message. A compressed wrapper message has the offset of its last inner message; with magic 1, inner offsets are relative to the first. The CRC does not cover it.</source>
+        <translation>消息的偏移量。压缩外层消息的偏移量是其最后一条内层消息的偏移量；magic 1 外层消息中的消息则从该外层消息的第一条起计数。CRC 不覆盖它。</translation>
+    </message>
+    <message>
+        <source>Number of bytes after this field: the entry size minus 12. The broker treats a value below 14 as corruption. The CRC does not cover it.</source>
+        <translation>此字段之后的字节数；整个条目还要长 12 字节。broker 把小于 14 的值当作损坏。CRC 不覆盖它。</translation>
+    </message>
+    <message>
+        <source>Message format version: 0 up to Kafka 0.9, 1 in 0.10. It is byte 16 in every version. The CRC covers it.</source>
+        <translation>格式版本：Kafka 0.9 及以前为 0，0.10 为 1。在每个版本中都位于第 16 字节。CRC 覆盖它。</translation>
+    </message>
+    <message>
+        <source>When the producer created the message, or with LogAppendTime when the broker appended it; -1 if there is none. A wrapper has the largest timestamp of its inner messages, or the append time.</source>
+        <translation>生产者创建消息的时间，使用 LogAppendTime 时为 broker 追加的时间；没有时为 -1。外层消息为其内层消息的最大值，或追加时间。</translation>
+    </message>
+    <message>
+        <source>Key length in bytes; negative (-1) when there is no key. A wrapper has none.</source>
+        <translation>键的字节数；没有键时为负（-1）。外层消息没有键。</translation>
+    </message>
+    <message>
+        <source>Value length in bytes; negative (-1) when there is none. On a compacted topic a message with a null value is a tombstone: it deletes its key.</source>
+        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的消息是墓碑消息：它删除对应的键。</translation>
+    </message>
+    <message>
+        <source>The value as the producer&apos;s serializer wrote it; in a wrapper message, the compressed inner messages.</source>
+        <translation>生产者序列化器写入的值；外层消息的值是压缩后的内层消息。</translation>
+    </message>
+    <message>
+        <source>Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4; bit 3 is the timestamp type, which also applies to the inner messages. The other bits are unused.</source>
+        <translation>第 0 至 2 位是压缩方式：0 无，1 gzip，2 snappy，3 lz4；第 3 位是时间戳类型，对内层消息同样有效。其余位未使用。</translation>
+    </message>
+    <message>
+        <source>A record batch: records that a producer wrote together. It is stored, checksummed and compressed as a unit.</source>
+        <translation>记录批次：生产者一次追加写入的内容。它作为整体存储、校验和压缩。</translation>
+    </message>
+    <message>
+        <source>One record. It has no checksum of its own; the batch CRC covers it.</source>
+        <translation>一条记录。它没有自己的校验和；由批次的校验和覆盖。</translation>
+    </message>
+    <message>
+        <source>A message in the legacy format (magic 0 or 1). A compressed message is a wrapper whose value contains the inner messages.</source>
+        <translation>旧格式的消息。压缩的消息是外层消息：它的值中含有消息。</translation>
+    </message>
+    <message>
+        <source>Not a number, or out of range: %1</source>
+        <translation>不是数字或超出范围：%1</translation>
+    </message>
+    <message>
+        <source>The line is not valid UTF-8.</source>
+        <translation>该行含有非 UTF-8 字节。</translation>
+    </message>
+    <message>
+        <source>Expected version 0, found: %1</source>
+        <translation>版本必须是 0，这里是：%1</translation>
+    </message>
+    <message>
+        <source>The entry count is not a number: %1</source>
+        <translation>条目数不是数字：%1</translation>
+    </message>
+    <message>
+        <source>The entry count is negative: %1</source>
+        <translation>条目数为负：%1</translation>
+    </message>
+    <message>
+        <source>The entry count is %1, but the file contains %2.</source>
+        <translation>文件声明有 %1 个条目，实际有 %2 个。</translation>
+    </message>
+    <message>
+        <source>Expected %1 fields, found: %2</source>
+        <translation>条目应有 %1 个字段，该行是：%2</translation>
+    </message>
+    <message>
+        <source>A control record key must be at least 4 bytes long.</source>
+        <translation>控制记录的键至少有 4 字节。</translation>
+    </message>
+    <message>
+        <source>Version of the key; 0. A higher one is read as 0, a negative one is rejected.</source>
+        <translation>键的版本；为 0。更高的按 0 读取，负数会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Control record type: 0 (ABORT) and 1 (COMMIT) are transaction markers, 2 to 6 belong to the KRaft metadata log. Other types are ignored.</source>
+        <translation>控制记录类型：0（ABORT）和 1（COMMIT）是事务标记，2 至 6 属于 KRaft 元数据日志。其他类型会被忽略。</translation>
+    </message>
+    <message>
+        <source>Version of the transaction marker; 0.</source>
+        <translation>事务标记的版本；为 0。</translation>
+    </message>
+    <message>
+        <source>Number of elements or bytes that follow. Strings and arrays store their length plus one; 0 means null.</source>
+        <translation>后面条目或字节的个数。字符串和数组写的是实际个数加一，因此 0 可以表示 null。</translation>
+    </message>
+    <message>
+        <source>Optional tagged fields; normally none.</source>
+        <translation>可选的带标签字段；通常没有。</translation>
+    </message>
+    <message>
+        <source>The kraft.version in effect from this offset: 0 for a static quorum, 1 for a dynamic quorum.</source>
+        <translation>从此偏移量起生效的 kraft.version：0 为静态 quorum，1 为动态 quorum。</translation>
+    </message>
+    <message>
+        <source>The controller&apos;s listener endpoints.</source>
+        <translation>控制器的监听端点。</translation>
+    </message>
+    <message>
+        <source>Bytes that are not decoded here.</source>
+        <translation>此处不解析的字节。</translation>
+    </message>
+    <message>
+        <source>Bytes that are invalid at this position.</source>
+        <translation>在此位置无效的字节。</translation>
+    </message>
+    <message>
+        <source>%1, matches the computed value</source>
+        <translation>%1，与计算值相同</translation>
+    </message>
+    <message>
+        <source>Maps offsets to positions in the .log file. Entries are 8 bytes; there is no header or checksum.</source>
+        <translation>将偏移量映射到 .log 文件中的物理位置。每个索引项 8 字节，没有文件头和校验和。</translation>
+    </message>
+    <message>
+        <source>Maps timestamps to offsets. Entries are 12 bytes; there is no header or checksum.</source>
+        <translation>将时间戳映射到偏移量。每个索引项 12 字节，没有文件头和校验和。</translation>
+    </message>
+    <message>
+        <source>Lists the segment&apos;s aborted transactions so that read_committed consumers can skip them. Entries are 34 bytes.</source>
+        <translation>列出该日志段中已中止的事务，使读取已提交数据的消费者可以跳过它们：每个索引项 34 字节。</translation>
+    </message>
+    <message>
+        <source>An index entry.</source>
+        <translation>一个索引项。</translation>
+    </message>
+    <message>
+        <source>Zeros preallocated by the broker. They are trimmed when the segment is rolled or on a clean shutdown.</source>
+        <translation>broker 预分配的零。日志段滚动或 broker 正常关闭时会被截断。</translation>
+    </message>
+    <message>
+        <source>Bytes after the last complete entry. The file size should be a multiple of the entry size.</source>
+        <translation>最后一个完整索引项之后的字节。文件长度应是索引项长度的整数倍。</translation>
+    </message>
+    <message>
+        <source>The version must be 0.</source>
+        <translation>版本必须为 0。</translation>
+    </message>
+    <message>
+        <source>Offset minus the base offset in the file name. It is the last offset of the batch at the position, or of the group of batches that one append wrote there; it increases from entry to entry.</source>
+        <translation>偏移量减去文件名中的起始偏移量。它是该处批次的最后偏移量，或一次追加写在那里的一组批次的最后偏移量；逐条递增。</translation>
+    </message>
+    <message>
+        <source>Position of a batch in the .log file. A lookup scans from there, so all earlier batches must end below the entry&apos;s offset. Never 0: the first batch of a segment is not indexed.</source>
+        <translation>.log 中批次的物理位置。查找从这里开始读取，因此之前的每个批次都必须在索引项的偏移量之前结束。不会是 0：日志段的第一个批次不进索引。</translation>
+    </message>
+    <message>
+        <source>The largest timestamp of the segment up to the entry&apos;s offset; it increases from entry to entry. Time-based retention uses the last entry of a rolled segment.</source>
+        <translation>到索引项的偏移量为止日志段中最大的时间戳；逐条递增。按时间保留使用已滚动日志段的最后一个。</translation>
+    </message>
+    <message>
+        <source>Offset of the batch, or in old Kafka versions of the record, that first reached the timestamp, minus the base offset in the file name.</source>
+        <translation>首次达到该时间戳的批次（旧版本为记录）的偏移量，减去文件名中的起始偏移量。</translation>
+    </message>
+    <message>
+        <source>Version of the entry; 0. With any other version the broker cannot load the partition.</source>
+        <translation>索引项的版本；为 0。若是其他版本，broker 无法加载该分区。</translation>
+    </message>
+    <message>
+        <source>First offset of the transaction in this partition; may be in an earlier segment. Absolute, unlike the offsets of the other indexes.</source>
+        <translation>事务在此分区的第一个偏移量；可能在更早的日志段中。与其他索引不同，这是绝对偏移量。</translation>
+    </message>
+    <message>
+        <source>Offset of the ABORT marker, in this segment; it increases from entry to entry.</source>
+        <translation>ABORT 标记的偏移量，在本日志段内；逐条递增。</translation>
+    </message>
+    <message>
+        <source>Version of the snapshot; 1. With any other version the broker deletes the file and uses the previous snapshot.</source>
+        <translation>快照的版本；为 1。若是其他版本，broker 会删除该文件并使用之前的快照。</translation>
+    </message>
+    <message>
+        <source>CRC-32C of everything from the entry count to the end of the file. On a mismatch the broker deletes the snapshot and uses the previous one.</source>
+        <translation>从条目数到文件末尾全部内容的 CRC-32C。校验和错误的快照会被删除，并使用之前的快照。</translation>
+    </message>
+    <message>
+        <source>Producer id. The entries are in no particular order.</source>
+        <translation>生产者 ID。条目没有特定顺序。</translation>
+    </message>
+    <message>
+        <source>Latest known epoch of this producer.</source>
+        <translation>该生产者出现过的最新 Epoch。</translation>
+    </message>
+    <message>
+        <source>Sequence number of the producer&apos;s last record; -1 when none is known. The next batch must continue from it.</source>
+        <translation>该生产者最后一条记录的序列号；未知时为 -1。下一个批次必须接着它。</translation>
+    </message>
+    <message>
+        <source>Largest timestamp of the producer&apos;s last batch, or timestamp of its last transaction marker. Producers idle for longer than producer.id.expiration.ms are dropped.</source>
+        <translation>该生产者最后一个批次的最大时间戳，或其最后一个事务标记的时间戳。空闲超过 producer.id.expiration.ms 的生产者会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Epoch of the transaction coordinator that wrote the last transaction marker; -1 if there is none. Markers from an older epoch are rejected.</source>
+        <translation>写入最后一个事务标记的事务协调器的 Epoch；没有时为 -1。更旧 Epoch 的标记会被拒绝。</translation>
+    </message>
+    <message>
+        <source>First offset of the open transaction; -1 if there is none. Consumers using read_committed cannot read past it.</source>
+        <translation>未结束事务的第一个偏移量；没有时为 -1。读取已提交数据的消费者无法越过它。</translation>
+    </message>
+    <message>
+        <source>The file is too large for the expected JSON object: %1.</source>
+        <translation>对一个 JSON 对象来说文件过长：%1。</translation>
+    </message>
+    <message>
+        <source>Invalid JSON at this position.</source>
+        <translation>此处的 JSON 无效。</translation>
+    </message>
+    <message>
+        <source>The JSON value is not an object.</source>
+        <translation>JSON 不是对象。</translation>
+    </message>
+    <message>
+        <source>%1 has an invalid value.</source>
+        <translation>%1 的值无效。</translation>
+    </message>
+    <message>
+        <source>data_version is %1; expected 0 or 1.</source>
+        <translation>data_version 是 %1；应为 0 或 1。</translation>
+    </message>
+    <message>
+        <source>relative to the base offset</source>
+        <translation>相对起始偏移量</translation>
+    </message>
+    <message>
+        <source>position in the .log file</source>
+        <translation>.log 文件中的物理位置</translation>
+    </message>
+    <message>
+        <source>%1 is not a number: %2</source>
+        <translation>%1 不是数字：%2</translation>
+    </message>
+    <message>
+        <source>%1 is missing; version 1 requires it.</source>
+        <translation>缺少 %1；版本 1 需要它。</translation>
+    </message>
+    <message>
+        <source>Expected NAME: VALUE, found: %1</source>
+        <translation>不是“名称、冒号、空格、值”的形式：%1</translation>
+    </message>
+    <message>
+        <source>The version is not a non-negative integer: %1</source>
+        <translation>版本不是非负整数：%1</translation>
+    </message>
+    <message>
+        <source>The state of each idempotent or transactional producer up to the offset in the file name.</source>
+        <translation>截至文件名中的偏移量，每个幂等或事务生产者的状态。</translation>
+    </message>
+    <message>
+        <source>The version must be 1.</source>
+        <translation>版本必须为 1。</translation>
+    </message>
+    <message>
+        <source>A snapshot header is 10 bytes long.</source>
+        <translation>快照头有 10 字节。</translation>
+    </message>
+    <message>
+        <source>Extra bytes beyond the entry count.</source>
+        <translation>超出条目数的多余字节。</translation>
+    </message>
+    <message>
+        <source>The file size allows for %1.</source>
+        <translation>文件可容纳 %1。</translation>
+    </message>
+    <message>
+        <source>A record extends past the end of the record data.</source>
+        <translation>有记录超出记录区的末尾。</translation>
+    </message>
+    <message>
+        <source>A varint is not terminated.</source>
+        <translation>变长整数（varint）没有结束。</translation>
+    </message>
+    <message>
+        <source>A record&apos;s length does not match its fields.</source>
+        <translation>记录的长度与其字段不符。</translation>
+    </message>
+    <message>
+        <source>The header count is negative or exceeds the remaining bytes.</source>
+        <translation>消息头数为负，或大于剩余的字节数。</translation>
+    </message>
+    <message>
+        <source>The number of records does not match the count in the batch header.</source>
+        <translation>批次中的记录数与批次头所写的不同。</translation>
+    </message>
+    <message>
+        <source>There are extra bytes after the last record.</source>
+        <translation>最后一条记录之后还有字节。</translation>
+    </message>
+    <message>
+        <source>An inner message is invalid.</source>
+        <translation>内层消息无效。</translation>
+    </message>
+    <message>
+        <source>Incomplete message: consumers stop here.</source>
+        <translation>消息不完整：消费者在此停止。</translation>
+    </message>
+    <message>
+        <source>The record count in the batch header is 0.</source>
+        <translation>批次头中的记录数为 0。</translation>
+    </message>
+    <message>
+        <source>The fields of the message extend past its end.</source>
+        <translation>消息的字段超出其末尾。</translation>
+    </message>
+    <message>
+        <source>Unknown magic value; the broker reads this message as magic 1.</source>
+        <translation>未知的 magic 值；broker 按 magic 1 读取此消息。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid compression codec for this message format.</source>
+        <translation>%1 不是此格式的压缩方式。</translation>
+    </message>
+    <message>
+        <source>Text that carries no data: a comment, a bracket or an empty line.</source>
+        <translation>不含数据的文本：注释、括号或空行。</translation>
+    </message>
+    <message>
+        <source>A UTF-8 text file written by the broker.</source>
+        <translation>broker 的文本文件，UTF-8。</translation>
+    </message>
+    <message>
+        <source>Everything after the second line is ignored.</source>
+        <translation>第二行之后的内容会被忽略。</translation>
+    </message>
+    <message>
+        <source>Second line: the number of entries that follow. A file that ends before this line is valid and empty. If the count is wrong, the broker treats the file as malformed.</source>
+        <translation>第二行：后面的行数。在此之前结束的文件有效且为空；行数不符时 broker 认为文件已损坏。</translation>
+    </message>
+    <message>
+        <source>Partition number.</source>
+        <translation>分区的编号。</translation>
+    </message>
+    <message>
+        <source>The checkpointed offset: recovery point, log start offset, high watermark or first dirty offset, depending on the file.</source>
+        <translation>检查点的内容：恢复点、日志起始偏移量、高水位，或第一个未压实的偏移量。</translation>
+    </message>
+    <message>
+        <source>A leader epoch; increases from line to line.</source>
+        <translation>Leader Epoch；逐行递增。</translation>
+    </message>
+    <message>
+        <source>First offset that was written in the epoch; increases from line to line.</source>
+        <translation>该 Epoch 写入的第一个偏移量；逐行递增。</translation>
+    </message>
+    <message>
+        <source>Id of the topic, 22 characters of base64. The broker rejects the replica if the topic has a different id in the cluster.</source>
+        <translation>主题的 ID，22 个 base64 字符。若集群中该主题的 ID 不同，broker 会拒绝该副本。</translation>
+    </message>
+    <message>
+        <source>Id of the node that the directory belongs to. A node with a different id refuses to start.</source>
+        <translation>目录所属节点的 ID。ID 不同的节点不会使用该目录启动。</translation>
+    </message>
+    <message>
+        <source>Id of the cluster. A node from a different cluster refuses to start with this directory.</source>
+        <translation>集群的 ID。其他集群的节点不会使用该目录启动。</translation>
+    </message>
+    <message>
+        <source>Id of this directory, since Kafka 3.7. The controller tracks the directory of each replica.</source>
+        <translation>此目录的 ID，自 Kafka 3.7 起。控制器记录哪个副本在哪个目录。</translation>
+    </message>
+    <message>
+        <source>Node id of the metadata log leader known to this node; -1 for none.</source>
+        <translation>此节点所知的元数据日志 leader 的节点 ID；没有时为 -1。</translation>
+    </message>
+    <message>
+        <source>Node id of the candidate that this node voted for in the epoch; -1 for none. Stored so that the node cannot vote twice.</source>
+        <translation>此节点在该 Epoch 投票给的候选者的节点 ID；没有时为 -1。不能投两次票，所以要记录。</translation>
+    </message>
+    <message>
+        <source>Version of the data: 0, or 1 with a dynamic quorum.</source>
+        <translation>数据的版本：0，使用动态 quorum 时为 1。</translation>
+    </message>
+    <message>
+        <source>Broker epoch at the time of the clean shutdown. For log recovery, only the existence of the file matters.</source>
+        <translation>正常关闭时的 Broker Epoch。对日志恢复而言，只看该文件是否存在。</translation>
+    </message>
+    <message>
+        <source>To be deleted: it ends below the log start offset %1.</source>
+        <translation>删除：它在日志起始偏移量 %1 之前结束。</translation>
+    </message>
+    <message>
+        <source>To be deleted: the log still reaches retention.bytes %1 without it.</source>
+        <translation>删除：没有它，日志仍达到 retention.bytes %1。</translation>
+    </message>
+    <message>
+        <source>To be deleted: it has no timestamps, and its .log file was last modified at %1, more than retention.ms %2 ago.</source>
+        <translation>删除：它不含时间信息，其 .log 最后写入于 %1，距今超过 retention.ms %2。</translation>
+    </message>
+    <message>
+        <source>To be deleted: its largest timestamp is %1, more than retention.ms %2 ago.</source>
+        <translation>删除：其最新记录的时间为 %1，距今超过 retention.ms %2。</translation>
+    </message>
+    <message>
+        <source>Retained: an empty active segment is never deleted.</source>
+        <translation>不删除：空的活跃段从不删除。</translation>
+    </message>
+    <message>
+        <source>Retained: it is old enough, but extends past the high watermark %1.</source>
+        <translation>不删除：它已足够旧，但超出高水位 %1。</translation>
+    </message>
+    <message>
+        <source>Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.</source>
+        <translation>不删除：之前的日志段 %1 被保留，而删除在第一个被保留的日志段处停止。</translation>
+    </message>
+    <message>
+        <source>Retained: there is no time or size limit.</source>
+        <translation>不删除：时间和大小都没有限制。</translation>
+    </message>
+    <message>
+        <source>Retained: the cleanup policy is compact only, so only segments below the log start offset are deleted.</source>
+        <translation>不删除：只启用了压实；只有在日志起始偏移量之前结束的日志段才会删除。</translation>
+    </message>
+    <message>
+        <source>Topic retention does not apply to the metadata log; its segments are deleted based on snapshots.</source>
+        <translation>主题的保留策略不适用于元数据日志；其日志段依据快照删除。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: it has no timestamps, and its .log file was last modified at %2.</source>
+        <translation>%1 之前不删除：它不含时间信息，其 .log 最后写入于 %2。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: its largest timestamp, %2, is in the future and blocks the deletion of all later segments.</source>
+        <translation>%1 之前不删除：其最新记录的时间 %2 在未来，并使其后的所有日志段都无法删除。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: its largest timestamp is %2.</source>
+        <translation>%1 之前不删除：其最新记录的时间为 %2。</translation>
+    </message>
+    <message>
+        <source>Retained for an unknown time: this segment or an earlier one has no timestamp.</source>
+        <translation>不删除，期限未知：此日志段或之前的某个日志段没有时间戳。</translation>
+    </message>
+    <message>
+        <source>Retained: without it the log would be smaller than retention.bytes %1.</source>
+        <translation>不删除：没有它，日志会少于 retention.bytes %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Retention deletes nothing at %1: all %n segments are retained.</source>
+        <translation>
+            <numerusform>在 %1，保留策略不删除任何内容：全部 %n 个日志段都保留。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rolled by size: %1 bytes, and %2 more would have exceeded segment.bytes %3.</source>
+        <translation>按大小滚动：已有 %1 字节，再加 %2 字节会超过 segment.bytes %3。</translation>
+    </message>
+    <message>
+        <source>These settings do not explain the roll; segment.bytes below %1 or segment.ms below %2 would.</source>
+        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 或 segment.ms 低于 %2 才能解释。</translation>
+    </message>
+    <message>
+        <source>These settings do not explain the roll; segment.bytes below %1 would.</source>
+        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 才能解释。</translation>
+    </message>
+    <message>
+        <source>The transaction is larger than %1.</source>
+        <translation>该事务的内容超过 %1。</translation>
+    </message>
+    <message>
+        <source>A record refers to an unknown topic: %1.</source>
+        <translation>有记录涉及日志中没有的主题：%1。</translation>
+    </message>
+    <message>
+        <source>A record changes unknown partition %1 of topic %2.</source>
+        <translation>有记录更改主题 %2 的分区 %1，而日志中没有该分区。</translation>
+    </message>
+    <message>
+        <source>A record removes an unknown topic: %1.</source>
+        <translation>有记录移除日志中没有的主题：%1。</translation>
+    </message>
+    <message>
+        <source>The snapshot is incomplete, so an older one is used.</source>
+        <translation>该快照不完整，因此使用较旧的快照。</translation>
+    </message>
+    <message>
+        <source>The records from offset %1 to %2 are missing.</source>
+        <translation>偏移量 %1 到 %2 的记录不在任何文件中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes contain no complete batch.</source>
+        <translation>
+            <numerusform>%n 字节不含完整的批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A batch has a checksum mismatch.</source>
+        <translation>有批次的校验和错误。</translation>
+    </message>
+    <message>
+        <source>Delete the clean shutdown file</source>
+        <translation>删除正常关闭文件</translation>
+    </message>
+    <message>
+        <source>With this file, the next startup would skip log recovery. Without it, the broker recovers each partition in this log directory from its recovery point.</source>
+        <translation>该文件存在时，下次启动会跳过日志恢复。删除后，broker 会从恢复点起恢复该日志目录的每个分区。</translation>
+    </message>
+    <message>
+        <source>Log recovery at the next startup begins at the recovery point and must include segment %1.</source>
+        <translation>下次启动时的日志恢复从恢复点开始，必须包含日志段 %1。</translation>
+    </message>
+    <message>
+        <source>The log directory&apos;s top-level files are missing. Before starting a broker on the modified log, delete %1 and remove the partition&apos;s line from %2.</source>
+        <translation>缺少日志目录的顶层文件。用更改后的日志启动 broker 之前，请删除 %1，并从 %2 中删除该分区的行。</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file.</source>
+        <translation>%1 不是普通文件。</translation>
+    </message>
+    <message>
+        <source>Left unchanged: %1.</source>
+        <translation>保持原样：%1。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has an offset overflow and must be split first.</source>
+        <translation>日志段 %1 存在偏移量溢出，须先拆分。</translation>
+    </message>
+    <message>
+        <source>Segment %1 is corrupt at position %2. Producer state cannot be rebuilt past that point.</source>
+        <translation>日志段 %1 在物理位置 %2 处损坏。无法重建此后的生产者状态。</translation>
+    </message>
+    <message>
+        <source>The log directory&apos;s top-level files are missing, so the user that runs the broker is unknown.</source>
+        <translation>缺少日志目录的顶层文件，因此不知道由哪个用户运行 broker。</translation>
+    </message>
+    <message>
+        <source>The log directory is owned by root, so the user that runs the broker is unknown.</source>
+        <translation>日志目录属于 root，因此不知道由哪个其他用户运行 broker。</translation>
+    </message>
+    <message>
+        <source>Grant read and write permission to its owner, user %1</source>
+        <translation>允许其所有者（用户 %1）读写它</translation>
+    </message>
+    <message>
+        <source>Change the owner to user %1, who owns the log directory</source>
+        <translation>将所有者改为日志目录的所有者（用户 %1）</translation>
+    </message>
+    <message>
+        <source>It belongs to user %1, and the broker runs as the owner of the log directory.</source>
+        <translation>它属于用户 %1，而 broker 以日志目录的所有者身份运行。</translation>
+    </message>
+    <message>
+        <source>No record in segment %1 has a timestamp to derive the modification time from.</source>
+        <translation>日志段 %1 没有带时间戳的记录，因此无从得知其时间。</translation>
+    </message>
+    <message>
+        <source>The largest timestamp of segment %1, %2, is in the future and cannot be used as the modification time.</source>
+        <translation>日志段 %1 最新的记录位于未来，时间为 %2，因此该时间无法使用。</translation>
+    </message>
+    <message>
+        <source>Set the modification time to %1</source>
+        <translation>将修改时间设为 %1</translation>
+    </message>
+    <message>
+        <source>This is its largest record timestamp; the current modification time is %1.</source>
+        <translation>那是其最新记录的时间；文件的修改时间是 %1。</translation>
+    </message>
+    <message>
+        <source>The log directory&apos;s top-level files are missing, so its checkpoints are not updated.</source>
+        <translation>缺少日志目录的顶层文件，因此不更新其检查点。</translation>
+    </message>
+    <message>
+        <source>Set the entry for %1 to %2</source>
+        <translation>把 %1 的行设为 %2</translation>
+    </message>
+    <message>
+        <source>Remove the entry for %1</source>
+        <translation>删除 %1 的行</translation>
+    </message>
+    <message>
+        <source>The broker cannot read it, and an empty checkpoint is equivalent to a missing one.</source>
+        <translation>broker 无法读取它，而空的检查点等同于没有。</translation>
+    </message>
+    <message>
+        <source>The log end offset is now %1.</source>
+        <translation>日志末端偏移量现在为 %1。</translation>
+    </message>
+    <message>
+        <source>Remove the leftover file</source>
+        <translation>移除残留文件</translation>
+    </message>
+    <message>
+        <source>Left over from an interrupted write; the target file exists.</source>
+        <translation>写入中断后的残留；目标文件存在。</translation>
+    </message>
+    <message>
+        <source>%1 may be the only copy: the file it was meant to replace is missing.</source>
+        <translation>%1 可能是唯一的副本：它要替换的文件不存在。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to an interrupted segment swap that the next startup completes. Run recover to complete it now.</source>
+        <translation>%1 属于一次被中断的交换，下次启动会完成它；recover 现在就完成。</translation>
+    </message>
+    <message>
+        <source>An incomplete metadata snapshot.</source>
+        <translation>不完整的元数据快照。</translation>
+    </message>
+    <message>
+        <source>A deleted snapshot; a newer one exists.</source>
+        <translation>已删除的快照；存在更新的快照。</translation>
+    </message>
+    <message>
+        <source>%1 may be the only copy of its records: the live log does not contain all of its offsets. Remove the .deleted suffix to make it readable again.</source>
+        <translation>%1 可能是其记录的唯一副本：当前日志不含其全部偏移量。去掉名称中的 .deleted 后可以重新读取。</translation>
+    </message>
+    <message>
+        <source>It was already marked for deletion, and the live log does not need it.</source>
+        <translation>它已被标记为删除，当前日志不需要它。</translation>
+    </message>
+    <message>
+        <source>%1 contains offsets that are missing from the live log.</source>
+        <translation>%1 含有当前日志没有的偏移量。</translation>
+    </message>
+    <message>
+        <source>Left over from an interrupted compaction or split; the original segments are intact.</source>
+        <translation>没有完成的压实或拆分；原来的日志段是完整的。</translation>
+    </message>
+    <message>
+        <source>An orphaned index; the live log contains its offsets or starts after them.</source>
+        <translation>孤立的索引；当前日志包含其偏移量，或从其后开始。</translation>
+    </message>
+    <message>
+        <source>%1 is all that remains of a missing segment. Find the segment&apos;s .log file before removing it.</source>
+        <translation>%1 是一个缺失的日志段最后的痕迹。移除它之前，请先找到其日志。</translation>
+    </message>
+    <message>
+        <source>Its entries are inconsistent with the log or with each other.</source>
+        <translation>其条目与日志不符，或彼此不符。</translation>
+    </message>
+    <message>
+        <source>Its entries do not match the leader epochs in the batches.</source>
+        <translation>其条目与批次中的不同。</translation>
+    </message>
+    <message>
+        <source>partition.metadata has two lines, &quot;version: 0&quot; and &quot;topic_id: ID&quot;. The cluster assigns the id: copy it from another replica and pass it with --topic-id.</source>
+        <translation>partition.metadata 有两行：“version: 0”和“topic_id: ID”。该 ID 由集群决定：从另一副本取得，用 --topic-id 指定。</translation>
+    </message>
+    <message>
+        <source>Repairs do not change the log directory itself: run chown and chmod on it manually.</source>
+        <translation>日志目录本身不在修复范围内：请手动执行 chown 和 chmod。</translation>
+    </message>
+    <message>
+        <source>Corruption inside a log is never repaired in place. Run salvage to copy the valid batches to another directory.</source>
+        <translation>日志内部的损坏不会就地修复。请运行 salvage，将有效批次复制到另一个目录。</translation>
+    </message>
+    <message>
+        <source>The correct value of some fields is uncertain, or there are too many for one repair. Check again afterwards.</source>
+        <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
+    </message>
+    <message>
+        <source>The next startup runs log recovery and truncates the log at the first corrupt batch. Run salvage before starting the broker.</source>
+        <translation>下次启动会执行日志恢复，并在第一个损坏的批次处截断日志。请在启动 broker 之前运行 salvage。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid topic id (expected 22 characters of URL-safe base64).</source>
+        <translation>%1 不是主题 ID：应为 22 个 URL 安全的 base64 字符。</translation>
+    </message>
+    <message>
+        <source>The topic id was specified by the user.</source>
+        <translation>主题 ID 由用户指定。</translation>
+    </message>
+    <message>
+        <source>Move it into the backup</source>
+        <translation>将其移出，放入备份</translation>
+    </message>
+    <message>
+        <source>%1 already contains data, so no other file can be renamed to it.</source>
+        <translation>%1 已含有数据，因此其他文件不能使用该名称。</translation>
+    </message>
+    <message>
+        <source>Its log is empty, and the data is in a file with another name.</source>
+        <translation>其日志为空，数据在另一个名称下。</translation>
+    </message>
+    <message>
+        <source>The broker expects that name and ignores the current one.</source>
+        <translation>broker 查找的是那个名称，不读取此名称。</translation>
+    </message>
+    <message>
+        <source>It has a Kafka file extension but an invalid name, which prevents the broker from starting.</source>
+        <translation>它带有 Kafka 的文件扩展名但名称无效，导致 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>The broker ignores it, and %1 exists.</source>
+        <translation>broker 会忽略它，且 %1 已存在。</translation>
+    </message>
+    <message>
+        <source>The broker ignores it, and the index is rebuilt from the log.</source>
+        <translation>broker 会忽略它，索引会从日志重建。</translation>
+    </message>
+    <message>
+        <source>lost+found belongs to the file system and is left in place. Use a subdirectory as the log directory.</source>
+        <translation>lost+found 属于文件系统，会保留。请把此目录下的一个子目录用作日志目录。</translation>
+    </message>
+    <message>
+        <source>%1 has changed since it was checked.</source>
+        <translation>%1 与检查时相比已发生变化。</translation>
+    </message>
+    <message>
+        <source>A batch in %1 still fails its checksum after correcting the header fields.</source>
+        <translation>改正批次头字段后，%1 中仍有一个批次校验和不符。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Correct %n batch header fields</source>
+        <translation>
+            <numerusform>改正 %n 个批次头字段</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The checksum does not cover them, and each has only one consistent value. The first is at position %1: %2 becomes %3.</source>
+        <translation>
+            <numerusform>校验和不覆盖它们，且各自只有一个值与其余内容相符；第一个在物理位置 %1 处：%2 改为 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is left over from an interrupted compaction or split, which the broker must complete or roll back first.</source>
+        <translation>%1 是被中断的压实或拆分遗留的，须先由 broker 完成或撤销。</translation>
+    </message>
+    <message>
+        <source>Kafka %1 has no transaction indexes or producer snapshots.</source>
+        <translation>Kafka %1 不保存事务索引和生产者快照。</translation>
+    </message>
+    <message>
+        <source>The broker would fail to load the partition: %1</source>
+        <translation>broker 无法加载该分区：%1</translation>
+    </message>
+    <message>
+        <source>Log recovery keeps no snapshot at this offset.</source>
+        <translation>日志恢复不会在此偏移量保留快照。</translation>
+    </message>
+    <message>
+        <source>Preallocate %1 to its full size</source>
+        <translation>把 %1 预分配到完整大小</translation>
+    </message>
+    <message>
+        <source>Truncate %1 to %2</source>
+        <translation>把 %1 截断到 %2</translation>
+    </message>
+    <message>
+        <source>Rewrite %1</source>
+        <translation>重写 %1</translation>
+    </message>
+    <message>
+        <source>Remove leader epochs</source>
+        <translation>删除 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>Move the first leader epoch to the log start offset</source>
+        <translation>使第一个 Leader Epoch 始于日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean shutdown file, so the following startup recovers the log and truncates it at offset %2.</source>
+        <translation>此次启动在正常关闭之后，会跳过 %1 的日志恢复。它会删除正常关闭文件，因此再次启动时会恢复日志，并在偏移量 %2 处截断。</translation>
+    </message>
+    <message>
+        <source>Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.</source>
+        <translation>正常关闭后的启动会失败：%1 执行日志恢复的启动可以成功。</translation>
+    </message>
+    <message>
+        <source>Startup would take the log directory offline: %1</source>
+        <translation>启动会使日志目录离线：%1</translation>
+    </message>
+    <message>
+        <source>Startup would fail: %1</source>
+        <translation>启动会失败：%1</translation>
+    </message>
+    <message>
+        <source>There are no batches to salvage.</source>
+        <translation>没有可以抢救的批次。</translation>
+    </message>
+    <message>
+        <source>Skip the file</source>
+        <translation>跳过该文件</translation>
+    </message>
+    <message>
+        <source>It does not belong to any segment.</source>
+        <translation>它不属于任何日志段。</translation>
+    </message>
+    <message>
+        <source>The batch at position %1 has offset %2, but at least %3 is expected.</source>
+        <translation>物理位置 %1 处的批次的偏移量是 %2，但那里至少应为 %3。</translation>
+    </message>
+    <message>
+        <source>The batch at position %1, offset %2, has a checksum mismatch: %3 of its %4 records can be decoded and are written to a new batch.</source>
+        <translation>物理位置 %1 处、偏移量 %2 的批次校验和错误：其 %4 条记录中有 %3 条可以解码，会放入新批次。</translation>
+    </message>
+    <message>
+        <source>No batches remain in segment %1.</source>
+        <translation>日志段 %1 没有留下任何批次。</translation>
+    </message>
+    <message>
+        <source>Write the log without the corrupt data</source>
+        <translation>写出不含损坏内容的日志</translation>
+    </message>
+    <message>
+        <source>Valid batches before and after the corrupt data keep their offsets.</source>
+        <translation>损坏数据前后的有效批次保持原有偏移量。</translation>
+    </message>
+    <message>
+        <source>There is no batch to split the log at in the %2 after position %1.</source>
+        <translation>从物理位置 %1 起，%2 内没有可以拆分日志的批次。</translation>
+    </message>
+    <message>
+        <source>A new segment would have base offset %1, but the next segment has base offset %2.</source>
+        <translation>新日志段的起始偏移量将是 %1，而下一个日志段的起始偏移量是 %2。</translation>
+    </message>
+    <message>
+        <source>Segment %1 already exists.</source>
+        <translation>日志段 %1 已存在。</translation>
+    </message>
+    <message>
+        <source>The size of segment %1 is %2, but the broker cannot open segments larger than %3.</source>
+        <translation>日志段 %1 的日志有 %2，而 broker 不打开超过 %3 的日志。</translation>
+    </message>
+    <message>
+        <source>Write the segment that starts at offset %1</source>
+        <translation>写入从偏移量 %1 开始的日志段</translation>
+    </message>
+    <message>
+        <source>Truncate the log to %1</source>
+        <translation>将日志截断到 %1</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no offset overflow, so there is nothing to split.</source>
+        <translation>日志段 %1 没有偏移量溢出，无需拆分。</translation>
+    </message>
+    <message>
+        <source>Segment %1 is corrupt, so a split would lose %2 of it.</source>
+        <translation>日志段 %1 的日志已损坏，因此拆分会丢失其中的 %2。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has an offset overflow and is split.</source>
+        <translation>日志段 %1 存在偏移量溢出，因此被拆分。</translation>
+    </message>
+    <message>
+        <source>Kafka %1 runs log recovery on swapped-in segments. Run recover, which does this along with the other startup steps.</source>
+        <translation>Kafka %1 会恢复换入的日志段；请用 recover 完成，它会连同启动的其余步骤一起进行。</translation>
+    </message>
+    <message>
+        <source>It only contains data at or after offset %1.</source>
+        <translation>它只含偏移量 %1 及之后的内容。</translation>
+    </message>
+    <message>
+        <source>Truncate the transaction index</source>
+        <translation>截断事务索引</translation>
+    </message>
+    <message>
+        <source>Entries from offset %1 on belong to transactions that end in the truncated range.</source>
+        <translation>从偏移量 %1 起的索引项所属的事务在被丢弃的部分中结束。</translation>
+    </message>
+    <message>
+        <source>The log end offset is now %1, and these epochs start at or after it.</source>
+        <translation>日志末端偏移量现在为 %1，而这些 Epoch 始于该处或其后。</translation>
+    </message>
+    <message>
+        <source>There is no segment to truncate.</source>
+        <translation>没有可以截断的日志段。</translation>
+    </message>
+    <message>
+        <source>The log start offset is %1, so the log cannot be truncated to %2.</source>
+        <translation>日志起始偏移量为 %1，因此无法截断到 %2。</translation>
+    </message>
+    <message>
+        <source>The log end offset is %1, so truncating to %2 has no effect.</source>
+        <translation>日志末端偏移量为 %1，因此截断到 %2 没有效果。</translation>
+    </message>
+    <message>
+        <source>All records from offset %1 on are removed.</source>
+        <translation>从偏移量 %1 起的全部内容被丢弃。</translation>
+    </message>
+    <message>
+        <source>All records from offset %1 on are removed, including the whole batch that contains it, so the log end offset becomes %2.</source>
+        <translation>从偏移量 %1 起的所有记录都会删除，包括含有它的整个批次，因此日志末端偏移量变为 %2。</translation>
+    </message>
+    <message>
+        <source>No batch can be read from position %1 on.</source>
+        <translation>从物理位置 %1 起读不到批次。</translation>
+    </message>
+    <message>
+        <source>%1 is left over from an interrupted compaction or split, which startup must complete or roll back first.</source>
+        <translation>%1 是被中断的压实或拆分的残留，须先由启动完成或撤销。</translation>
+    </message>
+    <message>
+        <source>Rebuild the offset index from the log</source>
+        <translation>从日志重建偏移量索引</translation>
+    </message>
+    <message>
+        <source>Rebuild the time index from the log</source>
+        <translation>从日志重建时间索引</translation>
+    </message>
+    <message>
+        <source>Rebuild the transaction index from the log</source>
+        <translation>从日志重建事务索引</translation>
+    </message>
+    <message>
+        <source>Rebuild the producer snapshot from the log</source>
+        <translation>从日志重建生产者快照</translation>
+    </message>
+    <message>
+        <source>The log changed while it was being read.</source>
+        <translation>日志在读取时有变化。</translation>
+    </message>
+    <message>
+        <source>The log file size is %1, more than the broker can open.</source>
+        <translation>日志有 %1，超过 broker 能打开的大小。</translation>
+    </message>
+    <message>
+        <source>The log is corrupt at position %1. Rebuilt indexes would not cover the data after it.</source>
+        <translation>日志在物理位置 %1 处损坏。重建的索引无法覆盖损坏之后的内容。</translation>
+    </message>
+    <message>
+        <source>The batch at position %1 has an offset outside the range of this segment.</source>
+        <translation>物理位置 %1 处批次的偏移量不属于该日志段。</translation>
+    </message>
+    <message>
+        <source>Offsets go backwards at position %1, which an index cannot represent.</source>
+        <translation>偏移量在物理位置 %1 处倒退，索引无法表达。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It ends with %n empty entries.</source>
+        <translation>
+            <numerusform>其末尾有 %n 个空索引项。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its entries differ from those rebuilt from the log.</source>
+        <translation>其索引项与从日志重建的结果不同。</translation>
+    </message>
+    <message>
+        <source>Top-level files of the log directory</source>
+        <translation>日志目录的顶层文件</translation>
+    </message>
+    <message>
+        <source>Changes to top-level files at the next startup</source>
+        <translation>下次启动对顶层文件的操作</translation>
+    </message>
+    <message>
+        <source>Selected partitions</source>
+        <translation>所选分区</translation>
+    </message>
+    <message>
+        <source>All partitions in the log directory</source>
+        <translation>日志目录的所有分区</translation>
+    </message>
+    <message>
+        <source>Actions in order</source>
+        <translation>操作（按执行顺序）</translation>
+    </message>
+    <message>
+        <source>File sizes per segment</source>
+        <translation>各日志段文件的大小</translation>
+    </message>
+    <message>
+        <source>About this report</source>
+        <translation>关于本报告</translation>
+    </message>
+    <message>
+        <source>Settings used</source>
+        <translation>使用的设置</translation>
+    </message>
+    <message>
+        <source>This report covers %1 of the %2 partitions in the log directory.</source>
+        <translation>该日志目录的 %2 个分区中，有 %1 个在此报告中。</translation>
+    </message>
+    <message>
+        <source>Segments: %1, offsets %2 to %3, problems: %4.</source>
+        <translation>%1 个日志段，偏移量 %2 至 %3，%4 个问题。</translation>
+    </message>
+    <message>
+        <source>log start offset</source>
+        <translation>日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>cleaner checkpoint</source>
+        <translation>压实检查点</translation>
+    </message>
+    <message>
+        <source>The next startup discards offsets %1 to %2.</source>
+        <translation>下次启动会丢弃偏移量 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>Remove epochs</source>
+        <translation>删除 Epoch</translation>
+    </message>
+    <message>
+        <source>Mark as stray</source>
+        <translation>标记为 stray</translation>
+    </message>
+    <message>
+        <source>Take directory offline</source>
+        <translation>使目录离线</translation>
+    </message>
+    <message>
+        <source>Abort startup</source>
+        <translation>中止启动</translation>
+    </message>
+    <message>
+        <source>Start an empty log</source>
+        <translation>从空日志开始</translation>
+    </message>
+    <message>
+        <source>Log directory offline</source>
+        <translation>日志目录离线</translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation>数据丢失</translation>
+    </message>
+    <message>
+        <source>Wrong results</source>
+        <translation>结果错误</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>功能受损</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>物理位置 %1</translation>
+    </message>
+    <message>
+        <source>Broker behaviour</source>
+        <translation>Broker 行为</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>代价</translation>
+    </message>
+    <message>
+        <source>Broker action</source>
+        <translation>Broker 操作</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Not loaded: %1</source>
+        <translation>未加载：%1</translation>
+    </message>
+    <message>
+        <source>Then: log start offset %1, log end offset %2, recovery point %3, segments %4.</source>
+        <translation>之后：日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3，日志段数 %4。</translation>
+    </message>
+    <message>
+        <source>Truncated: %1 containing no complete batch.</source>
+        <translation>截断：%1，其中没有完整批次。</translation>
+    </message>
+    <message>
+        <source>First timestamp</source>
+        <translation>首个时间戳</translation>
+    </message>
+    <message>
+        <source>Last known timestamp</source>
+        <translation>已知的最后时间戳</translation>
+    </message>
+    <message>
+        <source>Clean shutdown file</source>
+        <translation>正常关闭文件</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Generated by</source>
+        <translation>生成工具</translation>
+    </message>
+    <message>
+        <source>Generated at</source>
+        <translation>生成时间</translation>
+    </message>
+    <message>
+        <source>Kafka version</source>
+        <translation>Kafka 版本</translation>
+    </message>
+    <message>
+        <source>shown on request</source>
+        <translation>按要求显示</translation>
+    </message>
+    <message>
+        <source>Unexpected “%1”.</source>
+        <translation>此处不应出现“%1”。</translation>
+    </message>
+    <message>
+        <source>The expression is incomplete.</source>
+        <translation>表达式不完整。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a kind, state, codec or offset.</source>
+        <translation>“%1”不是类型、状态、压缩方式或偏移量。</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be used with this field.</source>
+        <translation>此字段不能用“%1”。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid value for this field.</source>
+        <translation>“%1”不是此字段的有效值。</translation>
+    </message>
+    <message>
+        <source>Bytes that contain no complete batch with a valid checksum. Consumers stop here, and log recovery of this segment truncates it here.</source>
+        <translation>这些字节不含校验和有效的完整批次。消费者在此停止；对该日志段执行日志恢复时会在此截断。</translation>
+    </message>
+    <message>
+        <source>An incomplete batch starts here. The fields that are present are shown, but no checksum verifies them.</source>
+        <translation>此处是一个不完整的批次。显示现有的字段，但它们未经校验和验证。</translation>
+    </message>
+    <message>
+        <source>Zeros instead of batches. Whole pages of zeros were never written, because of a power failure, a full disk or preallocation.</source>
+        <translation>应有批次的位置是零。整页从未写入：断电、卷已满，或文件被预分配。</translation>
+    </message>
+    <message>
+        <source>Bytes up to the next complete batch with a valid checksum. They may include the rest of a batch whose beginning is lost.</source>
+        <translation>直到下一个完整且校验和有效的批次为止的字节。可能是开头已丢失的批次的剩余部分。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes of an incomplete batch</source>
+        <translation>
+            <numerusform>不完整批次的 %n 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%n byte of an incomplete batch</source>
+        <translation>不完整批次的 %n 字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes after a batch length that exceeds the file</source>
+        <translation>
+            <numerusform>批次长度超出文件末尾，其后 %n 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%n byte after a batch length that exceeds the file</source>
+        <translation>批次长度超出文件末尾，其后 %n 字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes after an invalid batch length</source>
+        <translation>
+            <numerusform>批次长度无效，其后 %n 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%n byte after an invalid batch length</source>
+        <translation>批次长度无效，其后 %n 字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes of invalid data</source>
+        <translation>
+            <numerusform>%n 字节的无效数据</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%n byte of invalid data</source>
+        <translation>%n 字节的无效数据</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes skipped up to the next valid batch</source>
+        <translation>
+            <numerusform>跳过 %n 字节，直到下一个有效批次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%n byte skipped up to the next valid batch</source>
+        <translation>跳过 %n 字节，直到下一个有效批次</translation>
+    </message>
+    <message>
+        <source>incomplete last batch</source>
+        <translation>最后一个批次不完整</translation>
+    </message>
+    <message>
+        <source>invalid batch length</source>
+        <translation>批次长度无效</translation>
+    </message>
+    <message>
+        <source>batch length exceeds the file</source>
+        <translation>批次长度超出文件末尾</translation>
+    </message>
+    <message>
+        <source>invalid data</source>
+        <translation>无效数据</translation>
+    </message>
+    <message>
+        <source>An empty file.</source>
+        <translation>空文件。</translation>
+    </message>
+    <message>
+        <source>There is no %1, so reading starts at position 0.</source>
+        <translation>没有 %1，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message>
+        <source>%1 has no entries, so reading starts at position 0.</source>
+        <translation>%1 没有索引项，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message>
+        <source>The first entry of %1 is already above offset %2, so reading starts at position 0.</source>
+        <translation>%1 的第一个索引项已大于偏移量 %2，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n comparisons the broker selects entry %1 of %2, the last one at or below offset %3: offset %4 at position %5.</source>
+        <translation>
+            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不大于偏移量 %3 的最后一项：偏移量 %4，物理位置 %5。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker selects entry %1 of %2, which has a negative position, so the lookup fails.</source>
+        <translation>broker 选中 %2 的索引项 %1，其物理位置为负，因此查找失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Scanning from position %1, the broker skips %n batches; the batch at position %2 reaches the target.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次；物理位置 %2 处的批次达到目标。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Scanning from position %1, the broker skips %n batches and fails at position %2, where there is no valid batch.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，在物理位置 %2 处失败：该处没有有效批次。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Scanning from position %1, the broker skips %n batches and reaches the end of the data at position %2 without a match.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，直到物理位置 %2 处的数据末尾仍未找到目标。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The batch at position %1 should contain the target, but its records cannot be read.</source>
+        <translation>物理位置 %1 处的批次应含有它，但无法读取其记录。</translation>
+    </message>
+    <message>
+        <source>Its first record at or after %1 has offset %2 and timestamp %3.</source>
+        <translation>其中不早于 %1 的第一条记录的偏移量是 %2，时间戳是 %3。</translation>
+    </message>
+    <message>
+        <source>The record with offset %1 is in the batch at position %2.</source>
+        <translation>偏移量 %1 的记录在物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>There is no record with offset %1; the next one is offset %2, in the batch at position %3.</source>
+        <translation>没有偏移量 %1 的记录；下一条是偏移量 %2，在物理位置 %3 处的批次中。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is below the log start offset %2, so the broker reports it as out of range.</source>
+        <translation>偏移量 %1 低于日志起始偏移量 %2：broker 会报告偏移量超出范围。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has the largest base offset at or below offset %2.</source>
+        <translation>在起始偏移量不大于 %2 的日志段中，日志段 %1 的起始偏移量最大。</translation>
+    </message>
+    <message>
+        <source>No batch in that segment reaches offset %1, so the broker continues with segment %2.</source>
+        <translation>那里没有批次到达偏移量 %1，因此 broker 转到日志段 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segments are skipped.</source>
+        <translation>
+            <numerusform>日志段 %1 是最大时间戳 %2 不早于 %3 的第一个日志段；跳过 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The time index of segment %1 has no timestamp, so the modification time of its .log file is used: %2, not before %3; %n segments are skipped.</source>
+        <translation>
+            <numerusform>日志段 %1 的时间索引没有时间戳，因此以 .log 的修改时间为准：%2，不早于 %3；跳过 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n comparisons the broker selects entry %1 of %2, the last one at or before %3: timestamp %4, offset %5.</source>
+        <translation>
+            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不晚于 %3 的最后一项：时间戳 %4，偏移量 %5。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A full scan finds no such record: an index gives the broker a wrong result.</source>
+        <translation>完整扫描未找到这样的记录：索引使 broker 得到错误结果。</translation>
+    </message>
+    <message>
+        <source>Scanning past the point where the broker fails finds offset %1, in the batch at position %2 of segment %3.</source>
+        <translation>越过 broker 失败之处继续扫描，可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>A full scan finds offset %1, in the batch at position %2 of segment %3: an index gives the broker a wrong result.</source>
+        <translation>完整扫描可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中：索引使 broker 得到错误结果。</translation>
+    </message>
+    <message>
+        <source>The files still contain offset %1, in the batch at position %2 of segment %3.</source>
+        <translation>文件中仍有偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.</source>
+        <translation>偏移量 %1 是控制记录 %2，在物理位置 %3 处的批次中；消费者永远不会收到它。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it occupies an offset, but consumers never receive it.</source>
+        <translation>偏移量 %1 是生产者 %3（Epoch %4）的 %2 标记，在物理位置 %5 处的批次中；它占用一个偏移量，但消费者永远不会收到它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 contains %n log directories. Their partitions are shown together, ignoring each directory&apos;s top-level files.</source>
+        <translation>
+            <numerusform>%1 含有 %n 个日志目录：其分区一起显示，不含顶层文件中关于它们的信息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %n entries of %1 whose paths are invalid or point outside the archive. The first is %2.</source>
+        <translation>
+            <numerusform>已跳过 %1 的 %n 个条目：其路径无效或指向归档之外。第一个是 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>At position %1 the index is full: segment.index.bytes is %2, too small for this log.</source>
+        <translation>在物理位置 %1 处索引已满：segment.index.bytes 为 %2，对该日志太小。</translation>
+    </message>
+    <message>
+        <source>A record of kind %1, which only early-access releases wrote, fits none of their layouts.</source>
+        <translation>%1 只有抢先体验版本写过，而此处与这些版本的布局都不符。</translation>
+    </message>
+    <message>
+        <source>The key is too short to tell a type.</source>
+        <translation>键太短，无法得知类型。</translation>
+    </message>
+    <message>
+        <source>The value is too short to tell a version.</source>
+        <translation>值太短，无法得知版本。</translation>
+    </message>
+    <message>
+        <source>Metadata records of kind %1 are not known.</source>
+        <translation>未知的元数据记录类型 %1。</translation>
+    </message>
+    <message>
+        <source>Frame version %1 of a metadata record is not known.</source>
+        <translation>未知的元数据记录帧版本 %1。</translation>
+    </message>
+    <message>
+        <source>The value is no metadata record: its frame cannot be read.</source>
+        <translation>该值不是元数据记录：无法读取其帧。</translation>
+    </message>
+    <message>
+        <source>Version %1 of a %2 is not known; the newest known is %3.</source>
+        <translation>未知的 %2 版本 %1；已知的最新版本是 %3。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>
@@ -7921,24 +7913,24 @@
         <translation>Seglens %1</translation>
     </message>
     <message>
-        <source>Looks into the files of an Apache Kafka partition, says what is wrong with them and rebuilds what can be rebuilt.
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Inspects, checks and repairs Apache Kafka partition files.
 
 Independent of the Apache Kafka project. Apache Kafka is a trademark of the Apache Software Foundation.
 
 Free software under the GNU General Public License, version 3 or later. It comes without any warranty.
 
 Uses Qt %1.</source>
-        <translation>查看 Apache Kafka 分区的文件，说明哪里有问题，并重建可以重建的部分。
+        <translation>查看、检查和修复 Apache Kafka 分区文件。
 
 与 Apache Kafka 项目无关。Apache Kafka 是 Apache 软件基金会的商标。
 
 自由软件，按 GNU 通用公共许可证第 3 版或更新版本发布，不附带任何担保。
 
 使用 Qt %1。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -8036,12 +8028,8 @@ Uses Qt %1.</source>
         <translation>索引(&amp;I)</translation>
     </message>
     <message>
-        <source>&amp;Timeline in Full</source>
-        <translation>完整时间线(&amp;T)</translation>
-    </message>
-    <message>
         <source>Timeline by &amp;Offset</source>
-        <translation>时间线按位移(&amp;O)</translation>
+        <translation>时间线按偏移量(&amp;O)</translation>
     </message>
     <message>
         <source>Timeline by T&amp;ime</source>
@@ -8072,16 +8060,12 @@ Uses Qt %1.</source>
         <translation>解压后的字节(&amp;D)</translation>
     </message>
     <message>
-        <source>Fold &amp;Equal Bytes</source>
-        <translation>折叠相同字节(&amp;E)</translation>
-    </message>
-    <message>
         <source>Field &amp;Colours</source>
         <translation>字段着色(&amp;C)</translation>
     </message>
     <message>
         <source>Show &amp;Normal Findings</source>
-        <translation>显示正常的发现(&amp;N)</translation>
+        <translation>显示正常的检查结果(&amp;N)</translation>
     </message>
     <message>
         <source>Bytes per &amp;Row</source>
@@ -8122,10 +8106,6 @@ Uses Qt %1.</source>
     <message>
         <source>T&amp;heme</source>
         <translation>主题(&amp;H)</translation>
-    </message>
-    <message>
-        <source>As the &amp;System</source>
-        <translation>跟随系统(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Light</source>
@@ -8172,10 +8152,6 @@ Uses Qt %1.</source>
         <translation>前进(&amp;F)</translation>
     </message>
     <message>
-        <source>&amp;Up to the Log Dir</source>
-        <translation>返回日志目录(&amp;U)</translation>
-    </message>
-    <message>
         <source>&amp;Next Problem</source>
         <translation>下一问题(&amp;N)</translation>
     </message>
@@ -8201,11 +8177,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Next &amp;Segment</source>
-        <translation>下一段(&amp;S)</translation>
+        <translation>下一日志段(&amp;S)</translation>
     </message>
     <message>
         <source>Previous Se&amp;gment</source>
-        <translation>上一段(&amp;G)</translation>
+        <translation>上一日志段(&amp;G)</translation>
     </message>
     <message>
         <source>Next &amp;Unparsed Bytes</source>
@@ -8236,24 +8212,12 @@ Uses Qt %1.</source>
         <translation>标记(&amp;M)</translation>
     </message>
     <message>
-        <source>&amp;Log Start</source>
-        <translation>日志起点(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Recovery Point</source>
         <translation>恢复点(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Cleaner Point</source>
-        <translation>整理点(&amp;C)</translation>
-    </message>
-    <message>
         <source>&amp;High Watermark</source>
         <translation>高水位(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;End</source>
-        <translation>末端(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Check Again</source>
@@ -8266,10 +8230,6 @@ Uses Qt %1.</source>
     <message>
         <source>&amp;Stop</source>
         <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Plan &amp;Rebuild of Indexes…</source>
-        <translation>计划重建索引(&amp;R)…</translation>
     </message>
     <message>
         <source>&amp;Execute Plan…</source>
@@ -8297,28 +8257,12 @@ Uses Qt %1.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>&amp;Start-up</source>
-        <translation>启动(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Broker Release</source>
-        <translation>Broker 版本(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Kind of Start</source>
-        <translation>启动方式(&amp;K)</translation>
-    </message>
-    <message>
-        <source>As &amp;Found</source>
-        <translation>按现状(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;Unclean</source>
-        <translation>不干净(&amp;U)</translation>
+        <translation>非正常关闭(&amp;U)</translation>
     </message>
     <message>
         <source>&amp;Clean</source>
-        <translation>干净(&amp;C)</translation>
+        <translation>正常关闭(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Report…</source>
@@ -8333,40 +8277,88 @@ Uses Qt %1.</source>
         <translation>计划修复(&amp;P)…</translation>
     </message>
     <message>
-        <source>Plan What the &amp;Broker Would Do…</source>
-        <translation>计划 broker 会执行的操作(&amp;B)…</translation>
-    </message>
-    <message>
         <source>Plan Sal&amp;vage into a Copy…</source>
-        <translation>计划抢救到拷贝(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>Plan Spl&amp;it of Segments…</source>
-        <translation>计划拆分段(&amp;I)…</translation>
+        <translation>计划抢救数据到新目录(&amp;V)…</translation>
     </message>
     <message>
         <source>Plan &amp;Truncation…</source>
         <translation>计划截断(&amp;T)…</translation>
     </message>
     <message>
-        <source>Plan Repair of &amp;Leader Epochs…</source>
-        <translation>计划修复 leader 纪元(&amp;L)…</translation>
+        <source>Fold R&amp;epeated Bytes</source>
+        <translation>折叠重复字节(&amp;E)</translation>
     </message>
     <message>
-        <source>Plan Repair of Chec&amp;kpoints…</source>
+        <source>&amp;System Default</source>
+        <translation>跟随系统(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Up to the Log Directory</source>
+        <translation>返回日志目录(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Log Start Offset</source>
+        <translation>日志起始偏移量(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Cleaner Checkpoint</source>
+        <translation>压实检查点(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Log &amp;End Offset</source>
+        <translation>日志末端偏移量(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Kafka Version</source>
+        <translation>Kafka 版本(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Last Shutdown</source>
+        <translation>上次关闭方式(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Detect from &amp;Files</source>
+        <translation>根据文件判断(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Plan Index &amp;Rebuild…</source>
+        <translation>计划重建索引(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Plan &amp;Broker Recovery…</source>
+        <translation>计划 broker 启动恢复(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Plan Segment Spl&amp;it…</source>
+        <translation>计划拆分日志段(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Plan &amp;Leader Epoch Repair…</source>
+        <translation>计划修复 Leader Epoch(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Plan Chec&amp;kpoint Repair…</source>
         <translation>计划修复检查点(&amp;K)…</translation>
     </message>
     <message>
-        <source>Plan Rebuild of S&amp;napshots…</source>
+        <source>Plan S&amp;napshot Rebuild…</source>
         <translation>计划重建快照(&amp;N)…</translation>
     </message>
     <message>
-        <source>Plan Removal of Left&amp;overs…</source>
-        <translation>计划移除遗留文件(&amp;O)…</translation>
+        <source>Plan Left&amp;over File Removal…</source>
+        <translation>计划移除残留文件(&amp;O)…</translation>
     </message>
     <message>
-        <source>&amp;History of Changes…</source>
+        <source>Change &amp;History…</source>
         <translation>更改历史(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Expand &amp;Timeline</source>
+        <translation>展开时间线(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Startup</source>
+        <translation>启动(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -8405,18 +8397,6 @@ Uses Qt %1.</source>
         <translation>%1 – %2</translation>
     </message>
     <message>
-        <source>%1, checksum wrong</source>
-        <translation>%1，校验和错误</translation>
-    </message>
-    <message>
-        <source>damaged</source>
-        <translation>损坏</translation>
-    </message>
-    <message>
-        <source>checksum right</source>
-        <translation>校验和正确</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
     </message>
@@ -8425,16 +8405,12 @@ Uses Qt %1.</source>
         <translation>批次</translation>
     </message>
     <message>
-        <source>Byte</source>
-        <translation>字节</translation>
-    </message>
-    <message>
         <source>Size</source>
         <translation>大小</translation>
     </message>
     <message>
         <source>Offsets</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>Records</source>
@@ -8458,11 +8434,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Sequence</source>
-        <translation>序号</translation>
+        <translation>序列号</translation>
     </message>
     <message>
         <source>Epoch</source>
-        <translation>纪元</translation>
+        <translation>Epoch</translation>
     </message>
     <message>
         <source>Magic</source>
@@ -8476,6 +8452,22 @@ Uses Qt %1.</source>
         <source>CRC</source>
         <translation>CRC</translation>
     </message>
+    <message>
+        <source>%1, checksum mismatch</source>
+        <translation>%1，校验和错误</translation>
+    </message>
+    <message>
+        <source>checksum valid</source>
+        <translation>校验和正确</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>损坏</translation>
+    </message>
 </context>
 <context>
     <name>ui::ByteRanges</name>
@@ -8488,21 +8480,21 @@ Uses Qt %1.</source>
         <translation>%1 字节 %2</translation>
     </message>
     <message>
-        <source>%1 bytes of zeros, allocated ahead</source>
-        <translation>%1 字节的零，为预分配</translation>
-    </message>
-    <message>
         <source>%1 bytes of records that no valid checksum covers</source>
         <translation>%1 字节的记录，没有有效的校验和覆盖</translation>
-    </message>
-    <message>
-        <source>The checksum of the batch at byte %1 is wrong</source>
-        <translation>第 %1 字节处批次的校验和错误</translation>
     </message>
     <message>
         <source>%1 · %2 to %3</source>
         <extracomment>what a range is, and its first and last byte in hexadecimal</extracomment>
         <translation>%1 · %2 至 %3</translation>
+    </message>
+    <message>
+        <source>%1 bytes of zeros, preallocated</source>
+        <translation>%1 字节的零，为预分配</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch in the batch at position %1</source>
+        <translation>物理位置 %1 处批次的校验和错误</translation>
     </message>
 </context>
 <context>
@@ -8532,36 +8524,16 @@ Uses Qt %1.</source>
         <translation>全部解压</translation>
     </message>
     <message>
-        <source>The compressed data are damaged at byte %1. What came out before is shown.</source>
-        <translation>压缩数据在第 %1 字节处损坏。显示在此之前解压出的内容。</translation>
-    </message>
-    <message>
-        <source>The codec of this batch is not known.</source>
-        <translation>此批次的压缩方式未知。</translation>
-    </message>
-    <message>
-        <source>The record lies inside the compressed payload, which is framed.</source>
-        <translation>记录位于压缩载荷内，载荷已加框。</translation>
-    </message>
-    <message>
-        <source>The bytes lie inside the compressed payload, which is framed.</source>
-        <translation>字节位于压缩载荷内，载荷已加框。</translation>
-    </message>
-    <message>
         <source>Show Decompressed</source>
         <translation>显示解压内容</translation>
     </message>
     <message>
         <source>segment %1</source>
-        <translation>段 %1</translation>
+        <translation>日志段 %1</translation>
     </message>
     <message>
         <source>batch %1</source>
         <translation>批次 %1</translation>
-    </message>
-    <message>
-        <source>batch at byte %1</source>
-        <translation>第 %1 字节处的批次</translation>
     </message>
     <message>
         <source>Bytes, %1</source>
@@ -8578,12 +8550,6 @@ Uses Qt %1.</source>
     <message>
         <source>Only the first %1 were copied.</source>
         <translation>只复制了前 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>byte %1, %Ln long</source>
-        <translation>
-            <numerusform>第 %1 字节，长 %Ln 字节</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -8631,77 +8597,95 @@ Uses Qt %1.</source>
         <translation>解压</translation>
     </message>
     <message>
-        <source>The bytes as they are in the file</source>
-        <translation>文件中的原始字节</translation>
-    </message>
-    <message>
         <source>The records of the batch, decompressed (Ctrl+D)</source>
         <translation>批次中解压后的记录 (Ctrl+D)</translation>
     </message>
     <message>
-        <source>Looking for equal bytes</source>
-        <translation>正在查找相同的字节</translation>
+        <source>The compressed data is corrupt at position %1. Showing what was decompressed up to there.</source>
+        <translation>压缩数据在物理位置 %1 处损坏。显示在此之前解压出的内容。</translation>
+    </message>
+    <message>
+        <source>This batch uses an unknown compression codec.</source>
+        <translation>此批次的压缩方式未知。</translation>
+    </message>
+    <message>
+        <source>The record is inside the outlined compressed payload.</source>
+        <translation>记录位于框出的压缩数据内。</translation>
+    </message>
+    <message>
+        <source>The bytes are inside the outlined compressed payload.</source>
+        <translation>这些字节位于框出的压缩数据内。</translation>
+    </message>
+    <message>
+        <source>batch at position %1</source>
+        <translation>物理位置 %1 处的批次</translation>
+    </message>
+    <message>
+        <source>Finding repeated bytes</source>
+        <translation>正在查找重复字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>position %1, length %Ln</source>
+        <translation>
+            <numerusform>物理位置 %1，长 %Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The raw bytes in the file</source>
+        <translation>文件中的原始字节</translation>
     </message>
 </context>
 <context>
     <name>ui::Change</name>
     <message>
-        <source>Putting files back</source>
+        <source>Restoring files</source>
         <translation>正在还原文件</translation>
     </message>
     <message>
-        <source>Ending a change</source>
-        <translation>正在完成更改</translation>
+        <source>Resuming a change</source>
+        <translation>正在继续更改</translation>
     </message>
     <message>
-        <source>A change of %1 of %2 was interrupted and can&apos;t be ended now. %3</source>
+        <source>The change to %1 from %2 was interrupted and can&apos;t be resumed or undone now. %3</source>
         <translation>对 %1 的更改（%2）被中断，现在无法继续或撤销。%3</translation>
     </message>
     <message>
-        <source>Undo of a change of %1 of %2 was interrupted; pressed again, it goes on.</source>
+        <source>Undoing the change to %1 from %2 was interrupted. Choose Undo again to continue.</source>
         <translation>对 %1 的更改（%2）的撤销被中断；再次按“撤销”会接着进行。</translation>
     </message>
     <message>
-        <source>A change of %1 of %2 was interrupted; Undo takes back what was done.</source>
+        <source>The change to %1 from %2 was interrupted. Undo reverts the completed steps.</source>
         <translation>对 %1 的更改（%2）被中断；“撤销”会撤回已做的部分。</translation>
     </message>
     <message>
-        <source>A change of %1 of %2 was interrupted; Resume ends it as planned.</source>
+        <source>The change to %1 from %2 was interrupted. Resume completes it.</source>
         <translation>对 %1 的更改（%2）被中断；“继续”会按计划完成它。</translation>
     </message>
     <message>
-        <source>A change of %1 of %2 was interrupted; Resume ends it as planned, Undo takes it back.</source>
+        <source>The change to %1 from %2 was interrupted. Resume completes it; Undo reverts it.</source>
         <translation>对 %1 的更改（%2）被中断；“继续”会按计划完成它，“撤销”会恢复原状。</translation>
     </message>
     <message numerus="yes">
-        <source>Put %Ln file(s) of %1 back?</source>
+        <source>Restore %Ln file(s) of %1?</source>
         <translation>
             <numerusform>还原 %1 的 %Ln 个文件？</numerusform>
         </translation>
     </message>
     <message>
-        <source>End the interrupted change of %1?</source>
-        <translation>完成对 %1 的被中断的更改？</translation>
+        <source>Resume the interrupted change to %1?</source>
+        <translation>继续对 %1 的更改？</translation>
     </message>
     <message>
-        <source>They become what they were on %1: bytes, times, owner and mode.</source>
-        <translation>它们会恢复为 %1 时的样子：字节、时间、所有者和权限。</translation>
+        <source>Content, file times, owner and permissions are restored to their state on %1.</source>
+        <translation>内容、文件时间、所有者和权限将还原为 %1 时的状态。</translation>
     </message>
     <message>
-        <source>Its remaining steps are taken as they were planned on %1. Undo stays possible.</source>
+        <source>The remaining steps run as planned on %1. The change can still be undone afterwards.</source>
         <translation>将按 %1 时的计划执行其余步骤。之后仍可撤销。</translation>
     </message>
 </context>
 <context>
     <name>ui::ChartFrame</name>
-    <message>
-        <source>Save the picture of the chart</source>
-        <translation>保存图表图片</translation>
-    </message>
-    <message>
-        <source>Picture (*.png);;Drawing (*.svg)</source>
-        <translation>图片 (*.png);;矢量图 (*.svg)</translation>
-    </message>
     <message>
         <source>%1 could not be written.</source>
         <translation>无法写入 %1。</translation>
@@ -8711,15 +8695,23 @@ Uses Qt %1.</source>
         <translation>表格</translation>
     </message>
     <message>
-        <source>The same numbers as a table</source>
-        <translation>以表格显示相同的数字</translation>
+        <source>Save the chart as an image</source>
+        <translation>保存图表图片</translation>
     </message>
     <message>
-        <source>Save the picture as PNG or SVG…</source>
+        <source>PNG image (*.png);;SVG image (*.svg)</source>
+        <translation>图片 (*.png);;矢量图 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Show the data as a table</source>
+        <translation>以表格显示数据</translation>
+    </message>
+    <message>
+        <source>Save as PNG or SVG…</source>
         <translation>将图片保存为 PNG 或 SVG…</translation>
     </message>
     <message>
-        <source>Save the picture…</source>
+        <source>Save image…</source>
         <translation>保存图片…</translation>
     </message>
 </context>
@@ -8743,7 +8735,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Listing batches of segment %1</source>
-        <translation>正在列出段 %1 的批次</translation>
+        <translation>正在列出日志段 %1 的批次</translation>
     </message>
 </context>
 <context>
@@ -8770,15 +8762,15 @@ Uses Qt %1.</source>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
     </message>
-    <message>
-        <source>damaged</source>
-        <translation>损坏</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln byte(s)</source>
         <translation>
             <numerusform>%Ln 字节</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>损坏</translation>
     </message>
 </context>
 <context>
@@ -8815,20 +8807,12 @@ Uses Qt %1.</source>
         <translation>批次</translation>
     </message>
     <message>
-        <source>damaged</source>
-        <translation>损坏</translation>
-    </message>
-    <message>
         <source>Fields</source>
         <translation>字段</translation>
     </message>
     <message>
         <source>Record</source>
         <translation>记录</translation>
-    </message>
-    <message>
-        <source>Header of the batch and its records</source>
-        <translation>批次头及其记录</translation>
     </message>
     <message>
         <source>The selected record</source>
@@ -8838,16 +8822,20 @@ Uses Qt %1.</source>
         <source>About the field</source>
         <translation>关于该字段</translation>
     </message>
+    <message>
+        <source>The batch header and its records</source>
+        <translation>批次头及其记录</translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>损坏</translation>
+    </message>
 </context>
 <context>
     <name>ui::FilesModel</name>
     <message>
         <source>Partition state</source>
         <translation>分区状态</translation>
-    </message>
-    <message>
-        <source>Log dir</source>
-        <translation>日志目录</translation>
     </message>
     <message>
         <source>absent</source>
@@ -8864,17 +8852,13 @@ Uses Qt %1.</source>
         <translation>空闲</translation>
     </message>
     <message>
-        <source>%1 is absent: the broker was not stopped cleanly, or is running.</source>
-        <translation>%1 不存在：broker 未正常停止，或正在运行。</translation>
-    </message>
-    <message>
         <source>%1, %2 bytes</source>
         <translation>%1，%2 字节</translation>
     </message>
     <message>
         <source>%1, has findings</source>
         <extracomment>a file in the tree, for a screen reader</extracomment>
-        <translation>%1，有发现</translation>
+        <translation>%1，有检查结果</translation>
     </message>
     <message>
         <source>Files</source>
@@ -8883,6 +8867,14 @@ Uses Qt %1.</source>
     <message>
         <source>Size</source>
         <translation>大小</translation>
+    </message>
+    <message>
+        <source>Log directory</source>
+        <translation>日志目录</translation>
+    </message>
+    <message>
+        <source>%1 is absent: the broker had an unclean shutdown or is still running.</source>
+        <translation>%1 不存在：broker 非正常关闭，或正在运行。</translation>
     </message>
 </context>
 <context>
@@ -8929,44 +8921,12 @@ Uses Qt %1.</source>
         <translation>解释</translation>
     </message>
     <message>
-        <source>No finding is chosen</source>
-        <translation>未选择发现</translation>
-    </message>
-    <message>
-        <source>Places</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>%1 in this file; the first %2 can be stepped through</source>
-        <translation>此文件中有 %1 处；可以逐一查看前 %2 处</translation>
-    </message>
-    <message>
         <source>%1 in this file</source>
         <translation>此文件中有 %1 处</translation>
     </message>
     <message>
-        <source>Place %1 of %2</source>
-        <translation>第 %1 处，共 %2 处</translation>
-    </message>
-    <message>
-        <source>Place before</source>
-        <translation>上一处</translation>
-    </message>
-    <message>
-        <source>Next place</source>
-        <translation>下一处</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>位置</translation>
-    </message>
-    <message>
         <source>Evidence</source>
         <translation>证据</translation>
-    </message>
-    <message>
-        <source>Next good batch</source>
-        <translation>下一个完好批次</translation>
     </message>
     <message>
         <source>Likely cause</source>
@@ -8975,14 +8935,6 @@ Uses Qt %1.</source>
     <message>
         <source>Broker</source>
         <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Way out</source>
-        <translation>解决办法</translation>
-    </message>
-    <message>
-        <source>It costs</source>
-        <translation>代价</translation>
     </message>
     <message>
         <source>Why it matters</source>
@@ -9001,6 +8953,46 @@ Uses Qt %1.</source>
         <source>Open partition</source>
         <translation>打开分区</translation>
     </message>
+    <message>
+        <source>No finding selected</source>
+        <translation>未选择检查结果</translation>
+    </message>
+    <message>
+        <source>Occurrences</source>
+        <translation>出现次数</translation>
+    </message>
+    <message>
+        <source>%1 in this file; the first %2 can be viewed</source>
+        <translation>此文件中有 %1 处；可以逐一查看前 %2 处</translation>
+    </message>
+    <message>
+        <source>Occurrence %1 of %2</source>
+        <translation>第 %1 处，共 %2 处</translation>
+    </message>
+    <message>
+        <source>Previous occurrence</source>
+        <translation>上一处</translation>
+    </message>
+    <message>
+        <source>Next occurrence</source>
+        <translation>下一处</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Next valid batch</source>
+        <translation>下一个有效批次</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>解决方法</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>代价</translation>
+    </message>
 </context>
 <context>
     <name>ui::FindingModel</name>
@@ -9010,10 +9002,6 @@ Uses Qt %1.</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>The partition as a whole</source>
-        <translation>整个分区</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <extracomment>a group of findings and how many are in it</extracomment>
         <translation>%1 · %2</translation>
@@ -9021,7 +9009,7 @@ Uses Qt %1.</source>
     <message numerus="yes">
         <source>%1, %Ln finding(s)</source>
         <translation>
-            <numerusform>%1，%Ln 项发现</numerusform>
+            <numerusform>%1，%Ln 项检查结果</numerusform>
         </translation>
     </message>
     <message>
@@ -9034,36 +9022,40 @@ Uses Qt %1.</source>
         <extracomment>a finding as a screen reader speaks it: its group, its sentence, what the broker does, where it is</extracomment>
         <translation>%1：%2。%3。%4</translation>
     </message>
+    <message>
+        <source>Whole partition</source>
+        <translation>整个分区</translation>
+    </message>
 </context>
 <context>
     <name>ui::GoField</name>
-    <message>
-        <source>Go to offset, time, @byte, or &gt; a command</source>
-        <translation>转到位移、时间、@字节，或 &gt; 命令</translation>
-    </message>
-    <message>
-        <source>Go to offset, time or byte, or run a command</source>
-        <translation>转到位移、时间或字节，或运行命令</translation>
-    </message>
-    <message>
-        <source>Offset 2,143,552 · byte @41941730 or +61 · time 2025-11-28 09:00 or -2h · command &gt;reload</source>
-        <translation>位移 2,143,552 · 字节 @41941730 或 +61 · 时间 2025-11-28 09:00 或 -2h · 命令 &gt;reload</translation>
-    </message>
-    <message>
-        <source>How it is read</source>
-        <translation>如何理解输入</translation>
-    </message>
     <message>
         <source>Open a partition first.</source>
         <translation>请先打开一个分区。</translation>
     </message>
     <message>
-        <source>That is no offset, time or byte of this partition.</source>
-        <translation>这不是此分区的位移、时间或字节。</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>Go to offset, time, @position, or &gt; a command</source>
+        <translation>转到偏移量、时间、@物理位置，或 &gt; 命令</translation>
+    </message>
+    <message>
+        <source>Go to offset, time or position, or run a command</source>
+        <translation>转到偏移量、时间或物理位置，或运行命令</translation>
+    </message>
+    <message>
+        <source>Offset 2,143,552 · position @41941730 or +61 · time 2025-11-28 09:00 or -2h · command &gt;reload</source>
+        <translation>偏移量 2,143,552 · 物理位置 @41941730 或 +61 · 时间 2025-11-28 09:00 或 -2h · 命令 &gt;reload</translation>
+    </message>
+    <message>
+        <source>Input interpreted as</source>
+        <translation>输入的解析结果</translation>
+    </message>
+    <message>
+        <source>Not a valid offset, time or position in this partition.</source>
+        <translation>这不是此分区的偏移量、时间或物理位置。</translation>
     </message>
 </context>
 <context>
@@ -9079,11 +9071,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Filter findings by text, file or rule</source>
-        <translation>按文字、文件或规则筛选发现</translation>
+        <translation>按文字、文件或规则筛选检查结果</translation>
     </message>
     <message>
         <source>All findings</source>
-        <translation>全部发现</translation>
+        <translation>全部检查结果</translation>
     </message>
     <message>
         <source>Severity</source>
@@ -9106,16 +9098,12 @@ Uses Qt %1.</source>
     <name>ui::HealthView</name>
     <message>
         <source>Findings</source>
-        <translation>发现</translation>
-    </message>
-    <message>
-        <source>These files are in an archive: unpack it first.</source>
-        <translation>这些文件在归档中：请先解包。</translation>
+        <translation>检查结果</translation>
     </message>
     <message numerus="yes">
         <source>Checking %1 of %2; %Ln finding(s) so far</source>
         <translation>
-            <numerusform>正在检查 %1，共 %2；目前有 %Ln 项发现</numerusform>
+            <numerusform>正在检查 %1，共 %2；目前有 %Ln 项检查结果</numerusform>
         </translation>
     </message>
     <message>
@@ -9127,40 +9115,32 @@ Uses Qt %1.</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Headers and checksums are checked; records not yet.</source>
-        <translation>已检查批次头和校验和；尚未检查记录。</translation>
-    </message>
-    <message>
         <source>Check records</source>
         <translation>检查记录</translation>
     </message>
     <message>
         <source>No finding matches the filter.</source>
-        <translation>没有符合筛选条件的发现。</translation>
+        <translation>没有符合筛选条件的检查结果。</translation>
     </message>
     <message numerus="yes">
         <source>No findings. %Ln segment(s), %1 records read.</source>
         <translation>
-            <numerusform>没有发现。读取了 %Ln 个段、%1 条记录。</numerusform>
+            <numerusform>未发现问题。读取了 %Ln 个日志段、%1 条记录。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>No findings. %Ln segment(s), %1 batches read.</source>
         <translation>
-            <numerusform>没有发现。读取了 %Ln 个段、%1 个批次。</numerusform>
+            <numerusform>未发现问题。读取了 %Ln 个日志段、%1 个批次。</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing found so far.</source>
-        <translation>目前没有发现。</translation>
-    </message>
-    <message>
-        <source>Nothing can be planned against this finding.</source>
-        <translation>对此发现无法制定计划。</translation>
+        <translation>目前未发现问题。</translation>
     </message>
     <message>
         <source>Export the findings</source>
-        <translation>导出发现</translation>
+        <translation>导出检查结果</translation>
     </message>
     <message>
         <source>%1 findings.md</source>
@@ -9170,32 +9150,24 @@ Uses Qt %1.</source>
         <source>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</source>
         <translation>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</translation>
     </message>
+    <message>
+        <source>No repair is available for this finding.</source>
+        <translation>此问题没有可用的修复。</translation>
+    </message>
+    <message>
+        <source>These files are in an archive: extract it first.</source>
+        <translation>这些文件在归档中：请先解压。</translation>
+    </message>
+    <message>
+        <source>Batch headers and checksums were checked; records have not been decoded yet.</source>
+        <translation>已检查批次头和校验和；尚未检查记录。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HealthWords</name>
     <message>
-        <source>Stops the broker</source>
-        <translation>阻止 broker 启动</translation>
-    </message>
-    <message>
         <source>Takes the log dir offline</source>
         <translation>日志目录将离线</translation>
-    </message>
-    <message>
-        <source>Loses data</source>
-        <translation>丢失数据</translation>
-    </message>
-    <message>
-        <source>Gives wrong answers</source>
-        <translation>给出错误结果</translation>
-    </message>
-    <message>
-        <source>Holds something up</source>
-        <translation>造成阻滞</translation>
-    </message>
-    <message>
-        <source>Good to know</source>
-        <translation>值得了解</translation>
     </message>
     <message>
         <source>Normal, nothing to do</source>
@@ -9206,20 +9178,12 @@ Uses Qt %1.</source>
         <translation>无法启动</translation>
     </message>
     <message>
-        <source>Log dir goes offline</source>
-        <translation>日志目录离线</translation>
-    </message>
-    <message>
         <source>Broker makes it worse</source>
         <translation>会加重</translation>
     </message>
     <message>
         <source>Broker does not notice</source>
         <translation>不会发现</translation>
-    </message>
-    <message>
-        <source>Broker leaves it so</source>
-        <translation>保持原样</translation>
     </message>
     <message>
         <source>Broker repairs this</source>
@@ -9231,22 +9195,6 @@ Uses Qt %1.</source>
         <translation>正常</translation>
     </message>
     <message>
-        <source>byte %1 · offset %2</source>
-        <translation>第 %1 字节 · 位移 %2</translation>
-    </message>
-    <message>
-        <source>byte %1</source>
-        <translation>第 %1 字节</translation>
-    </message>
-    <message>
-        <source>place %1 of %2</source>
-        <translation>第 %1 处，共 %2 处</translation>
-    </message>
-    <message>
-        <source>%1 places</source>
-        <translation>%1 处</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <extracomment>a fact of a finding in plain text: its name, its value</extracomment>
         <translation>%1：%2</translation>
@@ -9254,14 +9202,6 @@ Uses Qt %1.</source>
     <message>
         <source>File</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>Place</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>Places in all</source>
-        <translation>总处数</translation>
     </message>
     <message>
         <source>Likely cause</source>
@@ -9272,28 +9212,80 @@ Uses Qt %1.</source>
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Way out</source>
-        <translation>解决办法</translation>
-    </message>
-    <message>
-        <source>It costs</source>
-        <translation>代价</translation>
-    </message>
-    <message>
         <source>Rule</source>
         <translation>规则</translation>
+    </message>
+    <message>
+        <source>Prevents startup</source>
+        <translation>阻止 broker 启动</translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation>数据丢失</translation>
+    </message>
+    <message>
+        <source>Wrong results</source>
+        <translation>结果错误</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>功能受损</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>信息</translation>
+    </message>
+    <message>
+        <source>Log directory offline</source>
+        <translation>日志目录离线</translation>
+    </message>
+    <message>
+        <source>Broker does not fix it</source>
+        <translation>不会修复</translation>
+    </message>
+    <message>
+        <source>position %1 · offset %2</source>
+        <translation>物理位置 %1 · 偏移量 %2</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>物理位置 %1</translation>
+    </message>
+    <message>
+        <source>occurrence %1 of %2</source>
+        <translation>第 %1 处，共 %2 处</translation>
+    </message>
+    <message>
+        <source>%1 occurrences</source>
+        <translation>%1 处</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Occurrences</source>
+        <translation>出现次数</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>解决方法</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>代价</translation>
     </message>
 </context>
 <context>
     <name>ui::HexView</name>
     <message>
-        <source>Byte %1: %2</source>
+        <source>Position %1: %2</source>
         <extracomment>%1 place of a byte, %2 the byte in hexadecimal, %3 the field that it belongs to</extracomment>
-        <translation>第 %1 字节：%2</translation>
+        <translation>物理位置 %1：%2</translation>
     </message>
     <message>
-        <source>Byte %1: %2, %3</source>
-        <translation>第 %1 字节：%2，%3</translation>
+        <source>Position %1: %2, %3</source>
+        <translation>物理位置 %1：%2，%3</translation>
     </message>
 </context>
 <context>
@@ -9313,10 +9305,6 @@ Uses Qt %1.</source>
     <message>
         <source>undone</source>
         <translation>已撤销</translation>
-    </message>
-    <message>
-        <source>Changes of %1</source>
-        <translation>%1 的更改</translation>
     </message>
     <message>
         <source>When</source>
@@ -9355,14 +9343,6 @@ Uses Qt %1.</source>
         <translation>正在处理</translation>
     </message>
     <message>
-        <source>No change of %1 is known in %2.</source>
-        <translation>%2 中没有 %1 的更改。</translation>
-    </message>
-    <message>
-        <source>It was interrupted. Resume ends it as planned, Undo takes it back.</source>
-        <translation>该更改曾被中断。“继续”会按计划完成它，“撤销”会恢复原状。</translation>
-    </message>
-    <message>
         <source>Nothing was changed: %1.</source>
         <translation>未作任何更改：%1。</translation>
     </message>
@@ -9371,56 +9351,56 @@ Uses Qt %1.</source>
         <translation>撤销</translation>
     </message>
     <message>
-        <source>The files are as they were before the change.</source>
-        <translation>文件已恢复到更改之前的状态。</translation>
-    </message>
-    <message>
         <source>Resume</source>
         <translation>继续</translation>
-    </message>
-    <message>
-        <source>The change has ended as it was planned.</source>
-        <translation>更改已按计划完成。</translation>
-    </message>
-    <message>
-        <source>Looking whether it can be taken back</source>
-        <translation>正在检查能否撤销</translation>
-    </message>
-    <message>
-        <source>It was interrupted. Resume ends it as planned. Undo is not possible: %1</source>
-        <translation>该更改曾被中断。“继续”会按计划完成它。无法撤销：%1</translation>
     </message>
     <message>
         <source>Undo is not possible: %1</source>
         <translation>无法撤销：%1</translation>
     </message>
     <message>
-        <source>It was interrupted. Undo takes back what was done; Resume is not possible: %1</source>
+        <source>Changes to %1</source>
+        <translation>%1 的更改</translation>
+    </message>
+    <message>
+        <source>No changes to %1 are recorded in %2.</source>
+        <translation>%2 中没有 %1 的更改。</translation>
+    </message>
+    <message>
+        <source>Checking whether it can be undone</source>
+        <translation>正在检查能否撤销</translation>
+    </message>
+    <message>
+        <source>The files were restored to their state before the change.</source>
+        <translation>文件已恢复到更改之前。</translation>
+    </message>
+    <message>
+        <source>The change was interrupted. Resume completes it. Undo is not possible: %1</source>
+        <translation>该更改曾被中断。“继续”会按计划完成它。无法撤销：%1</translation>
+    </message>
+    <message>
+        <source>The change was interrupted. Resume completes it; Undo reverts it.</source>
+        <translation>该更改曾被中断。“继续”会按计划完成它，“撤销”会恢复原状。</translation>
+    </message>
+    <message>
+        <source>The change was interrupted. Undo reverts the completed steps. Resume is not possible: %1</source>
         <translation>该更改曾被中断。“撤销”会撤回已做的部分；无法继续：%1</translation>
     </message>
     <message>
-        <source>Its undo was interrupted. Undo goes on with it.</source>
+        <source>The undo was interrupted. Choose Undo to continue.</source>
         <translation>该更改的撤销曾被中断。“撤销”会接着进行。</translation>
     </message>
     <message>
-        <source>It can be taken back: nothing has changed its files since, and its backup is whole.</source>
+        <source>The change can be undone: its files have not been modified since, and its backup is intact.</source>
         <translation>可以撤销：此后其文件没有变化，备份也完整。</translation>
+    </message>
+    <message>
+        <source>The change has already completed.</source>
+        <translation>更改已完成。</translation>
     </message>
 </context>
 <context>
     <name>ui::IndexCharts</name>
-    <message>
-        <source>%1 to %2: one batch, legal</source>
-        <translation>%1 至 %2：一个批次，属正常</translation>
-    </message>
-    <message>
-        <source>%1 to %2: one entry per append of about %3, legal</source>
-        <translation>%1 至 %2：每次追加约 %3 一个条目，属正常</translation>
-    </message>
-    <message>
-        <source>%1 to %2: no entry, look-ups here scan %3</source>
-        <translation>%1 至 %2：没有条目，此处查找需扫描 %3</translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -9430,76 +9410,76 @@ Uses Qt %1.</source>
         <translation>%1：%2 至 %3</translation>
     </message>
     <message>
-        <source>Byte %1</source>
-        <translation>第 %1 字节</translation>
-    </message>
-    <message>
         <source>index.interval.bytes %1</source>
         <translation>index.interval.bytes %1</translation>
     </message>
     <message>
         <source>Bytes between entries of the offset index of segment %1: median %2, 95 % up to %3, largest %4.</source>
-        <translation>段 %1 位移索引的条目间隔：中位数 %2，95 % 不超过 %3，最大 %4。</translation>
+        <translation>日志段 %1 偏移量索引的索引项间隔：中位数 %2，95 % 不超过 %3，最大 %4。</translation>
     </message>
     <message>
         <source>selected: entry %1</source>
-        <translation>已选：条目 %1</translation>
-    </message>
-    <message>
-        <source>Entries of the offset index of segment %1: %2; that go back: %3.</source>
-        <translation>段 %1 的位移索引条目：%2；其中倒退：%3。</translation>
+        <translation>已选：索引项 %1</translation>
     </message>
     <message>
         <source>Offset %1</source>
-        <translation>位移 %1</translation>
+        <translation>偏移量 %1</translation>
     </message>
     <message>
-        <source>Entries of the time index of segment %1: %2; that go back: %3.</source>
-        <translation>段 %1 的时间索引条目：%2；其中倒退：%3。</translation>
+        <source>%1 to %2: one batch, normal</source>
+        <translation>%1 至 %2：一个批次，属正常</translation>
+    </message>
+    <message>
+        <source>%1 to %2: one entry per append of about %3, normal</source>
+        <translation>%1 至 %2：每次追加约 %3 一个索引项，属正常</translation>
+    </message>
+    <message>
+        <source>%1 to %2: no entry, lookups here scan %3</source>
+        <translation>%1 至 %2：没有索引项，此处查找需扫描 %3</translation>
+    </message>
+    <message>
+        <source>Position %1</source>
+        <translation>物理位置 %1</translation>
+    </message>
+    <message>
+        <source>Offset index entries in segment %1: %2; out of order: %3.</source>
+        <translation>日志段 %1 的偏移量索引项：%2；其中乱序：%3。</translation>
+    </message>
+    <message>
+        <source>Time index entries in segment %1: %2; out of order: %3.</source>
+        <translation>日志段 %1 的时间索引项：%2；其中乱序：%3。</translation>
     </message>
 </context>
 <context>
     <name>ui::IndexEntriesModel</name>
     <message>
-        <source>%1, odd</source>
-        <translation>%1，异常</translation>
-    </message>
-    <message>
         <source>Entry</source>
-        <translation>条目</translation>
+        <translation>索引项</translation>
     </message>
     <message>
         <source>Offset</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>Byte</source>
-        <translation>字节</translation>
+        <source>%1, unusual</source>
+        <translation>%1，异常</translation>
     </message>
     <message>
-        <source>To next</source>
+        <source>Position</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>Gap</source>
         <extracomment>bytes or offsets from an index entry to the next one</extracomment>
-        <translation>到下一条</translation>
+        <translation>间隔</translation>
     </message>
 </context>
 <context>
     <name>ui::IndexesSide</name>
-    <message>
-        <source>Full at %1 of log with this spacing: the segment rolls then, before %2 (%3).</source>
-        <translation>按此间隔，日志到 %1 时索引已满：该段届时滚动，早于 %2（%3）。</translation>
-    </message>
-    <message>
-        <source>Full at %1 of log with this spacing; the segment rolls at %2 first.</source>
-        <translation>按此间隔，日志到 %1 时索引已满；该段会先在 %2 时滚动。</translation>
-    </message>
-    <message>
-        <source>Full at %1 of log with this spacing; the segment rolls at %2 first (%3, default).</source>
-        <translation>按此间隔，日志到 %1 时索引已满；该段会先在 %2 时滚动（%3，默认）。</translation>
-    </message>
     <message>
         <source>Spacing</source>
         <translation>间隔</translation>
@@ -9510,11 +9490,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>the index has no entries</source>
-        <translation>索引没有条目</translation>
+        <translation>索引没有索引项</translation>
     </message>
     <message>
         <source>Interval</source>
-        <translation>设定</translation>
+        <translation>配置间隔</translation>
     </message>
     <message>
         <source>index.interval.bytes %1</source>
@@ -9529,55 +9509,6 @@ Uses Qt %1.</source>
         <translation>顺序</translation>
     </message>
     <message>
-        <source>every entry rises</source>
-        <translation>所有条目递增</translation>
-    </message>
-    <message>
-        <source>entries that do not rise: %1 of .index, %2 of .timeindex</source>
-        <translation>不递增的条目：.index %1 条，.timeindex %2 条</translation>
-    </message>
-    <message>
-        <source>Zero tail</source>
-        <translation>零尾部</translation>
-    </message>
-    <message>
-        <source>%1 slots of .index, %2 of .timeindex: allocated, not written</source>
-        <translation>.index %1 个槽，.timeindex %2 个槽：已分配，未写入</translation>
-    </message>
-    <message>
-        <source>none odd</source>
-        <translation>无异常</translation>
-    </message>
-    <message>
-        <source>%1 odd</source>
-        <translation>%1 条异常</translation>
-    </message>
-    <message>
-        <source>Entries of the offset index</source>
-        <translation>位移索引的条目</translation>
-    </message>
-    <message>
-        <source>Entries of the time index</source>
-        <translation>时间索引的条目</translation>
-    </message>
-    <message>
-        <source>Fill</source>
-        <translation>填充</translation>
-    </message>
-    <message>
-        <source>What it says</source>
-        <translation>说明</translation>
-    </message>
-    <message>
-        <source>Next odd</source>
-        <extracomment>button: jump to the next entry that is out of the ordinary</extracomment>
-        <translation>下一异常</translation>
-    </message>
-    <message>
-        <source>Next entry that does not rise, lies outside or is far from the next one (E)</source>
-        <translation>下一个不递增、超出范围或与后一条相距很远的条目 (E)</translation>
-    </message>
-    <message>
         <source>Copy table</source>
         <translation>复制表格</translation>
     </message>
@@ -9589,41 +9520,70 @@ Uses Qt %1.</source>
         <source>index.interval.bytes %1 (cluster metadata)</source>
         <translation>index.interval.bytes %1（集群元数据）</translation>
     </message>
+    <message>
+        <source>At this spacing the index is full after %1 of log, so the segment rolls before %2 (%3).</source>
+        <translation>按此间隔，日志到 %1 时索引已满：该日志段届时滚动，早于 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>At this spacing the index is full after %1 of log; the segment rolls first, at %2.</source>
+        <translation>按此间隔，日志到 %1 时索引已满；该日志段会先在 %2 时滚动。</translation>
+    </message>
+    <message>
+        <source>At this spacing the index is full after %1 of log; the segment rolls first, at %2 (%3, default).</source>
+        <translation>按此间隔，日志到 %1 时索引已满；该日志段会先在 %2 时滚动（%3，默认）。</translation>
+    </message>
+    <message>
+        <source>all entries increase</source>
+        <translation>所有索引项递增</translation>
+    </message>
+    <message>
+        <source>entries out of order: %1 in .index, %2 in .timeindex</source>
+        <translation>不递增的索引项：.index %1 条，.timeindex %2 条</translation>
+    </message>
+    <message>
+        <source>Trailing zeros</source>
+        <translation>末尾的零</translation>
+    </message>
+    <message>
+        <source>preallocated, unused entries: %1 in .index, %2 in .timeindex</source>
+        <translation>预分配但未使用的索引项：.index %1 个，.timeindex %2 个</translation>
+    </message>
+    <message>
+        <source>none unusual</source>
+        <translation>无异常</translation>
+    </message>
+    <message>
+        <source>%1 unusual</source>
+        <translation>%1 条异常</translation>
+    </message>
+    <message>
+        <source>Offset index entries</source>
+        <translation>偏移量索引项</translation>
+    </message>
+    <message>
+        <source>Time index entries</source>
+        <translation>时间索引项</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>使用率</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Next unusual</source>
+        <extracomment>button: jump to the next entry that is out of the ordinary</extracomment>
+        <translation>下一异常</translation>
+    </message>
+    <message>
+        <source>Next entry that is out of order, out of range or followed by a large gap (E)</source>
+        <translation>下一个不递增、超出范围或与后一条相距很远的索引项 (E)</translation>
+    </message>
 </context>
 <context>
     <name>ui::IndexesView</name>
-    <message>
-        <source>Broken: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
-        <translation>损坏：位移索引 %1 / %2，时间索引 %3 / %4。</translation>
-    </message>
-    <message>
-        <source>Missing or thin: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
-        <translation>缺失或稀疏：位移索引 %1 / %2，时间索引 %3 / %4。</translation>
-    </message>
-    <message>
-        <source>Broken: %1 of %2 offset indexes.</source>
-        <translation>损坏：位移索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Missing or thin: %1 of %2 offset indexes.</source>
-        <translation>缺失或稀疏：位移索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Broken: %1 of %2 time indexes.</source>
-        <translation>损坏：时间索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Missing or thin: %1 of %2 time indexes.</source>
-        <translation>缺失或稀疏：时间索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Nothing is wrong with the indexes so far.</source>
-        <translation>目前为止索引没有问题。</translation>
-    </message>
-    <message>
-        <source>The offset and time indexes of all segments (%1) are as they should be.</source>
-        <translation>所有段（%1）的位移索引和时间索引均正常。</translation>
-    </message>
     <message>
         <source>%1 %2</source>
         <extracomment>two sentences about index files
@@ -9632,32 +9592,16 @@ what is wrong with index files, and the way out</extracomment>
         <translation>%1%2</translation>
     </message>
     <message>
-        <source>A rebuild from the log puts that right without loss.</source>
-        <translation>可从日志重建，无损失。</translation>
-    </message>
-    <message>
-        <source>A rebuild from the log puts a part of that right without loss.</source>
-        <translation>可从日志重建其中一部分，无损失。</translation>
-    </message>
-    <message>
-        <source>No segments: there are no indexes to look at.</source>
-        <translation>没有段：没有可查看的索引。</translation>
-    </message>
-    <message>
         <source>Reading indexes</source>
         <translation>正在读取索引</translation>
     </message>
     <message>
         <source>Can&apos;t read the indexes of segment %1: %2.</source>
-        <translation>无法读取段 %1 的索引：%2。</translation>
+        <translation>无法读取日志段 %1 的索引：%2。</translation>
     </message>
     <message>
         <source>Try again</source>
         <translation>重试</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .index and no .timeindex: the broker makes them anew from the log when it starts.</source>
-        <translation>段 %1 没有 .index 也没有 .timeindex：broker 启动时会从日志重新建立。</translation>
     </message>
     <message>
         <source>Plan rebuild…</source>
@@ -9669,35 +9613,27 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>The .index of segment %1 has no entries.</source>
-        <translation>段 %1 的 .index 没有条目。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .index: the broker makes it anew when it starts.</source>
-        <translation>段 %1 没有 .index：broker 启动时会重新建立。</translation>
+        <translation>日志段 %1 的 .index 没有索引项。</translation>
     </message>
     <message>
         <source>No entries to draw.</source>
-        <translation>没有可绘制的条目。</translation>
+        <translation>没有可绘制的索引项。</translation>
     </message>
     <message>
         <source>The .timeindex of segment %1 has no entries.</source>
-        <translation>段 %1 的 .timeindex 没有条目。</translation>
+        <translation>日志段 %1 的 .timeindex 没有索引项。</translation>
     </message>
     <message>
         <source>Segment %1 has no .timeindex.</source>
-        <translation>段 %1 没有 .timeindex。</translation>
+        <translation>日志段 %1 没有 .timeindex。</translation>
     </message>
     <message>
         <source>Bytes between entries</source>
-        <translation>条目之间的字节</translation>
+        <translation>索引项之间的字节</translation>
     </message>
     <message>
         <source>smallest and largest per column, powers of two</source>
         <translation>每列的最小值与最大值，以 2 的幂为刻度</translation>
-    </message>
-    <message>
-        <source>Byte</source>
-        <translation>字节</translation>
     </message>
     <message>
         <source>Smallest</source>
@@ -9708,20 +9644,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>最大</translation>
     </message>
     <message>
-        <source>Entries over the file</source>
-        <translation>条目在文件中的分布</translation>
-    </message>
-    <message>
-        <source>offset against byte</source>
-        <translation>位移对字节</translation>
-    </message>
-    <message>
         <source>First offset</source>
-        <translation>首个位移</translation>
+        <translation>首个偏移量</translation>
     </message>
     <message>
         <source>Last offset</source>
-        <translation>末个位移</translation>
+        <translation>最后偏移量</translation>
     </message>
     <message>
         <source>Time index</source>
@@ -9733,15 +9661,79 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Offset</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
-        <source>First time</source>
-        <translation>首个时间</translation>
+        <source>Corrupt: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
+        <translation>损坏：偏移量索引 %1 / %2，时间索引 %3 / %4。</translation>
     </message>
     <message>
-        <source>Last time</source>
-        <translation>末个时间</translation>
+        <source>Missing or too sparse: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
+        <translation>缺失或过于稀疏：偏移量索引 %1 / %2，时间索引 %3 / %4。</translation>
+    </message>
+    <message>
+        <source>Corrupt: %1 of %2 offset indexes.</source>
+        <translation>损坏：偏移量索引 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>Missing or too sparse: %1 of %2 offset indexes.</source>
+        <translation>缺失或过于稀疏：偏移量索引 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>Corrupt: %1 of %2 time indexes.</source>
+        <translation>损坏：时间索引 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>Missing or too sparse: %1 of %2 time indexes.</source>
+        <translation>缺失或过于稀疏：时间索引 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>No index problems found so far.</source>
+        <translation>目前为止索引没有问题。</translation>
+    </message>
+    <message>
+        <source>The offset and time indexes of all segments (%1) are valid.</source>
+        <translation>所有日志段（%1）的偏移量索引和时间索引均正常。</translation>
+    </message>
+    <message>
+        <source>Rebuilding from the log fixes this without data loss.</source>
+        <translation>可从日志重建，无损失。</translation>
+    </message>
+    <message>
+        <source>Rebuilding from the log fixes part of this without data loss.</source>
+        <translation>可从日志重建其中一部分，无损失。</translation>
+    </message>
+    <message>
+        <source>There are no segments, and therefore no indexes.</source>
+        <translation>没有日志段：没有可查看的索引。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no .index and no .timeindex: the broker rebuilds them from the log at startup.</source>
+        <translation>日志段 %1 没有 .index 也没有 .timeindex：broker 启动时会从日志重建。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no .index: the broker rebuilds it at startup.</source>
+        <translation>日志段 %1 没有 .index：broker 启动时会重建。</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>Entries by position</source>
+        <translation>索引项在文件中的分布</translation>
+    </message>
+    <message>
+        <source>offset against position</source>
+        <translation>偏移量与物理位置的关系</translation>
+    </message>
+    <message>
+        <source>First timestamp</source>
+        <translation>首个时间戳</translation>
+    </message>
+    <message>
+        <source>Last timestamp</source>
+        <translation>最后时间戳</translation>
     </message>
 </context>
 <context>
@@ -9791,8 +9783,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>停止</translation>
     </message>
     <message>
-        <source>Clear ended</source>
-        <translation>清除已结束的</translation>
+        <source>Clear finished</source>
+        <translation>清除已结束的任务</translation>
     </message>
 </context>
 <context>
@@ -9854,8 +9846,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>日志目录</translation>
     </message>
     <message>
-        <source>Findings of the log directory</source>
-        <translation>日志目录的发现</translation>
+        <source>Log directory findings</source>
+        <translation>日志目录的检查结果</translation>
     </message>
 </context>
 <context>
@@ -9863,22 +9855,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Select a batch to see its records.</source>
         <translation>选择一个批次以查看其记录。</translation>
-    </message>
-    <message>
-        <source>These bytes hold no batch.</source>
-        <translation>这些字节不含批次。</translation>
-    </message>
-    <message>
-        <source>The codec of this batch is not known, so its records can&apos;t be read.</source>
-        <translation>此批次的压缩方式未知，无法读取其记录。</translation>
-    </message>
-    <message>
-        <source>The records can&apos;t be decompressed: the data are damaged.</source>
-        <translation>无法解压记录：数据已损坏。</translation>
-    </message>
-    <message>
-        <source>The compressed data are damaged after record %1.</source>
-        <translation>压缩数据在记录 %1 之后损坏。</translation>
     </message>
     <message>
         <source>The batch is too large to be decompressed at once: the first %1 records are shown.</source>
@@ -9889,16 +9865,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>无法读取记录。</translation>
     </message>
     <message>
-        <source>What follows record %1 can&apos;t be read.</source>
-        <translation>记录 %1 之后的内容无法读取。</translation>
-    </message>
-    <message>
         <source>This batch has no records: compaction removed them.</source>
-        <translation>此批次没有记录：已被整理删除。</translation>
-    </message>
-    <message>
-        <source>Of %1 records the first %2 are shown.</source>
-        <translation>共 %1 条记录，显示前 %2 条。</translation>
+        <translation>此批次没有记录：已被压实删除。</translation>
     </message>
     <message>
         <source>Records of batch %1</source>
@@ -9921,10 +9889,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>十六进制</translation>
     </message>
     <message>
-        <source>Keys and values as JSON without spaces, where they are JSON</source>
-        <translation>键和值若为 JSON，则以无空格的 JSON 显示</translation>
-    </message>
-    <message>
         <source>Keys and values as text</source>
         <translation>键和值显示为文本</translation>
     </message>
@@ -9932,32 +9896,60 @@ what is wrong with index files, and the way out</extracomment>
         <source>Keys and values as hexadecimal digits</source>
         <translation>键和值显示为十六进制数字</translation>
     </message>
+    <message>
+        <source>These bytes are not a valid batch.</source>
+        <translation>这些字节不是有效的批次。</translation>
+    </message>
+    <message>
+        <source>This batch uses an unknown compression codec, so its records can&apos;t be read.</source>
+        <translation>此批次的压缩方式未知，无法读取其记录。</translation>
+    </message>
+    <message>
+        <source>The records can&apos;t be decompressed: the data is corrupt.</source>
+        <translation>无法解压记录：数据已损坏。</translation>
+    </message>
+    <message>
+        <source>The compressed data is corrupt after record %1.</source>
+        <translation>压缩数据在记录 %1 之后损坏。</translation>
+    </message>
+    <message>
+        <source>The data after record %1 can&apos;t be read.</source>
+        <translation>记录 %1 之后的内容无法读取。</translation>
+    </message>
+    <message>
+        <source>Showing the first %2 of %1 records.</source>
+        <translation>共 %1 条记录，显示前 %2 条。</translation>
+    </message>
+    <message>
+        <source>Keys and values as compact JSON where possible</source>
+        <translation>键和值若为 JSON，则以无空格的 JSON 显示</translation>
+    </message>
 </context>
 <context>
     <name>ui::LogView</name>
     <message>
-        <source>at byte %1</source>
-        <translation>在第 %1 字节处</translation>
-    </message>
-    <message>
         <source>No segments: the broker would start an empty log.</source>
-        <translation>没有段：broker 会从空日志开始。</translation>
-    </message>
-    <message>
-        <source>There is nothing in this log.</source>
-        <translation>此日志中没有内容。</translation>
+        <translation>没有日志段：broker 会从空日志开始。</translation>
     </message>
     <message>
         <source>Can&apos;t read the segment: %1.</source>
-        <translation>无法读取该段：%1。</translation>
+        <translation>无法读取该日志段：%1。</translation>
     </message>
     <message>
         <source>Segment %1 is empty.</source>
-        <translation>段 %1 是空的。</translation>
+        <translation>日志段 %1 是空的。</translation>
     </message>
     <message>
         <source>Listing batches of segment %1: at least %2 so far.</source>
-        <translation>正在列出段 %1 的批次：目前至少 %2 个。</translation>
+        <translation>正在列出日志段 %1 的批次：目前至少 %2 个。</translation>
+    </message>
+    <message>
+        <source>at position %1</source>
+        <translation>在物理位置 %1 处</translation>
+    </message>
+    <message>
+        <source>This log is empty.</source>
+        <translation>此日志中没有内容。</translation>
     </message>
 </context>
 <context>
@@ -9969,10 +9961,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>The demo could not be copied: %1.</source>
         <translation>无法复制演示分区：%1。</translation>
-    </message>
-    <message>
-        <source>A broker is running on this log dir: its files change while you look.</source>
-        <translation>有 broker 正在使用此日志目录：查看期间文件会变化。</translation>
     </message>
     <message>
         <source>Files changed on disk since they were read.</source>
@@ -10006,10 +9994,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>打开</translation>
     </message>
     <message>
-        <source>Opening never writes. Repairs are planned first and ask before they run.</source>
-        <translation>打开时从不写入。修复先制定计划，执行前会询问。</translation>
-    </message>
-    <message>
         <source>Verdict</source>
         <translation>结论</translation>
     </message>
@@ -10018,33 +10002,13 @@ what is wrong with index files, and the way out</extracomment>
         <translation>工具栏</translation>
     </message>
     <message>
-        <source>Open a partition or log dir</source>
-        <translation>打开分区或日志目录</translation>
-    </message>
-    <message>
-        <source>Nothing was opened yet</source>
-        <translation>尚未打开过任何内容</translation>
-    </message>
-    <message>
-        <source>This is the log dir as the start would leave it. It is in memory only: nothing of it is on disk, and nothing here can be repaired.</source>
-        <translation>这是启动之后的日志目录。它只在内存中：磁盘上没有任何相应内容，此处也无法修复。</translation>
-    </message>
-    <message>
         <source>%1 in %2 – Seglens</source>
         <extracomment>title of the window: what is open, and the archive that it is in</extracomment>
         <translation>%1（在 %2 中）– Seglens</translation>
     </message>
     <message>
-        <source>These files are in the archive %1. Nothing is written into it: unpack it to repair them.</source>
-        <translation>这些文件在归档 %1 中。不会向其中写入任何内容：要修复请先解包。</translation>
-    </message>
-    <message>
         <source>Not all of %1 could be read: %2.</source>
         <translation>%1 未能全部读取：%2。</translation>
-    </message>
-    <message>
-        <source>Open a file of a partition or log dir, or an archive</source>
-        <translation>打开分区或日志目录的文件，或归档</translation>
     </message>
     <message>
         <source>Writing the report</source>
@@ -10059,20 +10023,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>在文件夹中显示</translation>
     </message>
     <message>
-        <source>Stopped: %1 is not written.</source>
-        <translation>已停止：未写入 %1。</translation>
-    </message>
-    <message>
         <source>%1 could not be written: %2.</source>
         <translation>无法写入 %1：%2。</translation>
     </message>
     <message>
         <source>Truncate</source>
         <translation>截断</translation>
-    </message>
-    <message>
-        <source>Drop everything from which offset on? A batch that holds the offset goes as a whole.</source>
-        <translation>从哪个位移起全部丢弃？包含该位移的批次会整个丢弃。</translation>
     </message>
     <message>
         <source>Plan truncation</source>
@@ -10099,12 +10055,48 @@ what is wrong with index files, and the way out</extracomment>
         <translation>继续</translation>
     </message>
     <message>
-        <source>The change could not be ended: %1.</source>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>This is a simulation of the log directory after startup. It exists only in memory and cannot be repaired.</source>
+        <translation>这是启动后日志目录的模拟结果。它只存在于内存中，无法修复。</translation>
+    </message>
+    <message>
+        <source>A broker is running on this log directory, so its files may change at any time.</source>
+        <translation>有 broker 正在使用此日志目录：查看期间文件会变化。</translation>
+    </message>
+    <message>
+        <source>These files are in the archive %1, which is read-only. Extract it to repair them.</source>
+        <translation>这些文件在归档 %1 中。不会向其中写入任何内容：要修复请先解压。</translation>
+    </message>
+    <message>
+        <source>Opening never modifies files. Repairs show a plan and ask for confirmation first.</source>
+        <translation>打开时从不写入。修复先制定计划，执行前会询问。</translation>
+    </message>
+    <message>
+        <source>Open a partition or log directory</source>
+        <translation>打开分区或日志目录</translation>
+    </message>
+    <message>
+        <source>Open a Kafka file or an archive</source>
+        <translation>打开 Kafka 文件或归档</translation>
+    </message>
+    <message>
+        <source>Cancelled: %1 was not written.</source>
+        <translation>已取消：未写入 %1。</translation>
+    </message>
+    <message>
+        <source>No recent items</source>
+        <translation>尚未打开过任何内容</translation>
+    </message>
+    <message>
+        <source>The change could not be resumed or undone: %1.</source>
         <translation>未能继续或撤销该更改：%1。</translation>
     </message>
     <message>
-        <source>Try again</source>
-        <translation>重试</translation>
+        <source>Truncate to which offset? The batch that contains it and all later batches are removed.</source>
+        <translation>截断到哪个偏移量？包含该偏移量的批次及其后的所有批次都会删除。</translation>
     </message>
 </context>
 <context>
@@ -10142,48 +10134,44 @@ what is wrong with index files, and the way out</extracomment>
     <name>ui::Navigator</name>
     <message>
         <source>Offset %1</source>
-        <translation>位移 %1</translation>
-    </message>
-    <message>
-        <source>Byte %1 of %2</source>
-        <translation>%2 的第 %1 字节</translation>
-    </message>
-    <message>
-        <source>First record from %1 %2</source>
-        <extracomment>the first record that is not older than a time, in a zone</extracomment>
-        <translation>%1 %2 起的第一条记录</translation>
+        <translation>偏移量 %1</translation>
     </message>
     <message>
         <source>%1 before the newest record: from %2 %3</source>
         <translation>最新记录之前 %1：从 %2 %3 起</translation>
     </message>
     <message>
-        <source>%1 has %2 bytes.</source>
-        <translation>%1 有 %2 字节。</translation>
-    </message>
-    <message>
         <source>Looking up</source>
         <translation>正在查找</translation>
     </message>
     <message>
-        <source>Can&apos;t look that up: %1.</source>
+        <source>There is no record at offset %1 or later.</source>
+        <translation>偏移量 %1 及之后没有记录。</translation>
+    </message>
+    <message>
+        <source>Position %1 in %2</source>
+        <translation>%2 的物理位置 %1</translation>
+    </message>
+    <message>
+        <source>First record at or after %1 %2</source>
+        <extracomment>the first record that is not older than a time, in a zone</extracomment>
+        <translation>%1 %2 起的第一条记录</translation>
+    </message>
+    <message>
+        <source>%1 is %2 bytes long.</source>
+        <translation>%1 有 %2 字节。</translation>
+    </message>
+    <message>
+        <source>Lookup failed: %1.</source>
         <translation>无法查找：%1。</translation>
     </message>
     <message>
-        <source>There is no record at offset %1 or later.</source>
-        <translation>位移 %1 及之后没有记录。</translation>
-    </message>
-    <message>
-        <source>No record is from %1 %2 or later.</source>
+        <source>There is no record at %1 %2 or later.</source>
         <translation>没有 %1 %2 及之后的记录。</translation>
     </message>
 </context>
 <context>
     <name>ui::PartitionsModel</name>
-    <message>
-        <source>The folder&apos;s name is not one of a partition: the broker does not start</source>
-        <translation>文件夹名不是分区名：broker 无法启动</translation>
-    </message>
     <message>
         <source>%1 – %2</source>
         <extracomment>first and last offset of a partition</extracomment>
@@ -10195,7 +10183,7 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Worst finding</source>
-        <translation>最严重的发现</translation>
+        <translation>最严重的检查结果</translation>
     </message>
     <message>
         <source>Size</source>
@@ -10203,15 +10191,19 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Segments</source>
-        <translation>段</translation>
+        <translation>日志段</translation>
     </message>
     <message>
         <source>Offsets</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>Next startup</source>
         <translation>下次启动</translation>
+    </message>
+    <message>
+        <source>Invalid partition directory name: the broker will not start</source>
+        <translation>分区目录名无效：broker 无法启动</translation>
     </message>
 </context>
 <context>
@@ -10246,97 +10238,45 @@ what is wrong with index files, and the way out</extracomment>
         <translation>重建索引文件</translation>
     </message>
     <message>
-        <source>Writes them anew from the logs, as the broker&apos;s recovery would. In place, with undo.</source>
-        <translation>根据日志重新写入索引，与 broker 的恢复相同。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>Repair all that loses nothing</source>
-        <translation>修复所有不丢失数据的项</translation>
-    </message>
-    <message>
-        <source>Only what follows from the files themselves. In place, with undo.</source>
-        <translation>只做能从文件本身推得的修复。就地进行，可撤销。</translation>
-    </message>
-    <message>
         <source>Repair all findings</source>
-        <translation>修复所有发现</translation>
+        <translation>修复所有问题</translation>
     </message>
     <message>
         <source>Repair this finding</source>
-        <translation>修复此发现</translation>
-    </message>
-    <message>
-        <source>Takes the repair of each finding, all in one change. In place, with undo.</source>
-        <translation>采用每项发现的修复，合为一次更改。就地进行，可撤销。</translation>
+        <translation>修复此问题</translation>
     </message>
     <message>
         <source>Same as the broker</source>
         <translation>与 broker 相同</translation>
     </message>
     <message>
-        <source>What the broker does at its next start, without starting it. In place, with undo.</source>
-        <translation>执行 broker 下次启动时的操作，但不启动它。就地进行，可撤销。</translation>
-    </message>
-    <message>
         <source>Truncate at offset %1</source>
-        <translation>在位移 %1 处截断</translation>
-    </message>
-    <message>
-        <source>Drops everything from there on, as a follower does. In place, with undo.</source>
-        <translation>从该处起全部丢弃，与 follower 的做法相同。就地进行，可撤销。</translation>
+        <translation>在偏移量 %1 处截断</translation>
     </message>
     <message>
         <source>Salvage into a copy</source>
-        <translation>抢救到拷贝</translation>
-    </message>
-    <message>
-        <source>Leaves out only the bad bytes, keeps every later batch, rebuilds what depends on it. The original stays.</source>
-        <translation>只略去损坏的字节，保留其后的每个批次，并重建依赖它们的文件。原件保持不变。</translation>
-    </message>
-    <message>
-        <source>Remove leftovers</source>
-        <translation>移除遗留文件</translation>
+        <translation>抢救数据到新目录</translation>
     </message>
     <message>
         <source>Files that no broker reads any more. They are kept in the backup.</source>
         <translation>不再有 broker 读取的文件。它们会保留在备份中。</translation>
     </message>
     <message>
-        <source>Put the copy in place</source>
-        <translation>将拷贝放到原位</translation>
-    </message>
-    <message>
-        <source>The original is moved into the backup, the copy gets its name. Undo turns it round.</source>
-        <translation>原件移入备份，拷贝改用其名称。撤销则反向操作。</translation>
-    </message>
-    <message>
         <source>Refetch from a replica</source>
         <translation>从其他副本重新拉取</translation>
     </message>
     <message>
-        <source>Best when another replica is in sync. Done with the broker; here are the steps.</source>
-        <translation>有其他副本处于同步状态时的最佳方案。由 broker 完成；步骤见此处。</translation>
-    </message>
-    <message>
-        <source>Loses nothing</source>
-        <translation>不丢失任何数据</translation>
-    </message>
-    <message>
-        <source>Loses %1 without a whole batch</source>
-        <translation>丢失 %1，其中没有完整批次</translation>
-    </message>
-    <message>
         <source>Loses offset %1</source>
-        <translation>丢失位移 %1</translation>
+        <translation>丢失偏移量 %1</translation>
     </message>
     <message>
         <source>Loses offsets %1 to %2</source>
-        <translation>丢失位移 %1 至 %2</translation>
+        <translation>丢失偏移量 %1 至 %2</translation>
     </message>
     <message numerus="yes">
         <source>Loses %1 offsets in %Ln range(s)</source>
         <translation>
-            <numerusform>丢失 %Ln 个区间中的 %1 个位移</numerusform>
+            <numerusform>丢失 %Ln 个区间中的 %1 个偏移量</numerusform>
         </translation>
     </message>
     <message>
@@ -10358,32 +10298,16 @@ what is wrong with index files, and the way out</extracomment>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Do now what the broker would do to %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>现在执行 broker 会对 %1 做的操作：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Truncate %1 at offset %2: %Ln step(s)</source>
         <translation>
-            <numerusform>在位移 %2 处截断 %1：%Ln 个步骤</numerusform>
+            <numerusform>在偏移量 %2 处截断 %1：%Ln 个步骤</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Salvage %1 into a copy: %Ln step(s)</source>
         <translation>
-            <numerusform>将 %1 抢救到一份拷贝：%Ln 个步骤</numerusform>
+            <numerusform>将 %1 的数据抢救到新目录：%Ln 个步骤</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %Ln leftover(s) of %1</source>
-        <translation>
-            <numerusform>移除 %1 的 %Ln 个遗留文件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Put the copy in the place of %1</source>
-        <translation>用拷贝替换 %1</translation>
     </message>
     <message numerus="yes">
         <source>Repair %1: %Ln step(s)</source>
@@ -10425,14 +10349,6 @@ what is wrong with index files, and the way out</extracomment>
             <numerusform>已重建 %1 的 %Ln 个文件</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The copy of %1 is written</source>
-        <translation>%1 的拷贝已写入</translation>
-    </message>
-    <message>
-        <source>The copy has taken the place of %1</source>
-        <translation>拷贝已替换 %1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln file(s) of %1 were changed</source>
         <translation>
@@ -10440,43 +10356,119 @@ what is wrong with index files, and the way out</extracomment>
         </translation>
     </message>
     <message>
-        <source>Every index file holds what its log gives. Nothing has to be rebuilt.</source>
+        <source>Rebuilds them from the logs, as the broker&apos;s log recovery would. In place, with undo.</source>
+        <translation>根据日志重建索引，与 broker 的日志恢复相同。就地进行，可撤销。</translation>
+    </message>
+    <message>
+        <source>Apply all lossless repairs</source>
+        <translation>执行所有无损修复</translation>
+    </message>
+    <message>
+        <source>Only repairs that the files fully determine. In place, with undo.</source>
+        <translation>只做能从文件本身推得的修复。就地进行，可撤销。</translation>
+    </message>
+    <message>
+        <source>Applies the repair for each finding as one change. In place, with undo.</source>
+        <translation>执行每个问题的修复，合为一次更改。就地进行，可撤销。</translation>
+    </message>
+    <message>
+        <source>What the broker does at its next startup, without starting it. In place, with undo.</source>
+        <translation>执行 broker 下次启动时的操作，但不启动它。就地进行，可撤销。</translation>
+    </message>
+    <message>
+        <source>Removes all records from that offset on, as a follower does. In place, with undo.</source>
+        <translation>从该处起全部丢弃，与 follower 的做法相同。就地进行，可撤销。</translation>
+    </message>
+    <message>
+        <source>Skips only the corrupt bytes, keeps all later batches and rebuilds dependent files. The original is unchanged.</source>
+        <translation>只略去损坏的字节，保留其后的每个批次，并重建依赖它们的文件。原目录保持不变。</translation>
+    </message>
+    <message>
+        <source>Remove leftover files</source>
+        <translation>移除残留文件</translation>
+    </message>
+    <message>
+        <source>Replace the original with the copy</source>
+        <translation>用拷贝替换原目录</translation>
+    </message>
+    <message>
+        <source>The original is moved into the backup and the copy takes its name. Undo reverses this.</source>
+        <translation>原目录移入备份，拷贝改用其名称。撤销则反向操作。</translation>
+    </message>
+    <message>
+        <source>Best when another replica is in sync. The broker does the work; follow these steps.</source>
+        <translation>有其他副本处于同步状态时的最佳方案。由 broker 完成；步骤见此处。</translation>
+    </message>
+    <message>
+        <source>No data loss</source>
+        <translation>不丢失任何数据</translation>
+    </message>
+    <message>
+        <source>Loses %1 containing no complete batch</source>
+        <translation>丢失 %1，其中没有完整批次</translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply the broker&apos;s startup changes to %1: %Ln step(s)</source>
+        <translation>
+            <numerusform>现在执行 broker 会对 %1 做的操作：%Ln 个步骤</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln leftover file(s) from %1</source>
+        <translation>
+            <numerusform>移除 %1 的 %Ln 个残留文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replace %1 with the copy</source>
+        <translation>用拷贝替换 %1</translation>
+    </message>
+    <message>
+        <source>The copy of %1 was written</source>
+        <translation>%1 的拷贝已写入</translation>
+    </message>
+    <message>
+        <source>The copy has replaced %1</source>
+        <translation>拷贝已替换 %1</translation>
+    </message>
+    <message>
+        <source>All index files match their logs. There is nothing to rebuild.</source>
         <translation>每个索引文件的内容都与其日志相符。无需重建。</translation>
     </message>
     <message>
-        <source>The next start would leave every file as it is.</source>
+        <source>The next startup would not change any files.</source>
         <translation>下次启动会让所有文件保持原样。</translation>
     </message>
     <message>
-        <source>The log ends before this offset. Nothing is dropped.</source>
-        <translation>日志在此位移之前结束。不会丢弃任何内容。</translation>
+        <source>This offset is at or past the log end offset. Nothing is removed.</source>
+        <translation>此偏移量不小于日志末端偏移量。不会删除任何内容。</translation>
     </message>
     <message>
-        <source>Every batch is good. There is nothing to leave out.</source>
+        <source>All batches are valid. There is nothing to skip.</source>
         <translation>所有批次都完好。没有需要舍去的内容。</translation>
     </message>
     <message>
-        <source>There are no leftovers that are surely void.</source>
-        <translation>没有可确定无用的遗留文件。</translation>
+        <source>There are no leftover files that are safe to delete.</source>
+        <translation>没有可以安全删除的残留文件。</translation>
     </message>
     <message>
-        <source>Nothing here has to be changed.</source>
+        <source>No changes are needed.</source>
         <translation>此处无需更改。</translation>
     </message>
     <message>
-        <source>The logs stay as they are. Nothing is written before Execute.</source>
+        <source>The logs are not modified. Nothing is written until you choose Execute.</source>
         <translation>日志保持原样。执行之前不会写入任何内容。</translation>
     </message>
     <message>
-        <source>%1. Nothing is written before Execute.</source>
+        <source>%1. Nothing is written until you choose Execute.</source>
         <extracomment>what a plan loses, and that it only is a plan</extracomment>
         <translation>%1。执行之前不会写入任何内容。</translation>
     </message>
     <message>
         <source>1. Make sure that another replica of %1 is in sync and is the leader. Never do this to the only replica, nor to the leader.
 2. Stop this broker.
-3. Move the directory %1 out of the log dir. Keep it until the replica is back in sync.
-4. Start the broker. It makes the partition anew and fetches it from the leader.</source>
+3. Move the directory %1 out of the log directory. Keep it until the replica is back in sync.
+4. Start the broker. It recreates the partition and fetches it from the leader.</source>
         <translation>1. 确认 %1 的另一个副本处于同步状态并且是 leader。切勿对唯一的副本或 leader 执行此操作。
 2. 停止此 broker。
 3. 将目录 %1 移出日志目录。在副本恢复同步之前保留它。
@@ -10485,10 +10477,6 @@ what is wrong with index files, and the way out</extracomment>
 </context>
 <context>
     <name>ui::PlanBytes</name>
-    <message>
-        <source>The file is absent.</source>
-        <translation>文件不存在。</translation>
-    </message>
     <message>
         <source>The file is empty.</source>
         <translation>文件为空。</translation>
@@ -10514,10 +10502,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>之后</translation>
     </message>
     <message>
-        <source>the bytes stay as they are</source>
-        <translation>字节保持原样</translation>
-    </message>
-    <message>
         <source>Bytes</source>
         <translation>字节</translation>
     </message>
@@ -10526,40 +10510,48 @@ what is wrong with index files, and the way out</extracomment>
         <translation>字段</translation>
     </message>
     <message>
-        <source>new file of %1</source>
-        <translation>新文件，%1</translation>
-    </message>
-    <message>
-        <source>the file of %1 is removed</source>
-        <translation>删除该文件（%1）</translation>
-    </message>
-    <message>
-        <source>the last %1 are removed, the rest stays</source>
-        <translation>删除最后 %1，其余保留</translation>
-    </message>
-    <message>
         <source>%1 are added at the end</source>
         <translation>在末尾添加 %1</translation>
     </message>
     <message>
-        <source>%1 at byte %2 are removed, the rest stays</source>
-        <translation>删除第 %2 字节处的 %1，其余保留</translation>
+        <source>The file does not exist.</source>
+        <translation>文件不存在。</translation>
     </message>
     <message>
-        <source>%1 at byte %2 become %3</source>
-        <translation>第 %2 字节处的 %1 变为 %3</translation>
+        <source>new file (%1)</source>
+        <translation>新文件，%1</translation>
+    </message>
+    <message>
+        <source>the file (%1) is removed</source>
+        <translation>删除该文件（%1）</translation>
+    </message>
+    <message>
+        <source>the last %1 are removed, the rest is unchanged</source>
+        <translation>删除最后 %1，其余保留</translation>
+    </message>
+    <message>
+        <source>the content is unchanged</source>
+        <translation>字节保持原样</translation>
+    </message>
+    <message>
+        <source>%1 at position %2 are removed, the rest is unchanged</source>
+        <translation>删除物理位置 %2 处的 %1，其余保留</translation>
+    </message>
+    <message>
+        <source>%1 at position %2 become %3</source>
+        <translation>物理位置 %2 处的 %1 变为 %3</translation>
     </message>
 </context>
 <context>
     <name>ui::PlanChecks</name>
     <message>
-        <source>Met: %1</source>
+        <source>Passed: %1</source>
         <extracomment>a condition of a repair, as a screen reader speaks it</extracomment>
-        <translation>满足：%1</translation>
+        <translation>通过：%1</translation>
     </message>
     <message>
-        <source>Not met: %1</source>
-        <translation>不满足：%1</translation>
+        <source>Failed: %1</source>
+        <translation>未通过：%1</translation>
     </message>
 </context>
 <context>
@@ -10574,16 +10566,16 @@ what is wrong with index files, and the way out</extracomment>
         <translation>步骤</translation>
     </message>
     <message>
-        <source>Left</source>
+        <source>Remaining</source>
         <translation>剩余问题</translation>
     </message>
     <message>
-        <source>Partitions of the plan</source>
+        <source>Partitions in the plan</source>
         <translation>计划中的分区</translation>
     </message>
     <message>
-        <source>Root files</source>
-        <translation>根文件</translation>
+        <source>Top-level files</source>
+        <translation>顶层文件</translation>
     </message>
 </context>
 <context>
@@ -10600,13 +10592,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>不存在</translation>
     </message>
     <message>
-        <source>Left out</source>
-        <extracomment>in the place of a step: this file is not changed</extracomment>
-        <translation>不处理</translation>
-    </message>
-    <message>
         <source>segment %1</source>
-        <translation>段 %1</translation>
+        <translation>日志段 %1</translation>
     </message>
     <message>
         <source>#</source>
@@ -10634,7 +10621,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>之后</translation>
     </message>
     <message>
-        <source>Why</source>
+        <source>Skipped</source>
+        <extracomment>in the place of a step: this file is not changed</extracomment>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>Reason</source>
         <translation>原因</translation>
     </message>
 </context>
@@ -10644,7 +10636,7 @@ what is wrong with index files, and the way out</extracomment>
         <source>%1: %Ln segment(s), %2</source>
         <extracomment>a strip as a screen reader speaks it: which log, how many segments it has, what is said of it</extracomment>
         <translation>
-            <numerusform>%1：%Ln 个段，%2</numerusform>
+            <numerusform>%1：%Ln 个日志段，%2</numerusform>
         </translation>
     </message>
 </context>
@@ -10652,33 +10644,33 @@ what is wrong with index files, and the way out</extracomment>
     <name>ui::PlanTopicId</name>
     <message>
         <source>&amp;Topic id</source>
-        <translation>主题 id(&amp;T)</translation>
+        <translation>主题 ID(&amp;T)</translation>
     </message>
     <message>
-        <source>It is the cluster&apos;s: take it from another replica&apos;s partition.metadata.</source>
-        <translation>它是集群的 id：请从另一副本的 partition.metadata 中取得。</translation>
+        <source>The cluster assigns this id. Copy it from another replica&apos;s partition.metadata.</source>
+        <translation>该 ID 由集群分配。请从另一副本的 partition.metadata 中复制。</translation>
     </message>
     <message>
-        <source>No topic id: it is all zeros, or has other characters than A to Z, a to z, 0 to 9, - and _.</source>
-        <translation>不是主题 id：全为零，或含有 A 到 Z、a 到 z、0 到 9、- 和 _ 以外的字符。</translation>
+        <source>Invalid topic id: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.</source>
+        <translation>主题 ID 无效：全为零，或含有 A 到 Z、a 到 z、0 到 9、- 和 _ 以外的字符。</translation>
     </message>
     <message numerus="yes">
-        <source>No topic id: %Ln character(s) of %1.</source>
+        <source>Invalid topic id: %Ln character(s), expected %1.</source>
         <translation>
-            <numerusform>不是主题 id：应有 %1 个字符，现有 %Ln 个。</numerusform>
+            <numerusform>主题 ID 无效：应有 %1 个字符，现有 %Ln 个。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Known from the cluster&apos;s metadata or the topic&apos;s other partitions.</source>
+        <source>Taken from the cluster metadata or the topic&apos;s other partitions.</source>
         <translation>来自集群的元数据或该主题的其他分区。</translation>
     </message>
     <message>
-        <source>The cluster knows the topic as %1.</source>
-        <translation>集群中该主题的 id 是 %1。</translation>
+        <source>The topic id in the cluster is %1.</source>
+        <translation>集群中该主题的 ID 是 %1。</translation>
     </message>
     <message>
-        <source>Typed here. A wrong id makes the broker set the directory aside as stray.</source>
-        <translation>在此输入。id 错误会使 broker 把目录作为 stray 搁置。</translation>
+        <source>Entered manually. With a wrong id, the broker marks the directory as stray.</source>
+        <translation>手动输入。若 ID 错误，broker 会将该目录标记为 stray。</translation>
     </message>
 </context>
 <context>
@@ -10688,10 +10680,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>
             <numerusform>要更改 %1 的 %Ln 个文件吗？</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>They are copied to %1 first. Undo puts them back.</source>
-        <translation>先复制到 %1。“撤销”可恢复它们。</translation>
     </message>
     <message>
         <source>Execute</source>
@@ -10726,10 +10714,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>没有计划</translation>
     </message>
     <message>
-        <source>Nothing is written before Execute.</source>
-        <translation>“执行”之前不写入任何内容。</translation>
-    </message>
-    <message>
         <source>The partition is being checked again.</source>
         <translation>正在重新检查分区。</translation>
     </message>
@@ -10737,20 +10721,6 @@ what is wrong with index files, and the way out</extracomment>
         <source>Checked again: %1</source>
         <extracomment>%1 is &quot;Starts · No problems found&quot;</extracomment>
         <translation>重新检查：%1</translation>
-    </message>
-    <message>
-        <source>Putting the files of %1 back</source>
-        <translation>正在恢复 %1 的文件</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 are as they were before</source>
-        <translation>
-            <numerusform>%1 的 %Ln 个文件已恢复原样</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No plan can be made for %1</source>
-        <translation>无法为 %1 制定计划</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -10770,16 +10740,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>未做任何更改：%1。</translation>
     </message>
     <message>
-        <source>It stopped: %1.</source>
-        <translation>已中断：%1。</translation>
-    </message>
-    <message>
         <source>No plan: %1.</source>
         <translation>没有计划：%1。</translation>
-    </message>
-    <message>
-        <source>The files are as they were before the change.</source>
-        <translation>文件已恢复到更改之前。</translation>
     </message>
     <message>
         <source>Execute…</source>
@@ -10787,7 +10749,7 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Show findings</source>
-        <translation>显示发现</translation>
+        <translation>显示检查结果</translation>
     </message>
     <message>
         <source>Plan again</source>
@@ -10806,32 +10768,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>停止</translation>
     </message>
     <message>
-        <source>Steps of the plan</source>
-        <translation>计划的步骤</translation>
-    </message>
-    <message>
-        <source>the files are in an archive, into which nothing is written; unpack it first</source>
-        <translation>文件在归档中，不会向其中写入任何内容；请先解包</translation>
-    </message>
-    <message>
-        <source>These files are in an archive: unpack it first.</source>
-        <translation>这些文件在归档中：请先解包。</translation>
-    </message>
-    <message>
         <source>Write a copy of %1?</source>
         <translation>写入 %1 的拷贝？</translation>
     </message>
     <message>
-        <source>It goes to %1. %2 stays as it is.</source>
-        <translation>将写入 %1。%2 保持原样。</translation>
-    </message>
-    <message>
         <source>Write copy</source>
         <translation>写入拷贝</translation>
-    </message>
-    <message>
-        <source>this is the log dir as a start would leave it; nothing of it is on disk</source>
-        <translation>这是启动后日志目录的样子；磁盘上尚无其中任何内容</translation>
     </message>
     <message>
         <source>Planning the repair</source>
@@ -10842,52 +10784,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>存放拷贝的文件夹</translation>
     </message>
     <message>
-        <source>No step of the plan is chosen</source>
-        <translation>未选择计划中的任何步骤</translation>
-    </message>
-    <message>
-        <source>It lies in %1; %2 is as it was.</source>
-        <translation>它位于 %1；%2 保持原样。</translation>
-    </message>
-    <message>
-        <source>The change of %1 did not end</source>
-        <translation>对 %1 的更改未完成</translation>
-    </message>
-    <message>
-        <source>The logs are read to see what their files should hold.</source>
-        <translation>正在读取日志，以确定其各文件应有的内容。</translation>
-    </message>
-    <message>
-        <source>Loses nothing, if one is in sync</source>
-        <translation>若有副本处于同步状态，则不丢失任何数据</translation>
-    </message>
-    <message>
-        <source>Can&apos;t be done here</source>
-        <translation>无法在此处执行</translation>
-    </message>
-    <message>
-        <source>Being worked out</source>
-        <translation>正在计算</translation>
-    </message>
-    <message>
-        <source>Changes nothing</source>
-        <translation>不更改任何内容</translation>
-    </message>
-    <message>
         <source>On disk now</source>
         <translation>当前磁盘上</translation>
     </message>
     <message>
         <source>After this plan</source>
         <translation>执行此计划后</translation>
-    </message>
-    <message>
-        <source>If the broker does it</source>
-        <translation>若由 broker 处理</translation>
-    </message>
-    <message>
-        <source>Put in place…</source>
-        <translation>放到原位…</translation>
     </message>
     <message>
         <source>Folder…</source>
@@ -10921,20 +10823,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>正在重新检查</translation>
     </message>
     <message>
-        <source>Checking what the plan leaves</source>
-        <translation>正在检查计划执行后的剩余问题</translation>
-    </message>
-    <message>
         <source>not known</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>being worked out</source>
-        <translation>正在计算</translation>
-    </message>
-    <message>
         <source>The topic id of %1 is needed</source>
-        <translation>需要 %1 的主题 id</translation>
+        <translation>需要 %1 的主题 ID</translation>
     </message>
     <message>
         <source>The partitions are being checked again.</source>
@@ -10942,14 +10836,112 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Needs the topic id</source>
-        <translation>需要主题 id</translation>
+        <translation>需要主题 ID</translation>
+    </message>
+    <message>
+        <source>The copy is written to %1. %2 is not modified.</source>
+        <translation>将写入 %1。%2 保持原样。</translation>
+    </message>
+    <message>
+        <source>The originals are backed up to %1 first. Undo restores them.</source>
+        <translation>原文件会先备份到 %1。“撤销”可还原它们。</translation>
+    </message>
+    <message>
+        <source>the files are in an archive and cannot be modified; extract it first</source>
+        <translation>文件在归档中，不会向其中写入任何内容；请先解压</translation>
+    </message>
+    <message>
+        <source>this is a simulation of the log directory after startup; it does not exist on disk</source>
+        <translation>这是启动后日志目录的样子；磁盘上尚无其中任何内容</translation>
+    </message>
+    <message>
+        <source>Checking the result of the plan</source>
+        <translation>正在检查计划执行后的剩余问题</translation>
+    </message>
+    <message>
+        <source>calculating</source>
+        <translation>正在计算</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you choose Execute.</source>
+        <translation>“执行”之前不写入任何内容。</translation>
+    </message>
+    <message>
+        <source>No step selected</source>
+        <translation>未选择计划中的任何步骤</translation>
+    </message>
+    <message>
+        <source>The copy is in %1; %2 is unchanged.</source>
+        <translation>它位于 %1；%2 保持原样。</translation>
+    </message>
+    <message>
+        <source>Restoring the files of %1</source>
+        <translation>正在恢复 %1 的文件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) of %1 were restored</source>
+        <translation>
+            <numerusform>%1 的 %Ln 个文件已恢复原样</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The change to %1 is incomplete</source>
+        <translation>对 %1 的更改未完成</translation>
+    </message>
+    <message>
+        <source>Can&apos;t create a plan for %1</source>
+        <translation>无法为 %1 制定计划</translation>
+    </message>
+    <message>
+        <source>These files are in an archive: extract it first.</source>
+        <translation>这些文件在归档中：请先解压。</translation>
+    </message>
+    <message>
+        <source>Stopped: %1.</source>
+        <translation>已中断：%1。</translation>
+    </message>
+    <message>
+        <source>Reading the logs to determine the correct file contents.</source>
+        <translation>正在读取日志，以确定其各文件应有的内容。</translation>
+    </message>
+    <message>
+        <source>The files were restored to their state before the change.</source>
+        <translation>文件已恢复到更改之前。</translation>
+    </message>
+    <message>
+        <source>No data loss if another replica is in sync</source>
+        <translation>若有副本处于同步状态，则不丢失任何数据</translation>
+    </message>
+    <message>
+        <source>Not available here</source>
+        <translation>无法在此处执行</translation>
+    </message>
+    <message>
+        <source>Calculating</source>
+        <translation>正在计算</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>不更改任何内容</translation>
+    </message>
+    <message>
+        <source>After broker startup</source>
+        <translation>broker 启动后</translation>
+    </message>
+    <message>
+        <source>Replace original…</source>
+        <translation>替换原目录…</translation>
+    </message>
+    <message>
+        <source>Plan steps</source>
+        <translation>计划的步骤</translation>
     </message>
 </context>
 <context>
     <name>ui::PlanWays</name>
     <message>
-        <source>Choose a way</source>
-        <translation>选择一种方式</translation>
+        <source>Choose a fix</source>
+        <translation>选择解决方法</translation>
     </message>
 </context>
 <context>
@@ -11007,7 +10999,7 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Offset</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>Time</source>
@@ -11023,7 +11015,7 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Headers</source>
-        <translation>标头</translation>
+        <translation>消息头</translation>
     </message>
 </context>
 <context>
@@ -11073,16 +11065,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>写入</translation>
     </message>
     <message>
-        <source>&amp;Form</source>
-        <translation>格式(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;Language</source>
         <translation>语言(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Keys, values, headers</source>
-        <translation>键、值、标头(&amp;K)</translation>
+        <translation>键、值、消息头(&amp;K)</translation>
     </message>
     <message>
         <source>F&amp;ile</source>
@@ -11097,24 +11085,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>将报告写入</translation>
     </message>
     <message>
-        <source>Name the file that the report is written to.</source>
-        <translation>请指定要写入报告的文件。</translation>
-    </message>
-    <message>
         <source>This is a folder.</source>
         <translation>这是一个文件夹。</translation>
-    </message>
-    <message>
-        <source>This would be a file of the directory that the report is about. Choose another folder.</source>
-        <translation>此文件会位于报告所针对的目录中。请选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>This file is there already. It is replaced.</source>
-        <translation>此文件已存在，将被替换。</translation>
-    </message>
-    <message>
-        <source>Bytes of records around each finding are in the report.</source>
-        <translation>报告中包含每项发现前后的记录字节。</translation>
     </message>
     <message>
         <source>The command line writes HTML, Markdown and JSON, in English.</source>
@@ -11123,16 +11095,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>The whole log directory</source>
         <translation>整个日志目录</translation>
-    </message>
-    <message numerus="yes">
-        <source>The %Ln chosen partition(s)</source>
-        <translation>
-            <numerusform>所选的 %Ln 个分区</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;About</source>
-        <translation>范围(&amp;A)</translation>
     </message>
     <message>
         <source>none</source>
@@ -11143,15 +11105,39 @@ what is wrong with index files, and the way out</extracomment>
         <source>The command line reports on a partition or a whole log directory.</source>
         <translation>命令行可报告一个分区或整个日志目录。</translation>
     </message>
+    <message numerus="yes">
+        <source>The %Ln selected partition(s)</source>
+        <translation>
+            <numerusform>所选的 %Ln 个分区</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Scope</source>
+        <translation>范围(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Format</source>
+        <translation>格式(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Enter a file name for the report.</source>
+        <translation>请指定要写入报告的文件。</translation>
+    </message>
+    <message>
+        <source>This file would be inside the directory being reported on. Choose another folder.</source>
+        <translation>此文件会位于报告所针对的目录中。请选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>This file already exists and will be replaced.</source>
+        <translation>此文件已存在，将被替换。</translation>
+    </message>
+    <message>
+        <source>The report includes record data around each finding.</source>
+        <translation>报告中包含每项检查结果前后的记录字节。</translation>
+    </message>
 </context>
 <context>
     <name>ui::Screenshot</name>
-    <message numerus="yes">
-        <source>%1 was not read to the end in %n second(s).</source>
-        <translation>
-            <numerusform>%1 在 %n 秒内未读完。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 has no view &quot;%2&quot;.</source>
         <translation>%1 没有视图“%2”。</translation>
@@ -11159,6 +11145,12 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>%1 could not be written.</source>
         <translation>无法写入 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 did not finish loading within %n second(s).</source>
+        <translation>
+            <numerusform>%1 在 %n 秒内未读完。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11182,24 +11174,24 @@ what is wrong with index files, and the way out</extracomment>
         </translation>
     </message>
     <message>
-        <source>%1 in %2; every checksum is right.</source>
-        <extracomment>counted records, counted batches</extracomment>
-        <translation>%2，共 %1；所有校验和都正确。</translation>
-    </message>
-    <message>
         <source>%1 in %2.</source>
         <translation>%2，共 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln damaged range(s) hold no batch: %1.</source>
-        <translation>
-            <numerusform>%Ln 处损坏范围不含批次：%1。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%Ln batch(es) fail the checksum.</source>
         <translation>
             <numerusform>%Ln 个批次校验和不符。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2; all checksums are valid.</source>
+        <extracomment>counted records, counted batches</extracomment>
+        <translation>%2，共 %1；所有校验和都正确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln corrupt range(s) contain no batch: %1.</source>
+        <translation>
+            <numerusform>%Ln 处损坏范围不含批次：%1。</numerusform>
         </translation>
     </message>
 </context>
@@ -11212,10 +11204,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>&amp;Language</source>
         <translation>语言(&amp;L)</translation>
-    </message>
-    <message>
-        <source>As the system</source>
-        <translation>跟随系统</translation>
     </message>
     <message>
         <source>&amp;Theme</source>
@@ -11234,16 +11222,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>文字大小(&amp;S)</translation>
     </message>
     <message>
-        <source>Also with Ctrl+plus and Ctrl+minus.</source>
-        <translation>也可用 Ctrl+加号和 Ctrl+减号调整。</translation>
-    </message>
-    <message>
         <source>Time &amp;zone</source>
         <translation>时区(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>In which times are shown and typed.</source>
-        <translation>用于显示和输入时间。</translation>
     </message>
     <message>
         <source>UTC</source>
@@ -11262,24 +11242,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>字段着色(&amp;F)</translation>
     </message>
     <message>
-        <source>Colour bytes by the kind of their field</source>
-        <translation>按字段类型为字节着色</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <translation>历史(&amp;H)</translation>
     </message>
     <message>
-        <source>So many steps lead back with Alt+Left.</source>
-        <translation>Alt+左箭头可以后退的步数。</translation>
-    </message>
-    <message>
         <source>Bac&amp;kup folder</source>
         <translation>备份文件夹(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Where a repair keeps what it replaces, and its journal.</source>
-        <translation>修复时保存被替换的文件和操作日志的位置。</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -11288,14 +11256,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Backup folder</source>
         <translation>备份文件夹</translation>
-    </message>
-    <message>
-        <source>At &amp;start</source>
-        <translation>启动时(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Open again what was open last</source>
-        <translation>重新打开上次打开的内容</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -11308,6 +11268,38 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Shortcuts: Ctrl+plus and Ctrl+minus.</source>
+        <translation>也可用 Ctrl+加号和 Ctrl+减号调整。</translation>
+    </message>
+    <message>
+        <source>Used to display and enter times.</source>
+        <translation>用于显示和输入时间。</translation>
+    </message>
+    <message>
+        <source>Colour bytes by field type</source>
+        <translation>按字段类型为字节着色</translation>
+    </message>
+    <message>
+        <source>Number of steps that Alt+Left can go back.</source>
+        <translation>Alt+左箭头可以后退的步数。</translation>
+    </message>
+    <message>
+        <source>Where repairs store the original files and their journals.</source>
+        <translation>修复时保存被替换的文件和操作日志的位置。</translation>
+    </message>
+    <message>
+        <source>On &amp;startup</source>
+        <translation>启动时(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Reopen the last location</source>
+        <translation>重新打开上次打开的内容</translation>
     </message>
 </context>
 <context>
@@ -11336,29 +11328,13 @@ what is wrong with index files, and the way out</extracomment>
 <context>
     <name>ui::StartActionsModel</name>
     <message>
-        <source>The start after it, clean:</source>
-        <translation>再次启动（干净）：</translation>
-    </message>
-    <message>
-        <source>The start after it, unclean:</source>
-        <translation>再次启动（不干净）：</translation>
-    </message>
-    <message>
         <source>#</source>
         <extracomment>number of an action</extracomment>
         <translation>#</translation>
     </message>
     <message>
-        <source>Broker does</source>
-        <translation>broker 的操作</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>原因</translation>
     </message>
     <message>
         <source>Rule</source>
@@ -11367,6 +11343,22 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Result</source>
         <translation>结果</translation>
+    </message>
+    <message>
+        <source>The following startup (clean shutdown):</source>
+        <translation>再次启动（正常关闭后）：</translation>
+    </message>
+    <message>
+        <source>The following startup (unclean shutdown):</source>
+        <translation>再次启动（非正常关闭后）：</translation>
+    </message>
+    <message>
+        <source>Broker action</source>
+        <translation>Broker 操作</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
     </message>
 </context>
 <context>
@@ -11377,46 +11369,46 @@ what is wrong with index files, and the way out</extracomment>
         <translation>%1 – %2</translation>
     </message>
     <message>
-        <source>clean start</source>
-        <translation>干净启动</translation>
-    </message>
-    <message>
-        <source>unclean start</source>
-        <translation>不干净启动</translation>
-    </message>
-    <message>
-        <source>Broker %1, %2: %3</source>
-        <extracomment>a cell of the matrix as it is spoken: releases, kind of start, what happens</extracomment>
-        <translation>broker %1，%2：%3</translation>
-    </message>
-    <message>
         <source>not known yet</source>
         <translation>尚未知</translation>
     </message>
     <message>
-        <source>%1, chosen</source>
-        <translation>%1，已选择</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>版本</translation>
-    </message>
-    <message>
         <source>Unclean</source>
         <extracomment>&quot;now&quot;: the files say that the next start is of this kind</extracomment>
-        <translation>不干净</translation>
+        <translation>非正常关闭</translation>
     </message>
     <message>
         <source>Unclean (now)</source>
-        <translation>不干净（现在）</translation>
+        <translation>非正常关闭（当前）</translation>
     </message>
     <message>
         <source>Clean (now)</source>
-        <translation>干净（现在）</translation>
+        <translation>正常关闭（当前）</translation>
     </message>
     <message>
         <source>Clean</source>
-        <translation>干净</translation>
+        <translation>正常关闭</translation>
+    </message>
+    <message>
+        <source>clean shutdown</source>
+        <translation>正常关闭</translation>
+    </message>
+    <message>
+        <source>unclean shutdown</source>
+        <translation>非正常关闭</translation>
+    </message>
+    <message>
+        <source>Kafka %1, %2: %3</source>
+        <extracomment>a cell of the matrix as it is spoken: releases, kind of start, what happens</extracomment>
+        <translation>Kafka %1，%2：%3</translation>
+    </message>
+    <message>
+        <source>%1, selected</source>
+        <translation>%1，已选择</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
     </message>
 </context>
 <context>
@@ -11426,20 +11418,12 @@ what is wrong with index files, and the way out</extracomment>
         <translation>打开</translation>
     </message>
     <message>
-        <source>Partition or log dir…</source>
-        <translation>分区或日志目录…</translation>
-    </message>
-    <message>
         <source>a folder such as orders-3, or the whole log.dirs entry</source>
         <translation>如 orders-3 的文件夹，或 log.dirs 中的整个目录</translation>
     </message>
     <message>
         <source>Drop a folder or file here</source>
         <translation>把文件夹或文件拖到这里</translation>
-    </message>
-    <message>
-        <source>Opening never writes. A broker may be running.</source>
-        <translation>打开时从不写入。broker 可以在运行。</translation>
     </message>
     <message>
         <source>Try</source>
@@ -11451,20 +11435,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>演示分区</translation>
     </message>
     <message>
-        <source>real damage to look at and to repair, in a copy of its own</source>
-        <translation>真实的损坏，可在专用副本中查看和修复</translation>
-    </message>
-    <message>
-        <source>Reads every release from 0.8 to 4.x. Independent of the Apache Kafka project.</source>
-        <translation>可读取 0.8 至 4.x 的所有版本。与 Apache Kafka 项目无关。</translation>
-    </message>
-    <message>
         <source>Recent</source>
         <translation>最近</translation>
-    </message>
-    <message>
-        <source>What you open is listed here with its last verdict.</source>
-        <translation>打开过的内容连同上次的结论列在这里。</translation>
     </message>
     <message>
         <source>Clear list</source>
@@ -11478,6 +11450,26 @@ what is wrong with index files, and the way out</extracomment>
         <source>.log .index .timeindex .snapshot, checkpoints, .tar .tar.gz .zip</source>
         <translation>.log .index .timeindex .snapshot、检查点文件、.tar .tar.gz .zip</translation>
     </message>
+    <message>
+        <source>Partition or log directory…</source>
+        <translation>分区或日志目录…</translation>
+    </message>
+    <message>
+        <source>Opening never modifies files, so the broker can keep running.</source>
+        <translation>打开时不会修改文件，broker 可以继续运行。</translation>
+    </message>
+    <message>
+        <source>a private copy with real corruption to inspect and repair</source>
+        <translation>一份含有真实损坏的独立拷贝，可供查看和修复</translation>
+    </message>
+    <message>
+        <source>Supports Kafka 0.8 to 4.x. Independent of the Apache Kafka project.</source>
+        <translation>支持 Kafka 0.8 至 4.x。与 Apache Kafka 项目无关。</translation>
+    </message>
+    <message>
+        <source>Recently opened items appear here with their last verdict.</source>
+        <translation>打开过的内容连同上次的结论列在这里。</translation>
+    </message>
 </context>
 <context>
     <name>ui::StartSelectors</name>
@@ -11486,36 +11478,36 @@ what is wrong with index files, and the way out</extracomment>
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Next start</source>
-        <translation>下次启动</translation>
-    </message>
-    <message>
-        <source>Release of the broker: %1</source>
-        <translation>broker 的版本：%1</translation>
-    </message>
-    <message>
         <source>Clean</source>
-        <translation>干净</translation>
+        <translation>正常关闭</translation>
     </message>
     <message>
         <source>Unclean</source>
-        <translation>不干净</translation>
+        <translation>非正常关闭</translation>
     </message>
     <message>
-        <source>%1, not as found</source>
-        <translation>%1，非现状</translation>
+        <source>Shutdown</source>
+        <translation>上次关闭</translation>
     </message>
     <message>
-        <source>Kind of the next start: %1</source>
-        <translation>下次启动的方式：%1</translation>
+        <source>Kafka version: %1</source>
+        <translation>Kafka 版本：%1</translation>
     </message>
     <message>
-        <source>.kafka_cleanshutdown is there: a start is clean.</source>
-        <translation>.kafka_cleanshutdown 存在：启动是干净的。</translation>
+        <source>%1, assumed</source>
+        <translation>%1，假设</translation>
     </message>
     <message>
-        <source>.kafka_cleanshutdown is absent: a start is unclean.</source>
-        <translation>.kafka_cleanshutdown 不存在：启动是不干净的。</translation>
+        <source>Last shutdown: %1</source>
+        <translation>上次关闭方式：%1</translation>
+    </message>
+    <message>
+        <source>.kafka_cleanshutdown exists: the last shutdown was clean.</source>
+        <translation>.kafka_cleanshutdown 存在：上次为正常关闭。</translation>
+    </message>
+    <message>
+        <source>.kafka_cleanshutdown is absent: the broker assumes an unclean shutdown.</source>
+        <translation>.kafka_cleanshutdown 不存在：broker 按非正常关闭处理。</translation>
     </message>
 </context>
 <context>
@@ -11555,7 +11547,7 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Delete segment</source>
-        <translation>删除段</translation>
+        <translation>删除日志段</translation>
     </message>
     <message>
         <source>Write snapshot</source>
@@ -11566,48 +11558,28 @@ what is wrong with index files, and the way out</extracomment>
         <translation>删除快照</translation>
     </message>
     <message>
-        <source>Drop epochs</source>
-        <translation>丢弃纪元</translation>
-    </message>
-    <message>
         <source>Add epochs</source>
-        <translation>添加纪元</translation>
+        <translation>添加 Epoch</translation>
     </message>
     <message>
         <source>Move an epoch</source>
-        <translation>移动纪元</translation>
+        <translation>移动 Epoch</translation>
     </message>
     <message>
         <source>Write epochs</source>
-        <translation>写入纪元</translation>
+        <translation>写入 Epoch</translation>
     </message>
     <message>
         <source>Split</source>
         <translation>拆分</translation>
     </message>
     <message>
-        <source>Set aside</source>
-        <translation>隔离</translation>
-    </message>
-    <message>
-        <source>Give the dir up</source>
-        <translation>放弃目录</translation>
-    </message>
-    <message>
-        <source>Stop the start</source>
-        <translation>停止启动</translation>
-    </message>
-    <message>
-        <source>Begin empty</source>
-        <translation>从空日志开始</translation>
-    </message>
-    <message>
         <source>segment %1</source>
-        <translation>段 %1</translation>
+        <translation>日志段 %1</translation>
     </message>
     <message>
         <source>epoch %1 from %2</source>
-        <translation>纪元 %1 始于 %2</translation>
+        <translation>Epoch %1 始于 %2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln record(s) lost</source>
@@ -11621,20 +11593,8 @@ what is wrong with index files, and the way out</extracomment>
         <translation>不丢失记录</translation>
     </message>
     <message>
-        <source>no broker</source>
-        <translation>broker 未启动</translation>
-    </message>
-    <message>
         <source>log dir offline</source>
         <translation>日志目录离线</translation>
-    </message>
-    <message>
-        <source>partition gone</source>
-        <translation>失去分区</translation>
-    </message>
-    <message>
-        <source>follows the cut</source>
-        <translation>随截断而定</translation>
     </message>
     <message>
         <source>no loss</source>
@@ -11645,53 +11605,85 @@ what is wrong with index files, and the way out</extracomment>
         <translation>空日志</translation>
     </message>
     <message>
-        <source>used up</source>
-        <translation>已用掉</translation>
+        <source>Remove epochs</source>
+        <translation>删除 Epoch</translation>
     </message>
     <message>
-        <source>start-up %1</source>
+        <source>Mark as stray</source>
+        <translation>标记为 stray</translation>
+    </message>
+    <message>
+        <source>Take directory offline</source>
+        <translation>使目录离线</translation>
+    </message>
+    <message>
+        <source>Abort startup</source>
+        <translation>中止启动</translation>
+    </message>
+    <message>
+        <source>Start an empty log</source>
+        <translation>从空日志开始</translation>
+    </message>
+    <message>
+        <source>startup fails</source>
+        <translation>启动失败</translation>
+    </message>
+    <message>
+        <source>partition lost</source>
+        <translation>分区丢失</translation>
+    </message>
+    <message>
+        <source>due to truncation</source>
+        <translation>由截断引起</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>startup %1</source>
         <translation>启动 %1</translation>
     </message>
 </context>
 <context>
     <name>ui::Starts</name>
     <message>
-        <source>Predicting the next start</source>
+        <source>Predicting the next startup</source>
         <translation>正在预测下次启动</translation>
     </message>
     <message>
-        <source>The prediction was stopped.</source>
-        <translation>预测已停止。</translation>
+        <source>The prediction was cancelled.</source>
+        <translation>预测已取消。</translation>
     </message>
     <message>
-        <source>The start can&apos;t be predicted: %1.</source>
+        <source>Can&apos;t predict the startup: %1.</source>
         <translation>无法预测启动：%1。</translation>
     </message>
     <message>
-        <source>Predicting the start of every release</source>
-        <translation>正在预测所有版本的启动</translation>
+        <source>Predicting startup for all Kafka versions</source>
+        <translation>正在预测所有 Kafka 版本的启动</translation>
     </message>
     <message>
-        <source>Making the directory as it will be</source>
-        <translation>正在生成启动后的目录</translation>
+        <source>Simulating the directory after startup</source>
+        <translation>正在模拟启动后的目录</translation>
     </message>
 </context>
 <context>
     <name>ui::StartupLog</name>
     <message>
-        <source>The broker log will say</source>
-        <translation>broker 日志将显示</translation>
-    </message>
-    <message>
-        <source>Lines of the broker&apos;s log</source>
-        <translation>broker 日志的行</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Copy all lines. Between the parts of a line stands &quot;…&quot; for what is not known before.</source>
+        <source>Expected broker log</source>
+        <translation>预计的 broker 日志</translation>
+    </message>
+    <message>
+        <source>Broker log lines</source>
+        <translation>broker 日志的行</translation>
+    </message>
+    <message>
+        <source>Copy all lines. &quot;…&quot; marks the parts that cannot be predicted.</source>
         <translation>复制所有行。行中事先无法得知的部分以“…”表示。</translation>
     </message>
 </context>
@@ -11699,63 +11691,25 @@ what is wrong with index files, and the way out</extracomment>
     <name>ui::StartupSide</name>
     <message>
         <source>offsets %1 to %2</source>
-        <translation>位移 %1 至 %2</translation>
+        <translation>偏移量 %1 至 %2</translation>
     </message>
     <message>
         <source>offset %1</source>
-        <translation>位移 %1</translation>
+        <translation>偏移量 %1</translation>
     </message>
     <message>
         <source>nothing</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>no whole record, %1</source>
-        <translation>没有完整记录，%1</translation>
-    </message>
-    <message>
         <source>%1 records, %2; intact on disk: %3</source>
         <translation>%1 条记录，%2；磁盘上完好：%3</translation>
     </message>
     <message numerus="yes">
-        <source>and %Ln segment(s) more</source>
-        <translation>
-            <numerusform>另有 %Ln 个段</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>segment %1 as a whole: %2</source>
-        <translation>整个段 %1：%2</translation>
-    </message>
-    <message>
-        <source>segment %1 as a whole</source>
-        <translation>整个段 %1</translation>
-    </message>
-    <message>
-        <source>segment %1 from byte %2: %3</source>
-        <translation>段 %1 从第 %2 字节起：%3</translation>
-    </message>
-    <message>
-        <source>segment %1 from byte %2</source>
-        <translation>段 %1 从第 %2 字节起</translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln segment(s), %1</source>
         <translation>
-            <numerusform>%Ln 个段，%1</numerusform>
+            <numerusform>%Ln 个日志段，%1</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The files say clean: .kafka_cleanshutdown is there, so a broker trusts the log.</source>
-        <translation>文件表明是干净的：.kafka_cleanshutdown 存在，因此 broker 信任日志。</translation>
-    </message>
-    <message>
-        <source>The files say unclean: .kafka_cleanshutdown is absent, so a broker checks the log from the recovery point on.</source>
-        <translation>文件表明是不干净的：.kafka_cleanshutdown 不存在，因此 broker 从恢复点起检查日志。</translation>
-    </message>
-    <message>
-        <source>What is shown is the other kind.</source>
-        <translation>此处显示的是另一种方式。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -11763,60 +11717,98 @@ what is wrong with index files, and the way out</extracomment>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Every release line, both kinds of start</source>
-        <translation>所有版本系列，两种启动方式</translation>
-    </message>
-    <message>
-        <source>Predict every release</source>
-        <translation>预测所有版本</translation>
-    </message>
-    <message>
-        <source>Show the directory as it will be…</source>
-        <translation>显示启动后的目录…</translation>
-    </message>
-    <message>
         <source>Lost</source>
         <translation>丢失</translation>
     </message>
     <message>
-        <source>Then</source>
+        <source>no complete record, %1</source>
+        <translation>没有完整记录，%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more segment(s)</source>
+        <translation>
+            <numerusform>另有 %Ln 个日志段</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all of segment %1: %2</source>
+        <translation>整个日志段 %1：%2</translation>
+    </message>
+    <message>
+        <source>all of segment %1</source>
+        <translation>整个日志段 %1</translation>
+    </message>
+    <message>
+        <source>segment %1 from position %2: %3</source>
+        <translation>日志段 %1 从物理位置 %2 起：%3</translation>
+    </message>
+    <message>
+        <source>segment %1 from position %2</source>
+        <translation>日志段 %1 从物理位置 %2 起</translation>
+    </message>
+    <message>
+        <source>Clean shutdown: .kafka_cleanshutdown exists, so the broker skips log recovery.</source>
+        <translation>正常关闭：.kafka_cleanshutdown 存在，因此 broker 跳过日志恢复。</translation>
+    </message>
+    <message>
+        <source>Unclean shutdown: .kafka_cleanshutdown is absent, so the broker recovers the log from the recovery point.</source>
+        <translation>非正常关闭：.kafka_cleanshutdown 不存在，因此 broker 从恢复点起恢复日志。</translation>
+    </message>
+    <message>
+        <source>This prediction assumes the opposite.</source>
+        <translation>此预测假设的是相反的情况。</translation>
+    </message>
+    <message>
+        <source>By Kafka version and type of shutdown</source>
+        <translation>按 Kafka 版本和关闭方式</translation>
+    </message>
+    <message>
+        <source>Predict all versions</source>
+        <translation>预测所有版本</translation>
+    </message>
+    <message>
+        <source>Show the directory after startup…</source>
+        <translation>显示启动后的目录…</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
         <translation>之后</translation>
     </message>
     <message>
-        <source>log start %1, log end %2, recovery point %3</source>
-        <translation>日志起点 %1，日志末端 %2，恢复点 %3</translation>
+        <source>log start offset %1, log end offset %2, recovery point %3</source>
+        <translation>日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3</translation>
     </message>
     <message>
-        <source>Lost by the start after it</source>
-        <translation>再次启动丢失</translation>
+        <source>Lost at the following startup</source>
+        <translation>再次启动时丢失</translation>
     </message>
 </context>
 <context>
     <name>ui::StartupView</name>
     <message>
-        <source>What broker %1 does</source>
-        <translation>broker %1 的操作</translation>
-    </message>
-    <message>
-        <source>This start changes no file.</source>
-        <translation>此次启动不更改任何文件。</translation>
-    </message>
-    <message>
         <source>Try again</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Predicting what broker %1 does.</source>
-        <translation>正在预测 broker %1 的操作。</translation>
+        <source>What Kafka %1 does</source>
+        <translation>Kafka %1 的操作</translation>
     </message>
     <message>
-        <source>%1 after a clean start of broker %2</source>
+        <source>This startup changes no files.</source>
+        <translation>此次启动不更改任何文件。</translation>
+    </message>
+    <message>
+        <source>Predicting what Kafka %1 does.</source>
+        <translation>正在预测 Kafka %1 的操作。</translation>
+    </message>
+    <message>
+        <source>%1 after startup of Kafka %2 (clean shutdown)</source>
         <extracomment>title of a window: a partition, a release</extracomment>
-        <translation>broker %2 干净启动之后的 %1</translation>
+        <translation>Kafka %2 启动后的 %1（正常关闭）</translation>
     </message>
     <message>
-        <source>%1 after an unclean start of broker %2</source>
-        <translation>broker %2 不干净启动之后的 %1</translation>
+        <source>%1 after startup of Kafka %2 (unclean shutdown)</source>
+        <translation>Kafka %2 启动后的 %1（非正常关闭）</translation>
     </message>
 </context>
 <context>
@@ -11827,19 +11819,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>offset %1 · decompressed byte %2</source>
-        <translation>位移 %1 · 解压后第 %2 字节</translation>
+        <translation>偏移量 %1 · 解压后第 %2 字节</translation>
     </message>
     <message>
         <source>decompressed byte %1</source>
         <translation>解压后第 %1 字节</translation>
-    </message>
-    <message>
-        <source>offset %1 · byte %2</source>
-        <translation>位移 %1 · 第 %2 字节</translation>
-    </message>
-    <message>
-        <source>byte %1</source>
-        <translation>第 %1 字节</translation>
     </message>
     <message>
         <source>%1 · %2 bytes selected</source>
@@ -11874,6 +11858,14 @@ what is wrong with index files, and the way out</extracomment>
         <source>Not fully checked</source>
         <translation>未完整检查</translation>
     </message>
+    <message>
+        <source>offset %1 · position %2</source>
+        <translation>偏移量 %1 · 物理位置 %2</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>物理位置 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelineCanvas</name>
@@ -11884,26 +11876,26 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Offset %1</source>
-        <translation>位移 %1</translation>
+        <translation>偏移量 %1</translation>
     </message>
     <message>
         <source>About %1 %2, offset %3</source>
-        <translation>约 %1 %2，位移 %3</translation>
+        <translation>约 %1 %2，偏移量 %3</translation>
     </message>
     <message>
         <source>Byte %1 of all segments, about offset %2</source>
-        <translation>全部段的第 %1 字节，约位移 %2</translation>
+        <translation>全部日志段的第 %1 字节，约偏移量 %2</translation>
     </message>
 </context>
 <context>
     <name>ui::TimelineView</name>
     <message>
         <source>No segments: the broker would start an empty log at offset %1.</source>
-        <translation>没有段：broker 会从位移 %1 开始空日志。</translation>
+        <translation>没有日志段：broker 会从偏移量 %1 开始空日志。</translation>
     </message>
     <message>
         <source>No segments: the broker would start an empty log.</source>
-        <translation>没有段：broker 会从空日志开始。</translation>
+        <translation>没有日志段：broker 会从空日志开始。</translation>
     </message>
     <message>
         <source>No leader-epoch-checkpoint</source>
@@ -11911,16 +11903,12 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>epoch %1</source>
-        <translation>纪元 %1</translation>
+        <translation>Epoch %1</translation>
     </message>
     <message>
         <source>%1 · active</source>
         <extracomment>size of the active segment in the timeline</extracomment>
-        <translation>%1 · 活动</translation>
-    </message>
-    <message>
-        <source>Axis of the timeline</source>
-        <translation>时间线的轴</translation>
+        <translation>%1 · 活跃段</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -11948,14 +11936,6 @@ what is wrong with index files, and the way out</extracomment>
         <translation>%1 的时间线</translation>
     </message>
     <message>
-        <source>log start</source>
-        <translation>日志起点</translation>
-    </message>
-    <message>
-        <source>cleaner point</source>
-        <translation>整理点</translation>
-    </message>
-    <message>
         <source>recovery point</source>
         <translation>恢复点</translation>
     </message>
@@ -11973,11 +11953,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Epochs</source>
-        <translation>纪元</translation>
+        <translation>Epoch</translation>
     </message>
     <message>
         <source>Segments</source>
-        <translation>段</translation>
+        <translation>日志段</translation>
     </message>
     <message>
         <source>Indexes</source>
@@ -11985,11 +11965,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Findings</source>
-        <translation>发现</translation>
+        <translation>检查结果</translation>
     </message>
     <message>
         <source>Offset</source>
-        <translation>位移</translation>
+        <translation>偏移量</translation>
     </message>
     <message>
         <source>Time</source>
@@ -12006,28 +11986,12 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>%1 offsets</source>
-        <translation>%1 个位移</translation>
+        <translation>%1 个偏移量</translation>
     </message>
     <message>
         <source>%1 to %2</source>
         <extracomment>two dates</extracomment>
         <translation>%1 至 %2</translation>
-    </message>
-    <message>
-        <source>stops the start</source>
-        <translation>阻止启动</translation>
-    </message>
-    <message>
-        <source>loses data</source>
-        <translation>丢失数据</translation>
-    </message>
-    <message>
-        <source>gives wrong answers</source>
-        <translation>给出错误结果</translation>
-    </message>
-    <message>
-        <source>holds something up</source>
-        <translation>造成阻滞</translation>
     </message>
     <message>
         <source>normal</source>
@@ -12039,11 +12003,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Segment %1: offsets to %2 · %3</source>
-        <translation>段 %1：位移至 %2 · %3</translation>
+        <translation>日志段 %1：偏移量至 %2 · %3</translation>
     </message>
     <message>
         <source>Segment %1: no offsets · %2</source>
-        <translation>段 %1：没有位移 · %2</translation>
+        <translation>日志段 %1：没有偏移量 · %2</translation>
     </message>
     <message>
         <source>%1 · %2 to %3</source>
@@ -12056,11 +12020,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>Leader epoch %1: offsets %2 to %3</source>
-        <translation>leader 纪元 %1：位移 %2 至 %3</translation>
+        <translation>Leader Epoch %1：偏移量 %2 至 %3</translation>
     </message>
     <message>
         <source>Offset index</source>
-        <translation>位移索引</translation>
+        <translation>偏移量索引</translation>
     </message>
     <message>
         <source>Time index</source>
@@ -12072,23 +12036,11 @@ what is wrong with index files, and the way out</extracomment>
     </message>
     <message>
         <source>%1 of segment %2: none; one is written only when a transaction was aborted</source>
-        <translation>段 %2 的%1：没有；只有事务中止时才会写入</translation>
+        <translation>日志段 %2 的%1：没有；只有事务中止时才会写入</translation>
     </message>
     <message>
         <source>%1 of segment %2: absent</source>
-        <translation>段 %2 的%1：不存在</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: damaged</source>
-        <translation>段 %2 的%1：损坏</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: %3 % of it is a zero tail</source>
-        <translation>段 %2 的%1：%3 % 是尾部的零</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: fine</source>
-        <translation>段 %2 的%1：完好</translation>
+        <translation>日志段 %2 的%1：不存在</translation>
     </message>
     <message>
         <source>%1 (the worst of %2 here)</source>
@@ -12098,19 +12050,59 @@ what is wrong with index files, and the way out</extracomment>
     <message numerus="yes">
         <source>%Ln segment(s), zoom in to see each</source>
         <translation>
-            <numerusform>%Ln 个段，放大可逐个查看</numerusform>
+            <numerusform>%Ln 个日志段，放大可逐个查看</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln segment(s)</source>
         <translation>
-            <numerusform>%Ln 个段</numerusform>
+            <numerusform>%Ln 个日志段</numerusform>
         </translation>
     </message>
     <message>
-        <source>next start cuts at</source>
+        <source>Timeline axis</source>
+        <translation>时间线坐标轴</translation>
+    </message>
+    <message>
+        <source>log start offset</source>
+        <translation>日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>cleaner checkpoint</source>
+        <translation>压实检查点</translation>
+    </message>
+    <message>
+        <source>startup truncates at</source>
         <extracomment>marker of the timeline: here the next start cuts the log</extracomment>
         <translation>下次启动的截断处</translation>
+    </message>
+    <message>
+        <source>prevents startup</source>
+        <translation>阻止启动</translation>
+    </message>
+    <message>
+        <source>data loss</source>
+        <translation>数据丢失</translation>
+    </message>
+    <message>
+        <source>wrong results</source>
+        <translation>结果错误</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>功能受损</translation>
+    </message>
+    <message>
+        <source>%1 of segment %2: corrupt</source>
+        <translation>日志段 %2 的%1：损坏</translation>
+    </message>
+    <message>
+        <source>%1 of segment %2: %3 % trailing zeros</source>
+        <translation>日志段 %2 的%1：%3 % 是尾部的零</translation>
+    </message>
+    <message>
+        <source>%1 of segment %2: OK</source>
+        <translation>日志段 %2 的%1：完好</translation>
     </message>
 </context>
 <context>
@@ -12151,11 +12143,11 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>WHAT TO DO</source>
         <extracomment>caption of a cell, in capitals where the language has them</extracomment>
-        <translation>该做什么</translation>
+        <translation>解决方法</translation>
     </message>
     <message>
         <source>Show finding</source>
-        <translation>显示发现</translation>
+        <translation>显示检查结果</translation>
     </message>
     <message numerus="yes">
         <source>Plan rebuild of %Ln file(s)…</source>
@@ -12167,10 +12159,6 @@ what is wrong with index files, and the way out</extracomment>
         <source>Verdict: %1. %2 %3</source>
         <extracomment>the verdict as a screen reader speaks it: what is wrong, details, what to do</extracomment>
         <translation>结论：%1。%2 %3</translation>
-    </message>
-    <message>
-        <source>%1 · not as found</source>
-        <translation>%1 · 非现状</translation>
     </message>
     <message>
         <source>Plan repair…</source>
@@ -12194,6 +12182,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Preview startup</source>
         <translation>预览启动</translation>
+    </message>
+    <message>
+        <source>%1 · assumed</source>
+        <translation>%1 · 假设</translation>
     </message>
 </context>
 <context>
@@ -12231,7 +12223,7 @@ what is wrong with index files, and the way out</extracomment>
         <translation>字段</translation>
     </message>
     <message>
-        <source>Start-up</source>
+        <source>Startup</source>
         <translation>启动</translation>
     </message>
 </context>
@@ -12312,13 +12304,13 @@ what is wrong with index files, and the way out</extracomment>
         <translation>正在打开 %1</translation>
     </message>
     <message>
-        <source>%1 is a file of a log dir.</source>
-        <translation>%1 是日志目录中的文件。</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <extracomment>a tab with a count, as in &quot;Health 7&quot;</extracomment>
         <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 is a top-level file of a log directory.</source>
+        <translation>%1 是日志目录的顶层文件。</translation>
     </message>
 </context>
 </TS>

@@ -178,7 +178,7 @@ void TestArchive::oneFileIsThatFile()
     }
     const CliRun many = test::runCli({"index", at("a.tar")});
     QCOMPARE(many.exitCode, 3);
-    QVERIFY2(many.err.find("holds more than one file; index takes a file") != std::string::npos, many.err.c_str());
+    QVERIFY2(many.err.find("contains more than one file; index expects a file") != std::string::npos, many.err.c_str());
 }
 
 void TestArchive::severalPathsKeepTheirNames()
@@ -221,7 +221,7 @@ void TestArchive::whatIsDamagedIsReadAndTold()
     const CliRun run = test::runCli({"check", "--json", at("cut.tar")});
     QCOMPARE(run.exitCode, 3);
     QVERIFY2(run.err.find("cut.tar ends in the middle of data/") != std::string::npos, run.err.c_str());
-    QVERIFY2(run.err.find("(byte ") != std::string::npos, run.err.c_str());
+    QVERIFY2(run.err.find("(position ") != std::string::npos, run.err.c_str());
     QCOMPARE(QString::fromStdString(run.err).count(QChar(u'\n')), 1);
     const Json json = run.json();
     QVERIFY(json["scanned"]["batches"].get<int>() > 100); // what is there was read
@@ -240,17 +240,17 @@ void TestArchive::whatIsNoArchiveIsSaid()
     test::writeFile(at("none.tar.gz"), test::ofText("<html>not found</html>"));
     const CliRun run = test::runCli({"check", at("none.tar.gz")});
     QCOMPARE(run.exitCode, 3);
-    QVERIFY2(run.err.find("is called as an archive, but is none") != std::string::npos, run.err.c_str());
+    QVERIFY2(run.err.find("has an archive extension but is not an archive") != std::string::npos, run.err.c_str());
     const CliRun stream = runWithInput({"check", "-"}, at("none.tar.gz"));
     QCOMPARE(stream.exitCode, 3);
-    QVERIFY2(stream.err.find("- is no archive that can be read") != std::string::npos, stream.err.c_str());
+    QVERIFY2(stream.err.find("- is not a supported archive") != std::string::npos, stream.err.c_str());
     const CliRun terminal = test::runCli({"check", "-"}, {}, true);
     QCOMPARE(terminal.exitCode, 3);
-    QVERIFY2(terminal.err.find("stands for a tar stream on standard input") != std::string::npos, terminal.err.c_str());
+    QVERIFY2(terminal.err.find("reads a tar stream from standard input") != std::string::npos, terminal.err.c_str());
     test::writeFile(at("photos.zip"), test::packed(test::membersOf({{"a.jpg", test::ofText("x")}}), "zip"));
     const CliRun photos = test::runCli({"check", at("photos.zip")});
     QCOMPARE(photos.exitCode, 3);
-    QVERIFY2(photos.err.find("photos.zip holds nothing of a partition or a log dir") != std::string::npos,
+    QVERIFY2(photos.err.find("photos.zip contains no Kafka partition or log directory files") != std::string::npos,
              photos.err.c_str());
 }
 
@@ -259,7 +259,7 @@ void TestArchive::aStartNeedsOneLogDir()
     const std::string replicas = test::dataDir() + "/partitions/replicas.tar.zst";
     const CliRun run = test::runCli({"preview", replicas});
     QCOMPARE(run.exitCode, 3);
-    QVERIFY2(run.err.find("holds 3 log dirs; a start loads one") != std::string::npos, run.err.c_str());
+    QVERIFY2(run.err.find("contains 3 log directories, but preview expects one") != std::string::npos, run.err.c_str());
     const CliRun info = test::runCli({"info", "--json", replicas});
     QCOMPARE(info.exitCode, 0);
     QVERIFY(info.out.find("broker2/orders-0") != std::string::npos);

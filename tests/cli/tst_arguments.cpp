@@ -100,8 +100,8 @@ void TestArguments::wrongUsage_data()
         QTest::newRow(name) << QString::fromLatin1(args).split(QChar(u' '), Qt::SkipEmptyParts)
                             << QString::fromLatin1(says);
     };
-    row("nothing", "", "a command is needed");
-    row("no such command", "frobnicate x", "there is no command frobnicate");
+    row("nothing", "", "a command is required");
+    row("no such command", "frobnicate x", "unknown command frobnicate");
     row("no path", "batches", "PATH is required");
     row("no such option", "batches x --limt 4", "--limt");
     row("option of another command", "info x --payload text", "--payload");
@@ -109,13 +109,13 @@ void TestArguments::wrongUsage_data()
     row("negative limit", "batches x --limit -1", "--limit");
     row("number too large", "batches x --from 99999999999999999999", "--from: 99999999999999999999 is too large");
     row("number too small", "find x --offset -9223372036854775809", "--offset: -9223372036854775809 is too small");
-    row("hexadecimal number", "batches x --from 0x10", "--from: 0x10 is no whole number");
-    row("number that goes on", "batches x --from 1e3", "--from: 1e3 is no whole number");
+    row("hexadecimal number", "batches x --from 0x10", "--from: 0x10 is not an integer");
+    row("number that goes on", "batches x --from 1e3", "--from: 1e3 is not an integer");
     row("position too large", "fields x --at 18446744073709551616", "--at");
     row("no such choice", "records x --payload json", "--payload");
-    row("no value", "batches x --from", "--from needs a value");
+    row("no value", "batches x --from", "--from requires a value");
     row("decoder class that is not there", "dump x --key-decoder-class a.b.MyDecoder", "StringDecoder");
-    row("dump without file", "dump", "dump needs a file");
+    row("dump without file", "dump", "dump requires a file");
     row("negative bytes", "dump x --max-bytes -5", "--max-bytes");
     row("find without a target", "find x", "exactly one");
     row("find with two targets", "find x --offset 1 --key k", "exactly one");
@@ -131,7 +131,7 @@ void TestArguments::wrongUsage_data()
     row("setting without a value", "check x --config retention.ms", "NAME=VALUE");
     row("setting that is no number", "check x --config retention.ms=long", "--config");
     row("kind that is not rebuilt", "rebuild x --only log", "--only");
-    row("two paths where one is taken", "rebuild x y", "PATH can be given once only");
+    row("two paths where one is taken", "rebuild x y", "PATH can only be given once");
 }
 
 void TestArguments::wrongUsage()
@@ -181,16 +181,17 @@ void TestArguments::whatCannotBeRead_data()
         QTest::newRow(name) << QString::fromLatin1(command) << path << QString::fromLatin1(says);
     };
     row("absent", "batches", QStringLiteral("/no/such/path"), "No such file or directory");
-    row("foreign file", "batches", QStringLiteral("/etc/hostname"), "is no file of batches");
+    row("foreign file", "batches", QStringLiteral("/etc/hostname"), "is not a .log or .checkpoint file");
     row("device", "batches", QStringLiteral("/dev/null"), "neither a directory nor a regular file");
-    row("index file", "records", root + QStringLiteral("/txn-0/00000000000000000000.index"), "is no file of batches");
+    row("index file", "records", root + QStringLiteral("/txn-0/00000000000000000000.index"),
+        "is not a .log or .checkpoint file");
     row("entries of a log", "index", root + QStringLiteral("/txn-0/00000000000000000000.log"), "batches");
     row("entries of a directory", "index", root, "is a directory");
     row("fields of a directory", "fields", root, "is a directory");
     row("fields of a foreign file", "fields", QStringLiteral("/etc/hostname"), "format");
     row("check of a foreign file", "check", QStringLiteral("/etc/hostname"), "is no file of a partition");
     row("rebuild of a foreign file", "rebuild", QStringLiteral("/etc/hostname"), "is no file of a partition");
-    row("stream of an archive", "check", QStringLiteral("-"), "stands for a tar stream on standard input");
+    row("stream of an archive", "check", QStringLiteral("-"), "reads a tar stream from standard input");
     row("dump of a directory", "dump", root, "is a directory");
 }
 
@@ -214,7 +215,7 @@ void TestArguments::archivesAreNamedAsSuch()
     for (const char* const command : {"info", "check", "batches", "index", "dump", "rebuild"}) {
         const test::CliRun run = runCli({command, path});
         QCOMPARE(run.exitCode, 3);
-        QVERIFY2(run.err.find("is called as an archive, but is none") != std::string::npos, run.err.c_str());
+        QVERIFY2(run.err.find("has an archive extension but is not an archive") != std::string::npos, run.err.c_str());
         QCOMPARE(run.out, std::string());
     }
     const std::string partition = dir.filePath(QStringLiteral("backup.tar")).toStdString();

@@ -380,7 +380,7 @@ void TestChange::outputIntoTheWrongPlaceIsRefused()
 
 void TestChange::historyOfALogDir()
 {
-    QCOMPARE(run({"history", logDir_}).out, std::string("No change is known.\n"));
+    QCOMPARE(run({"history", logDir_}).out, std::string("No changes are recorded.\n"));
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 0);
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
@@ -438,7 +438,7 @@ void TestChange::anInterruptBetweenFilesTakesThemBack()
         const StopAfterFirstFile observer(stop);
         QCOMPARE(app::runCli({"rebuild", dir_, "--yes", "--backup", backup_}, streams), 130);
     }
-    QCOMPARE(err, std::string("seglens: stopped; everything is as it was before\n"));
+    QCOMPARE(err, std::string("seglens: cancelled; all files are unchanged\n"));
     QVERIFY(changing == (std::vector<bool>{true, false}));
     QVERIFY(snapshotOf(logDir_) == before);
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 4);

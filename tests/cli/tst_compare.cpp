@@ -43,11 +43,10 @@ void TestCompareCommand::sentencesComeFirst()
     QCOMPARE(run.exitCode, 1);
     QCOMPARE(run.err, std::string());
     QVERIFY2(
-        run.out.starts_with("A and B part at offset 726: from there on A holds records of leader epoch 3, B of epoch "
-                            "4.\nKeep B: "),
+        run.out.starts_with("A and B diverge at offset 726: A continues in leader epoch 3, B in epoch 4.\nKeep B: "),
         run.out.c_str());
-    QVERIFY(run.out.find("A: segment 402, byte 26431: batch 726 to 731, 526 bytes") != std::string::npos);
-    QVERIFY(run.out.find("B: segment 402, byte 26431: batch 726 to 730, 350 bytes") != std::string::npos);
+    QVERIFY(run.out.find("A: segment 402, position 26431: batch 726 to 731, 526 bytes") != std::string::npos);
+    QVERIFY(run.out.find("B: segment 402, position 26431: batch 726 to 730, 350 bytes") != std::string::npos);
 }
 
 void TestCompareCommand::theDocument()
@@ -90,7 +89,7 @@ void TestCompareCommand::equalCopiesExitWithZero()
 {
     const CliRun run = runCli({"compare", replica(1), replica(2)});
     QCOMPARE(run.exitCode, 0);
-    QVERIFY(run.out.starts_with("A and B hold the same 138 batches, up to offset 815.\nEither can be kept.\n"));
+    QVERIFY(run.out.starts_with("A and B contain the same 138 batches, up to offset 815.\nEither can be kept.\n"));
 }
 
 void TestCompareCommand::singleFiles()
@@ -118,7 +117,7 @@ void TestCompareCommand::indexFiles()
     QVERIFY2(run.out.starts_with("The entries are the same.\n"), run.out.c_str());
     run = runCli({"compare", replica(1) + "/leader-epoch-checkpoint", replica(3) + "/leader-epoch-checkpoint"});
     QCOMPARE(run.exitCode, 1);
-    QVERIFY2(run.out.starts_with("The entries differ, first entry 2.\n"), run.out.c_str());
+    QVERIFY2(run.out.starts_with("The entries differ, starting at entry 2.\n"), run.out.c_str());
 }
 
 void TestCompareCommand::logDirsOfOnePartition()
@@ -131,11 +130,11 @@ void TestCompareCommand::wrongUsage()
 {
     const CliRun run = runCli({"compare", replica(1)});
     QCOMPARE(run.exitCode, 2);
-    QVERIFY(run.err.find("compare needs two paths") != std::string::npos);
+    QVERIFY(run.err.find("compare requires two paths") != std::string::npos);
     const CliRun mixed =
         runCli({"compare", replica(1) + "/leader-epoch-checkpoint", replica(3) + "/00000000000000000402.index"});
     QCOMPARE(mixed.exitCode, 3);
-    QVERIFY(mixed.err.find("two other files of one kind") != std::string::npos);
+    QVERIFY(mixed.err.find("two other files of the same type") != std::string::npos);
     QCOMPARE(runCli({"compare", replica(1), replica(3) + "/00000000000000000402.index"}).exitCode, 3);
 }
 
@@ -149,7 +148,7 @@ void TestCompareCommand::logDirsOfSeveralPartitions()
         const std::string many = dir.path().toStdString();
         const CliRun run = first ? runCli({"compare", many, replica(1)}) : runCli({"compare", replica(1), many});
         QCOMPARE(run.exitCode, 3);
-        QVERIFY2(run.err.find(many + " holds more than one partition") != std::string::npos, run.err.c_str());
+        QVERIFY2(run.err.find(many + " contains more than one partition") != std::string::npos, run.err.c_str());
     }
 }
 

@@ -187,7 +187,7 @@ void TestFind::aWrongIndexIsTold()
     const Json document = runCli({"find", copy, "--offset", "580", "--json"}).json();
     QCOMPARE(document["offset"], Json(580)); // the true answer
     QCOMPARE(document["indexWrong"], Json(true));
-    QVERIFY(runCli({"find", copy, "--offset", "580"}).out.find("another place") != std::string::npos);
+    QVERIFY(runCli({"find", copy, "--offset", "580"}).out.find("a different result") != std::string::npos);
 }
 
 void TestFind::keys()

@@ -100,10 +100,10 @@ void TestPreview::aCutIsALoss()
     QVERIFY(cut["from"] == 181 && cut["to"] == 181 && cut["bytes"] == 100);
 
     const std::string text = preview({logDir("crc-s1-first-unclean")}).out;
-    for (const char* line :
-         {"The next start of a broker of release 4.4.0 is unclean and succeeds.", "  rename-to-deleted of segment 98\n",
-          "  lost: offsets 147 to 180, 3027 bytes\n", "  then: log start 0, log end 49, recovery point 0, segments 2\n",
-          "    The batch at byte 0 of 00000000000000000049.log is damaged.\n"}) {
+    for (const char* line : {"The next startup of Kafka 4.4.0 (unclean shutdown) succeeds.",
+                             "  rename-to-deleted of segment 98\n", "  lost: offsets 147 to 180, 3027 bytes\n",
+                             "  then: log start offset 0, log end offset 49, recovery point 0, segments 2\n",
+                             "    The batch at byte 0 of 00000000000000000049.log is damaged.\n"}) {
         QVERIFY2(text.find(line) != std::string::npos, (line + ("\n" + text)).c_str());
     }
 }
@@ -124,7 +124,7 @@ void TestPreview::anAbortedStartTellsTheNext()
     // Up to 2.7 the marker stays, so the next start fails again.
     const Json old = preview({dir, "--release", "2.7", "--json"}).json();
     QVERIFY(old["outcome"] == "start-aborted" && old["next"]["outcome"] == "start-aborted");
-    QVERIFY(preview({dir}).out.find("The start after it is unclean and succeeds.") != std::string::npos);
+    QVERIFY(preview({dir}).out.find("The following startup (unclean shutdown) succeeds.") != std::string::npos);
 }
 
 void TestPreview::theKindOfStartIsChosen()

@@ -91,7 +91,7 @@ void TestProducerCases::commitMarkerAtTheEnd()
     const std::string root = written(test::commitMarkerAtTheEnd());
     QCOMPARE(check(root)["findings"], Json::array());
     const CliRun text = runCli({"find", root + "/orders-0", "--offset", "5"});
-    QVERIFY2(text.out.find("Offset 5 is the COMMIT marker of producer 4000 (epoch 3), in the batch at byte ") !=
+    QVERIFY2(text.out.find("Offset 5 is the COMMIT marker of producer 4000 (epoch 3), in the batch at position ") !=
                  std::string::npos,
              text.out.c_str());
     const Json json = runCli({"find", root + "/orders-0", "--offset", "5", "--json"}).json();

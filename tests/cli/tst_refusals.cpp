@@ -141,7 +141,7 @@ private Q_SLOTS:
         if (!ran) {
             QSKIP("no mounts here");
         }
-        refuses(*ran, {"mounted read-only"}, was);
+        refuses(*ran, {"is on a read-only file system"}, was);
     }
 
     void aFileSystemInUserSpace()
@@ -235,7 +235,7 @@ private Q_SLOTS:
             QSKIP("no mounts here");
         }
         QVERIFY2(ran->exitCode == 4, ran->err.c_str());
-        QVERIFY2(ran->err.find("has room for") != std::string::npos, ran->err.c_str());
+        QVERIFY2(ran->err.find(" bytes free") != std::string::npos, ran->err.c_str());
     }
 
     void aFileThatNobodyMayChange()
@@ -248,7 +248,7 @@ private Q_SLOTS:
         }
         const CliRun ran = runCli({"repair", dir_, "--finding", "ck-rp-beyond-leo", "--yes", "--backup", backup_});
         makeImmutable(points, false);
-        refuses(ran, {"recovery-point-offset-checkpoint is marked immutable"}, was);
+        refuses(ran, {"recovery-point-offset-checkpoint is immutable"}, was);
     }
 
     void aDirectoryThatNobodyMayChange()
@@ -259,7 +259,7 @@ private Q_SLOTS:
         }
         const CliRun ran = runCli(repair(backup_));
         makeImmutable(dir_, false);
-        refuses(ran, {"txn-0 is marked immutable"}, was);
+        refuses(ran, {"txn-0 is immutable"}, was);
     }
 
     void aDirectoryOfAnotherUser()
@@ -275,13 +275,13 @@ private Q_SLOTS:
         if (!ran) {
             QSKIP("no mounts here");
         }
-        refuses(*ran, {"txn-0 cannot be written by this user"}, was);
+        refuses(*ran, {"txn-0 is not writable by this user"}, was);
     }
 
     void aBackupInsideOfTheLogDir()
     {
         const auto was = files();
-        refuses(runCli(repair(logDir_ + "/backup")), {"The backup would lie in", "Choose another folder"}, was);
+        refuses(runCli(repair(logDir_ + "/backup")), {"The backup would be inside", "Choose another folder"}, was);
     }
 
     void aBrokerThatRuns()
@@ -289,7 +289,7 @@ private Q_SLOTS:
         const auto broker = core::HeldLock::take(logDir_ + "/.lock", true);
         QVERIFY(broker);
         const auto was = files();
-        refuses(runCli(repair(backup_)), {"A broker holds", "Stop it first"}, was);
+        refuses(runCli(repair(backup_)), {"A broker has locked", "Stop the broker first"}, was);
     }
 
     void aFileThatChangedSinceThePlan()
@@ -344,7 +344,7 @@ private Q_SLOTS:
         const auto was = files();
         refuses(runCli({"repair", logDir_, "--finding", "dir-foreign-name", "--yes", "--backup",
                         elsewhere.path().toStdString()}),
-                {"lies on another file system", "--backup"}, was);
+                {"is on another file system", "--backup"}, was);
     }
 
     void aMountedDirectoryIsNotMoved()

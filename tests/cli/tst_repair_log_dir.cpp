@@ -232,7 +232,7 @@ private Q_SLOTS:
         fs::create_directory_symlink(temporary_->path().toStdString() + "/elsewhere", path("orders-0.bak"));
         const CliRun refused = run({"repair", logDir_, "--yes", "--finding", "dir-foreign-name"});
         QCOMPARE(refused.exitCode, 4);
-        QVERIFY2(refused.err.find("is a link") != std::string::npos, refused.err.c_str());
+        QVERIFY2(refused.err.find("is a symbolic link") != std::string::npos, refused.err.c_str());
         QVERIFY(fs::is_symlink(path("orders-0.bak")));
     }
 

@@ -120,7 +120,7 @@ void TestResume::anotherChangeWaitsForTheInterruptedOne()
     // Its new files are not swept away when nobody knows whose they are either.
     const CliRun elsewhere = test::runCli({"rebuild", dir_, "--yes", "--backup", backup_ + "-other"});
     QCOMPARE(elsewhere.exitCode, 4);
-    QVERIFY2(elsewhere.err.find(broken_ + ".seglens-tmp is left of an interrupted change") != std::string::npos,
+    QVERIFY2(elsewhere.err.find(broken_ + ".seglens-tmp is left over from an interrupted change") != std::string::npos,
              elsewhere.err.c_str());
     QCOMPARE(test::differences(half, test::treeOf(dir_)), std::string());
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 0);
@@ -142,8 +142,8 @@ void TestResume::aFailureOnTheWaySaysWhatToDo()
     const CliRun resumed = run({"resume", dir_, "--yes"});
     core::setStepObserver(previous);
     const std::string journal = run({"history", dir_, "--json"}).json()["rows"][0]["journal"].get<std::string>();
-    const std::string advice = "seglens: the change is not finished: seglens resume " + journal +
-                               " ends it, seglens undo " + journal + " takes it back\n";
+    const std::string advice = "seglens: the change is incomplete: seglens resume " + journal +
+                               " completes it, seglens undo " + journal + " reverts it\n";
     QCOMPARE(failed.exitCode, 3);
     QVERIFY2(failed.err.ends_with(advice), failed.err.c_str());
     QCOMPARE(resumed.exitCode, 3);
@@ -198,7 +198,7 @@ void TestResume::aDroppedBackupIsGone()
     const CliRun dropped = run({"history", dir_, "--drop", journal, "--yes"});
     QVERIFY2(dropped.exitCode == 0, dropped.err.c_str());
     QVERIFY(!fs::exists(fs::path(journal).parent_path()));
-    QCOMPARE(run({"history", dir_}).out, std::string("No change is known.\n"));
+    QCOMPARE(run({"history", dir_}).out, std::string("No changes are recorded.\n"));
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 4);
 }
 

@@ -283,7 +283,7 @@ void TestFieldsPanel::damagedCrcShowsBothValues()
     const auto hex = [](std::uint32_t value) { return u"%1"_s.arg(value, 8, 16, QLatin1Char('0')).toUpper(); };
     QCOMPARE(shown.text(shown.child(u"crc"_s), FieldTreeModel::Value), u"%1 ≠ %2"_s.arg(hex(stored), hex(computed)));
     QVERIFY(shown.child(u"crc"_s).data(FieldTreeModel::DamagedRole).toBool());
-    QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"damaged"_s);
+    QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"corrupt"_s);
 }
 
 void TestFieldsPanel::damagedRange()
@@ -311,7 +311,7 @@ void TestFieldsPanel::documentationOfTheField()
     QVERIFY(shown.loaded());
     const QString doc = shown.panel.docText();
     QVERIFY(doc.startsWith(u"<b>batchLength</b> "_s));
-    QVERIFY(doc.contains(u"Bytes that follow this field"_s));
+    QVERIFY(doc.contains(u"Number of bytes after this field"_s));
     QVERIFY(doc.contains(u"Unit: bytes."_s));
     QVERIFY(doc.contains(u"Specification: record batches 1."_s));
 }

@@ -96,12 +96,12 @@ void TestHealthView::groupsBySeverity()
     FindingModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setFindings(some());
-    QCOMPARE(titles(model), QStringList({u"Loses data · 1"_s, u"Gives wrong answers · 1"_s, u"Holds something up · 1"_s,
+    QCOMPARE(titles(model), QStringList({u"Data loss · 1"_s, u"Wrong results · 1"_s, u"Degraded · 1"_s,
                                          u"Normal, nothing to do · 1"_s}));
     const QModelIndex wrong = model.index(0, 0, model.index(1, 0));
     QCOMPARE(wrong.data().toString(), u"0.index is odd"_s);
     QCOMPARE(wrong.data(FindingModel::kSecondLine).toString(),
-             u"place 1 of 3 · byte 0 · offset 0 · idx-bad-position"_s);
+             u"occurrence 1 of 3 · position 0 · offset 0 · idx-bad-position"_s);
     QCOMPARE(model.index(3, 0).data(FindingModel::kLook).toInt(), static_cast<int>(ui::Look::Ok));
     model.setFindings({});
     QCOMPARE(model.rowCount(), 0);
@@ -116,7 +116,7 @@ void TestHealthView::groupsByFile()
     QCOMPARE(titles(model),
              QStringList({u"0.log · 1"_s, u"0.index · 1"_s, u"5.timeindex · 1"_s, u"Normal, nothing to do · 1"_s}));
     model.setGroupBy(ui::GroupBy::Severity);
-    QCOMPARE(titles(model).front(), u"Loses data · 1"_s);
+    QCOMPARE(titles(model).front(), u"Data loss · 1"_s);
 }
 
 void TestHealthView::rescanKeepsRows()
@@ -163,7 +163,7 @@ void TestHealthView::filters()
     model.setFilter({.text = u"idx-"_s}); // a rule
     QCOMPARE(model.shownCount(), 3);
     model.setFilter({.text = {}, .group = HarmGroup::Wrong});
-    QCOMPARE(titles(model), QStringList{u"Gives wrong answers · 1"_s});
+    QCOMPARE(titles(model), QStringList{u"Wrong results · 1"_s});
     model.setFilter({.text = {}, .group = {}, .normal = false});
     QCOMPARE(model.shownCount(), 3);
     QCOMPARE(model.allCount(), 4);

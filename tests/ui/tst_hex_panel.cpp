@@ -145,7 +145,7 @@ void TestHexPanel::storedFramesThePayload()
     place.offset = core::Offset{2010};
     shown.opened.selection.select(place);
     QVERIFY(shown.loaded());
-    QCOMPARE(shown.panel.noteText(), u"The record lies inside the compressed payload, which is framed."_s);
+    QCOMPARE(shown.panel.noteText(), u"The record is inside the outlined compressed payload."_s);
     // The payload: from byte 61 of the second batch to its end.
     const test::FileMap files = built.files();
     const test::ByteVector& log = files.at(built.path(2000, ".log"));
@@ -223,7 +223,7 @@ void TestHexPanel::damagedPayloadSaysSo()
     shown.panel.setPrefersDecompressed(true);
     shown.select(kLog, 0, log.size());
     QVERIFY(shown.loaded());
-    QVERIFY2(shown.panel.noteText().startsWith(u"The compressed data are damaged at byte"_s),
+    QVERIFY2(shown.panel.noteText().startsWith(u"The compressed data is corrupt at position"_s),
              qPrintable(shown.panel.noteText()));
 }
 

@@ -374,7 +374,7 @@ void TestHexView::speaks()
     QCOMPARE(spoken->text(QAccessible::Name), u"Bytes of 00000000000000000000.log"_s);
     shown.click(20);
     shown.view.setSpoken(u"crc"_s);
-    QCOMPARE(spoken->text(QAccessible::Value), u"Byte 20: 14, crc"_s);
+    QCOMPARE(spoken->text(QAccessible::Value), u"Position 20: 14, crc"_s);
 }
 
 void TestHexView::emptyFile()

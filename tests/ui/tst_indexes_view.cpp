@@ -279,8 +279,9 @@ void TestIndexesView::answerCountsFiles()
         finding(Severity::Wrong, 10, "10.timeindex", true), finding(Severity::Degraded, 10, "10.timeindex", true),
         finding(Severity::Degraded, 20, "20.index", true), finding(Severity::Loss, 30, "30.log", false)};
     const ui::IndexAnswer answer = ui::indexAnswer(partition, findings, false);
-    QCOMPARE(answer.sentence, u"Broken: 1 of 6 time indexes. Missing or thin: 1 of 6 offset indexes. "
-                              "A rebuild from the log puts that right without loss."_s);
+    QCOMPARE(
+        answer.sentence,
+        u"Corrupt: 1 of 6 time indexes. Missing or too sparse: 1 of 6 offset indexes. Rebuilding from the log fixes this without data loss."_s);
     QCOMPARE(answer.look, std::optional(ui::Look::Wrong));
     QCOMPARE(answer.filesToRebuild, 2);
     QCOMPARE(answer.request.segments, (std::set<core::Offset>{{10}, {20}}));
@@ -292,7 +293,7 @@ void TestIndexesView::answerCountsFiles()
     const ui::IndexAnswer part = ui::indexAnswer(partition, some, false);
     QCOMPARE(part.filesToRebuild, 1); // of the first file not everything is put right
     QCOMPARE(part.request.kinds, (std::set<core::IndexKind>{core::IndexKind::TimeIndex}));
-    QVERIFY(part.sentence.endsWith(u"a part of that right without loss."_s));
+    QVERIFY(part.sentence.endsWith(u"part of this without data loss."_s));
 }
 
 void TestIndexesView::answerWithoutFindings()
@@ -320,7 +321,7 @@ void TestIndexesView::realPartition()
     const core::IndexFill& fill = view.contents()->density().offsetFill;
     QCOMPARE(fill.slots, 1'310'720U); // 10 MiB of 8 bytes
     QCOMPARE(view.contents()->rows(IndexTable::Offset), fill.entries);
-    QVERIFY(view.side()->facts().contains(u"Zero tail"_s));
+    QVERIFY(view.side()->facts().contains(u"Trailing zeros"_s));
 }
 
 void TestIndexesView::entryAndSelectionGoTogether()
@@ -511,7 +512,7 @@ void TestIndexesView::planNamesTheFiles()
         return;
     }
     QVERIFY(plan->isVisible());
-    QVERIFY(shown.view.findChild<ui::AnswerLine*>()->sentence().startsWith(u"Broken: 1 of 2 offset indexes."_s));
+    QVERIFY(shown.view.findChild<ui::AnswerLine*>()->sentence().startsWith(u"Corrupt: 1 of 2 offset indexes."_s));
     QTest::mouseClick(plan, Qt::LeftButton);
     QCOMPARE(shown.opened.pages.repairWays().front().rebuild.segments, (std::set<core::Offset>{{0}}));
     QCOMPARE(shown.opened.pages.repairWays().front().rebuild.kinds,

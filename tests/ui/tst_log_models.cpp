@@ -196,7 +196,7 @@ void TestLogModels::batchCells()
     QCOMPARE(log.text(0, BatchTableModel::State), QString()); // a glyph
     const QModelIndex state = log.model.index(0, BatchTableModel::State);
     QVERIFY(!state.data(Qt::DecorationRole).value<QIcon>().isNull());
-    QCOMPARE(state.data(Qt::AccessibleTextRole).toString(), u"checksum right"_s);
+    QCOMPARE(state.data(Qt::AccessibleTextRole).toString(), u"checksum valid"_s);
     QCOMPARE(log.model.index(1, 0).data(BatchTableModel::FromRole).toULongLong(), quint64{batches[1].pos});
     QCOMPARE(log.model.index(1, 0).data(BatchTableModel::EndRole).toULongLong(), quint64{batches[1].end()});
     QCOMPARE(log.model.index(1, BatchTableModel::Byte).data(BatchTableModel::OffsetRole).toLongLong(), 60);
@@ -240,7 +240,7 @@ void TestLogModels::damagedRangeIsARow()
     }
     QCOMPARE(shown.text(*row, BatchTableModel::Offsets), u"%1 – %2"_s.arg(lostFrom).arg(lostTo));
     QVERIFY(shown.model.index(*row, 0).data(BatchTableModel::IsDamageRole).toBool());
-    QCOMPARE(shown.model.index(*row, BatchTableModel::State).data(Qt::ToolTipRole).toString(), u"damaged"_s);
+    QCOMPARE(shown.model.index(*row, BatchTableModel::State).data(Qt::ToolTipRole).toString(), u"corrupt"_s);
     // Batches behind it keep their own numbers.
     QCOMPARE(shown.text(*row + 1, BatchTableModel::Batch), QString::number(*row));
 }
@@ -251,9 +251,9 @@ void TestLogModels::wrongChecksumIsMarked()
     test::ByteVector log = segment.log();
     test::flipBit(log, segment.batches()[4].pos + 40);
     ShownLog shown(log);
-    QCOMPARE(shown.text(4, BatchTableModel::Kind), u"data, checksum wrong"_s);
+    QCOMPARE(shown.text(4, BatchTableModel::Kind), u"data, checksum mismatch"_s);
     QCOMPARE(shown.text(5, BatchTableModel::Kind), u"data"_s);
-    QCOMPARE(shown.model.index(4, 0).data(Qt::AccessibleTextRole).toString(), u"damaged"_s);
+    QCOMPARE(shown.model.index(4, 0).data(Qt::AccessibleTextRole).toString(), u"corrupt"_s);
 }
 
 void TestLogModels::findingsMarkRows()
@@ -263,8 +263,8 @@ void TestLogModels::findingsMarkRows()
     const std::uint64_t pos = segment.batches()[3].pos;
     log.model.setMarks({{pos + 4, 1, ui::Look::Wrong, u"An aborted transaction is missing."_s}});
     QCOMPARE(log.model.index(3, 0).data(Qt::ToolTipRole).toString(), u"An aborted transaction is missing."_s);
-    QCOMPARE(log.model.index(2, 0).data(Qt::ToolTipRole).toString(), u"checksum right"_s);
-    QCOMPARE(log.model.index(4, 0).data(Qt::ToolTipRole).toString(), u"checksum right"_s);
+    QCOMPARE(log.model.index(2, 0).data(Qt::ToolTipRole).toString(), u"checksum valid"_s);
+    QCOMPARE(log.model.index(4, 0).data(Qt::ToolTipRole).toString(), u"checksum valid"_s);
 }
 
 void TestLogModels::moreRowsOfTheSameSegment()
@@ -517,12 +517,12 @@ void TestLogModels::answers_data()
     QTest::addColumn<QString>("starts");
     QTest::addColumn<QString>("holds");
     QTest::newRow("good") << quint64{0} << quint64{0} << quint64{0} << u"6,093 record"_s
-                          << u"every checksum is right"_s;
+                          << u"all checksums are valid"_s;
     QTest::newRow("legacy") << quint64{2} << quint64{0} << quint64{0} << u"at least 6,093 record"_s
-                            << u"every checksum is right"_s;
+                            << u"all checksums are valid"_s;
     QTest::newRow("crc") << quint64{0} << quint64{1} << quint64{0} << u"6,093 record"_s << u"fail"_s;
     QTest::newRow("range") << quint64{0} << quint64{0} << quint64{2} << u"6,093 record"_s
-                           << u"hold no batch: 9.5 KiB"_s;
+                           << u"contain no batch: 9.5 KiB"_s;
 }
 
 void TestLogModels::answers()

@@ -127,7 +127,7 @@ void TestLogView::showsTheSegmentOfTheSelection()
     QTRY_COMPARE(shown.view.batches()->model().rowCount(), 6);
     QVERIFY(shown.loaded());
     QVERIFY2(shown.view.answer().startsWith(u"18 record"_s), qPrintable(shown.view.answer()));
-    QVERIFY(shown.view.answer().contains(u"every checksum is right"_s));
+    QVERIFY(shown.view.answer().contains(u"all checksums are valid"_s));
     QCOMPARE(shown.view.batches()->countText(), u"6"_s);
     shown.select({0}, 0);
     QTRY_COMPARE(shown.view.batches()->model().rowCount(), 10);
@@ -300,7 +300,7 @@ void TestLogView::filterThatCannotBeRead()
     QTest::keyClicks(field, u"codec = purple"_s);
     QTest::keyClick(field, Qt::Key_Return);
     QCOMPARE(field->state(), ui::FilterField::State::Faulty);
-    QCOMPARE(shown.view.batches()->countText(), u"“purple” is no value of this field."_s);
+    QCOMPARE(shown.view.batches()->countText(), u"“purple” is not a valid value for this field."_s);
     QCOMPARE(shown.view.batches()->model().rowCount(), 10);
 }
 
@@ -336,12 +336,13 @@ void TestLogView::damageIsShown()
     Shown shown(files);
     shown.select({0}, 9000);
     QVERIFY(shown.loaded());
-    QVERIFY2(shown.view.answer().contains(u"hold no batch"_s) && shown.view.answer().contains(u"fail the checksum"_s),
+    QVERIFY2(shown.view.answer().contains(u"contain no batch"_s) &&
+                 shown.view.answer().contains(u"fail the checksum"_s),
              qPrintable(shown.view.answer()));
     const int row = shown.batches()->currentIndex().row();
     QVERIFY(shown.view.batches()->model().index(row, 0).data(BatchTableModel::IsDamageRole).toBool());
     QTRY_COMPARE(shown.cell(row, BatchTableModel::Kind), u"zeros inside the log"_s);
-    QCOMPARE(shown.view.records()->sentence(), u"These bytes hold no batch."_s);
+    QCOMPARE(shown.view.records()->sentence(), u"These bytes are not a valid batch."_s);
     QCOMPARE(shown.view.records()->model().rowCount(), 0);
     // Choosing the row selects the whole range, with the first lost offset.
     shown.batches()->setFocus();
@@ -375,7 +376,7 @@ void TestLogView::damagedPayload()
     Shown shown(files);
     shown.select({0}, 0);
     QVERIFY(shown.loaded());
-    QVERIFY2(shown.view.records()->sentence().startsWith(u"The compressed data are damaged after record"_s),
+    QVERIFY2(shown.view.records()->sentence().startsWith(u"The compressed data is corrupt after record"_s),
              qPrintable(shown.view.records()->sentence()));
     QVERIFY(shown.view.records()->model().rowCount() > 10);
 }
@@ -400,7 +401,7 @@ void TestLogView::emptyPartition()
     files["orders-3/"] = {};
     Shown shown(files);
     QVERIFY(shown.loaded());
-    QCOMPARE(shown.view.answer(), u"There is nothing in this log."_s);
+    QCOMPARE(shown.view.answer(), u"This log is empty."_s);
 }
 
 void TestLogView::emptySegment()

@@ -93,9 +93,9 @@ void TestPartitionsView::rootFindingsStandAboveThePartitions()
     const FindingModel& model = view.logDir().model();
     const QModelIndex malformed = model.index(0, 0, model.index(1, 0));
     QCOMPARE(malformed.data().toString(),
-             u"Malformed line 1 in replication-offset-checkpoint: The version must be 0, here it is: x"_s);
-    QCOMPARE(malformed.data(FindingModel::kChip).toString(), u"Log dir goes offline"_s);
-    QCOMPARE(malformed.data(FindingModel::kSecondLine).toString(), u"byte 0 · ck-malformed"_s);
+             u"Malformed line 1 in replication-offset-checkpoint: Expected version 0, found: x"_s);
+    QCOMPARE(malformed.data(FindingModel::kChip).toString(), u"Log directory offline"_s);
+    QCOMPARE(malformed.data(FindingModel::kSecondLine).toString(), u"position 0 · ck-malformed"_s);
     QVERIFY(malformed.parent().data().toString().startsWith(u"Takes the log dir offline"_s));
     // Explanation and way out.
     view.logDir().list().setCurrentIndex(malformed);

@@ -183,7 +183,7 @@ void TestPlanView::showsBothSides()
     Damaged damaged;
     damaged.openPlan();
     ui::PlanBytes& bytes = damaged.plan()->bytes();
-    QTRY_COMPARE(bytes.summary(), u"the last 480 B are removed, the rest stays"_s);
+    QTRY_COMPARE(bytes.summary(), u"the last 480 B are removed, the rest is unchanged"_s);
     QCOMPARE(bytes.view(0).layout().bytes(), damaged.damaged.size());
     QCOMPARE(bytes.view(1).layout().bytes(), damaged.whole.size());
     QCOMPARE(bytes.view(0).layout().perRow() % 12, 0); // whole entries
@@ -199,7 +199,7 @@ void TestPlanView::greyWhileABrokerRuns()
         const LockHolder broker(damaged.copy.logDir() + "/.lock");
         QVERIFY(broker.isHeld());
         QTRY_VERIFY(!plan.executeButton()->isEnabled());
-        QVERIFY(plan.checks().objection().startsWith(u"A broker holds "_s));
+        QVERIFY(plan.checks().objection().startsWith(u"A broker has locked "_s));
         QTRY_VERIFY(!damaged.shown->window->actions().action(u"repair.execute"_s)->isEnabled());
         plan.executeButton()->click();
         QVERIFY(damaged.question() == nullptr);
@@ -212,7 +212,7 @@ void TestPlanView::greyWhileABrokerRuns()
     const LockHolder broker(damaged.copy.logDir() + "/.lock");
     QVERIFY(broker.isHeld());
     QTest::keyClick(damaged.question(), Qt::Key_Return);
-    QTRY_VERIFY(plan.note().startsWith(u"Nothing was changed: A broker holds "_s));
+    QTRY_VERIFY(plan.note().startsWith(u"Nothing was changed: A broker has locked "_s));
     QCOMPARE(plan.state(), PlanView::State::Ready);
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
 }
@@ -310,7 +310,7 @@ void TestPlanView::modelListsOmissions()
     QCOMPARE(model.rowCount(), 2);
     QCOMPARE(model.index(0, ui::PlanStepsModel::kNow).data().toString(), u"absent"_s);
     QVERIFY(!model.isStep(1));
-    QCOMPARE(model.index(1, ui::PlanStepsModel::kStep).data().toString(), u"Left out"_s);
+    QCOMPARE(model.index(1, ui::PlanStepsModel::kStep).data().toString(), u"Skipped"_s);
     QCOMPARE(model.index(1, ui::PlanStepsModel::kWhy).data().toString(), u"The log is damaged at byte 4,096."_s);
     model.setExecuted(true);
     QCOMPARE(model.headerData(ui::PlanStepsModel::kNow, Qt::Horizontal, Qt::DisplayRole).toString(), u"Before"_s);

@@ -238,7 +238,7 @@ void TestPlanViewRepair::failureHalfWay()
         if (plan.state() == State::Ready) {
             QVERIFY(plan.note().startsWith(u"Nothing was changed: "_s));
         } else if (plan.state() == State::Failed) {
-            QVERIFY(plan.note().startsWith(u"It stopped: "_s));
+            QVERIFY(plan.note().startsWith(u"Stopped: "_s));
             ++failed;
             broken.undo();
         } else {

@@ -264,7 +264,7 @@ void TestRepairActions::failedAndResumed()
             QCOMPARE(broken.now() == planned, broken.plan()->state() == State::Done);
             continue;
         }
-        QVERIFY(broken.plan()->note().startsWith(u"It stopped: "_s));
+        QVERIFY(broken.plan()->note().startsWith(u"Stopped: "_s));
         QTRY_VERIFY(broken.plan()->undoButton()->isEnabled());
         if (!broken.plan()->resumeButton()->isVisible()) {
             broken.undo();
@@ -320,7 +320,7 @@ void TestRepairActions::topicIdIsTyped()
     for (const QString& wrong : {u"too short"_s, u"AAAAAAAAAAAAAAAAAAAAAA"_s, u"p6kZxL3pRSaY5n0tQn4Zp+"_s}) {
         asked.field()->clear();
         QTest::keyClicks(asked.field(), wrong);
-        QVERIFY2(asked.hint().startsWith(u"No topic id: "_s), qPrintable(asked.hint()));
+        QVERIFY2(asked.hint().startsWith(u"Invalid topic id: "_s), qPrintable(asked.hint()));
         QTRY_VERIFY(broken.isIn(State::Ready));
         QVERIFY(broken.plan()->plan()->steps.empty());
     }
@@ -350,7 +350,7 @@ void TestRepairActions::topicIdIsKnown()
     broken.planFinding("pmeta-empty");
     QTRY_VERIFY(broken.isIn(State::Ready));
     QCOMPARE(broken.plan()->topicId().field()->text(), u"p6kZxL3pRSaY5n0tQn4Zpg"_s);
-    QVERIFY(broken.plan()->topicId().hint().startsWith(u"Known from "_s));
+    QVERIFY(broken.plan()->topicId().hint().startsWith(u"Taken from "_s));
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QTRY_VERIFY(!broken.hasFinding("pmeta-empty"));

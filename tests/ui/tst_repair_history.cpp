@@ -122,9 +122,10 @@ void TestRepairHistory::undoTellsWhyNot_data()
 {
     QTest::addColumn<int>("what");
     QTest::addColumn<QString>("says");
-    QTest::newRow("a file was changed again") << 0 << u"was changed again since, and undo would lose that."_s;
-    QTest::newRow("a backup is gone") << 1 << u"is missing or damaged."_s;
-    QTest::newRow("a broker runs") << 2 << u"A broker holds"_s;
+    QTest::newRow("a file was changed again")
+        << 0 << u"was modified after this change; undo would overwrite those modifications."_s;
+    QTest::newRow("a backup is gone") << 1 << u"is missing or corrupt."_s;
+    QTest::newRow("a broker runs") << 2 << u"A broker has locked"_s;
 }
 
 void TestRepairHistory::undoTellsWhyNot()
@@ -206,7 +207,7 @@ void TestRepairHistory::bannerEndsIt()
     broken.open();
     ui::Banner& banner = *broken.shown->window->banner();
     QTRY_VERIFY(banner.text().contains(u"was interrupted"_s));
-    QVERIFY(banner.text().contains(u"Resume ends it as planned, Undo takes it back"_s));
+    QVERIFY(banner.text().contains(u"Resume completes it; Undo reverts it"_s));
     QCOMPARE(banner.button()->text(), u"Resume…"_s);
     QCOMPARE(banner.otherButton()->text(), u"Undo…"_s);
     QPushButton* chosen = resume ? banner.button() : banner.otherButton();
@@ -249,7 +250,7 @@ void TestRepairHistory::dialogEndsIt()
     ui::HistoryDialog* history = openHistory(broken);
     QVERIFY(history != nullptr);
     QTRY_VERIFY(history->isLoaded());
-    QCOMPARE(history->reason(), u"It was interrupted. Resume ends it as planned, Undo takes it back."_s);
+    QCOMPARE(history->reason(), u"The change was interrupted. Resume completes it; Undo reverts it."_s);
     QVERIFY(history->undoButton()->isEnabled());
     QVERIFY(history->resumeButton()->isEnabled());
     (resume ? history->resumeButton() : history->undoButton())->setFocus();
@@ -289,7 +290,7 @@ void TestRepairHistory::neitherIsPossible()
     QVERIFY(broker);
     broken.open();
     ui::Banner& banner = *broken.shown->window->banner();
-    QTRY_VERIFY(banner.text().contains(u"can't be ended now. A broker holds"_s));
+    QTRY_VERIFY(banner.text().contains(u"can't be resumed or undone now. A broker has locked"_s));
     QCOMPARE(banner.button()->text(), u"History…"_s);
     QVERIFY(!banner.otherButton()->isVisible());
     banner.button()->click();
@@ -311,7 +312,7 @@ void TestRepairHistory::interruptedUndoGoesOn()
              9);
     broken.open();
     ui::Banner& banner = *broken.shown->window->banner();
-    QTRY_VERIFY(banner.text().startsWith(u"Undo of a change of "_s));
+    QTRY_VERIFY(banner.text().startsWith(u"Undoing the change to "_s));
     QCOMPARE(banner.button()->text(), u"Undo…"_s);
     QVERIFY(!banner.otherButton()->isVisible());
     banner.button()->click();

@@ -256,7 +256,7 @@ void TestReportDialog::aStoppedReportLeavesNothing()
     QCOMPARE(bench_->document().jobs().size(), std::size_t{1});
     QCOMPARE(bench_->document().jobs().front()->title(), u"Writing the report"_s);
     bench_->document().stopAll();
-    const QString stopped = u"Stopped: %1 is not written."_s.arg(file);
+    const QString stopped = u"Cancelled: %1 was not written."_s.arg(file);
     const QString written = u"Written: %1"_s.arg(file); // it was quicker
     QTRY_VERIFY(bench_->window().banner()->text() == stopped || bench_->window().banner()->text() == written);
     QCOMPARE(QDir(folder_->path()).isEmpty(), bench_->window().banner()->text() == stopped);
@@ -312,17 +312,18 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     QCOMPARE(chosen, (std::vector<std::string>{"orders-0", "prices-0"}));
     ReportDialog dialog(bench_->document(), u"en"_s, chosen, &bench_->window());
     const QString about = dialog.findChild<QComboBox*>(u"report.about"_s)->currentText();
-    QVERIFY2(about.startsWith(u"The 2 chosen partition"_s), qPrintable(about));
+    QVERIFY2(about.startsWith(u"The 2 selected partition"_s), qPrintable(about));
     QVERIFY(dialog.command().isEmpty());
     ReportRequest request = dialog.request();
     QCOMPARE(request.dirs, chosen);
     request.form = ReportForm::Markdown;
     request.file = place(u"two.md"_s);
     const QString two = written(request);
-    QVERIFY2(two.contains(u"2 of the 5 partitions of this log dir are in this report."_s), qPrintable(two.right(2000)));
+    QVERIFY2(two.contains(u"This report covers 2 of the 5 partitions in the log directory."_s),
+             qPrintable(two.right(2000)));
     QVERIFY(two.contains(u"## orders-0"_s) && two.contains(u"## prices-0"_s));
     QVERIFY(!two.contains(u"__transaction_state-0"_s));
-    QVERIFY(two.contains(u"Then: log start 0, log end 3,369"_s)); // of each, what the next start leaves
+    QVERIFY(two.contains(u"Then: log start offset 0, log end offset 3,369"_s)); // of each, what the next start leaves
     dialog.findChild<QComboBox*>(u"report.about"_s)->setCurrentIndex(0);
     QVERIFY(dialog.request().dirs.empty());
     QVERIFY(!dialog.command().isEmpty());
@@ -330,7 +331,7 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     const QString all = written(request);
     QVERIFY(all.contains(u"## orders-0"_s));
     QVERIFY(!all.contains(u"## prices-0"_s)); // nothing is wrong with it, and nobody chose it
-    QVERIFY(!all.contains(u"partitions of this log dir are in this report"_s));
+    QVERIFY(!all.contains(u"This report covers"_s));
 }
 
 void TestReportDialog::findingsAreExported()

@@ -67,8 +67,7 @@ void TestShellArchive::aPartitionSaysWhereItIs()
     bench_->open(path);
     QCOMPARE(window().windowTitle(), u"orders-0 in case-20871.tar.gz – Seglens"_s);
     QCOMPARE(window().banner()->text(),
-             u"These files are in the archive case-20871.tar.gz. Nothing is written into it: "
-             "unpack it to repair them."_s);
+             u"These files are in the archive case-20871.tar.gz, which is read-only. Extract it to repair them."_s);
     QCOMPARE(document().placePath(), path + u"/case/orders-0"_s);
     QCOMPARE(document().partition()->segments.size(), std::size_t{2});
     QCOMPARE(document().scanned().records, std::uint64_t{100});
@@ -109,7 +108,7 @@ void TestShellArchive::nothingIsWrittenIntoOne()
     QVERIFY(execute != nullptr);
     QTRY_VERIFY(execute->isVisible());
     QVERIFY(!execute->isEnabled());
-    QCOMPARE(execute->toolTip(), u"These files are in an archive: unpack it first."_s);
+    QCOMPARE(execute->toolTip(), u"These files are in an archive: extract it first."_s);
 }
 
 void TestShellArchive::severalLogDirsAreToldOf()
@@ -118,8 +117,9 @@ void TestShellArchive::severalLogDirsAreToldOf()
     files.merge(logDir("broker2/"));
     bench_->open(write("both.tgz", files));
     QCOMPARE(document().glance().partitionDirs.size(), std::size_t{4});
-    QCOMPARE(window().banner()->text(), u"both.tgz holds 2 log dirs: their partitions are shown together, without what "
-                                        "root files say of them."_s);
+    QCOMPARE(
+        window().banner()->text(),
+        u"both.tgz contains 2 log directories. Their partitions are shown together, ignoring each directory's top-level files."_s);
     document().openPartition(u"broker2/orders-0"_s);
     bench_->settle();
     QCOMPARE(document().partition()->name->topic, std::string("orders"));
@@ -139,7 +139,7 @@ void TestShellArchive::whatIsNoneIsSaid()
 {
     bench_->open(write("photos.tar.gz", {{"a.jpg", {}}}));
     QCOMPARE(document().stage(), ui::Document::Stage::Failed);
-    QVERIFY(document().failure().contains(u"holds nothing of a partition or a log dir"_s));
+    QVERIFY(document().failure().contains(u"contains no Kafka partition or log directory files"_s));
 }
 
 void TestShellArchive::unpackingCanBeStopped()
@@ -152,7 +152,7 @@ void TestShellArchive::unpackingCanBeStopped()
     QCOMPARE(document.jobs().size(), std::size_t{1});
     document.stopAll();
     QTRY_COMPARE(document.stage(), ui::Document::Stage::Failed);
-    QVERIFY2(document.failure().contains(u"was stopped"_s), qPrintable(document.failure()));
+    QVERIFY2(document.failure().contains(u"was cancelled"_s), qPrintable(document.failure()));
 }
 
 QTEST_MAIN(TestShellArchive)

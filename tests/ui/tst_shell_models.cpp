@@ -56,7 +56,7 @@ void TestShellModels::filesOfAPartition()
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     QCOMPARE(model.rowCount(), 0); // nothing is known yet
     settle(document);
-    QCOMPARE(childrenOf(model, {}), QStringList({u"orders-0"_s, u"Log dir"_s}));
+    QCOMPARE(childrenOf(model, {}), QStringList({u"orders-0"_s, u"Log directory"_s}));
     const QModelIndex partition = model.index(0, 0);
     const QStringList rows = childrenOf(model, partition);
     // resources/demo.md: six segments; below them what belongs to no segment.
@@ -112,7 +112,7 @@ void TestShellModels::filesOfALogDir()
     Document document(demo());
     FilesModel model(document);
     settle(document);
-    QCOMPARE(childrenOf(model, {}), QStringList({u"Log dir"_s}));
+    QCOMPARE(childrenOf(model, {}), QStringList({u"Log directory"_s}));
     // resources/demo.md: the broker was killed or is running: no marker.
     const QStringList root = childrenOf(model, model.index(0, 0));
     QVERIFY(root.contains(u"meta.properties"_s));

@@ -90,6 +90,8 @@ private Q_SLOTS:
     void placeholdersAgree();
     void everySentenceIsThere();
     void chineseStyle();
+    void usesKafkaTerms_data() { catalogues(); }
+    void usesKafkaTerms();
 };
 
 void TestShellTranslations::everythingIsFinished()
@@ -165,6 +167,22 @@ void TestShellTranslations::chineseStyle()
                      qPrintable(u"full-width punctuation: "_s + form));
         }
     }
+}
+
+void TestShellTranslations::usesKafkaTerms()
+{
+    // Users compare messages with Kafka's documentation and logs, which have other words for these.
+    static const QRegularExpression retired(
+        u"\\b(mend(s|ed)?|orderly|end markers?|way out|own topics|readers|look-ups?|start-up|"
+        "(next|clean|unclean) start|taken? back|whole number|(this|every|broker) release)\\b|"
+        "位移|干净|纪元|整理|活动段|日志起点|截短|结束标记|读取者"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    QFETCH(QString, path);
+    QStringList found;
+    for (const Message& message : readCatalogue(path)) {
+        found += (message.forms + QStringList{message.source}).filter(retired);
+    }
+    QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
 }
 
 QTEST_GUILESS_MAIN(TestShellTranslations)

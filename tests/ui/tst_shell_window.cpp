@@ -154,16 +154,16 @@ void TestShellWindow::goFieldSaysHowItReads()
     QCOMPARE(list->item(0)->text(), u"Offset 2,000"_s);
     window().goField()->clear();
     type(u"@0x10"_s);
-    QCOMPARE(list->item(0)->text(), u"Byte 16 of 00000000000000001700.index"_s);
+    QCOMPARE(list->item(0)->text(), u"Position 16 in 00000000000000001700.index"_s);
     window().goField()->clear();
     type(u"2025-03-04"_s);
-    QCOMPARE(list->item(0)->text(), u"First record from 2025-03-04 00:00:00.000 UTC"_s);
+    QCOMPARE(list->item(0)->text(), u"First record at or after 2025-03-04 00:00:00.000 UTC"_s);
     window().goField()->clear();
     type(u"-2h"_s);
     QVERIFY(list->item(0)->text().startsWith(u"2 h before the newest record"_s));
     window().goField()->clear();
     type(u"@9999999"_s);
-    QVERIFY(list->item(0)->text().contains(u"no offset, time or byte"_s));
+    QVERIFY(list->item(0)->text().contains(u"Not a valid offset, time or position"_s));
     // Work goes on: Escape is the field's, though it is the key of Stop too.
     QAction* const stop = window().actions().action(u"analyse.stop"_s);
     stop->setEnabled(true);

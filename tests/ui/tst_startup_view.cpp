@@ -145,7 +145,7 @@ void TestStartupView::saysWhatTheBrokerDid()
     QCOMPARE(start->loss.records(), std::uint64_t(lost));
     QCOMPARE(start->loss.intact(), std::uint64_t(intact));
     QVERIFY(bench.view->showsActions());
-    QVERIFY2(bench.view->side().factsText().contains(u"log end %1,"_s.arg(end)),
+    QVERIFY2(bench.view->side().factsText().contains(u"log end offset %1,"_s.arg(end)),
              qPrintable(bench.view->side().factsText()));
     for (const Json& action : bench.json["actions"]) {
         if (action["op"] != "truncate") {
@@ -229,8 +229,8 @@ void TestStartupView::cleanStartDoesNotNotice()
     QVERIFY(!bench.starts().isClean());
     QVERIFY(bench.starts().isChanged());
     QTRY_VERIFY(bench.spoken().contains(u"loses 4 record"_s));
-    QVERIFY(bench.spoken().contains(u"not as found"_s));
-    QVERIFY(bench.window->startSelectors()->kindButton()->text().contains(u"not as found"_s));
+    QVERIFY(bench.spoken().contains(u"assumed"_s));
+    QVERIFY(bench.window->startSelectors()->kindButton()->text().contains(u"assumed"_s));
     QVERIFY(bench.window->startSelectors()->kindButton()->font().bold());
     bench.settle();
 }
@@ -281,7 +281,7 @@ void TestStartupView::matrixIsChosenFrom()
         before = *row;
     }
     QCOMPARE(before, model.rowCount() - 1);
-    QVERIFY(model.chosen().data(Qt::AccessibleTextRole).toString().contains(u"chosen"_s));
+    QVERIFY(model.chosen().data(Qt::AccessibleTextRole).toString().contains(u"selected"_s));
     matrix.setFocus();
     QTest::keyClick(&matrix, Qt::Key_Down);
     QCOMPARE(bench.starts().line(), model.lineOfRow(1));
@@ -372,7 +372,7 @@ void TestStartupView::directoryAsItWillBe()
                              20'000);
     Document& after = other->workspace()->document();
     QVERIFY(after.isPrediction());
-    QVERIFY(other->windowTitle().contains(u"after an unclean start of broker 4.4"_s));
+    QVERIFY(other->windowTitle().contains(u"after startup of Kafka 4.4 (unclean shutdown)"_s));
     QVERIFY(!other->banner()->text().isEmpty());
     QVERIFY(!other->actions().action(u"repair.rebuild"_s)->isEnabled());
     // Segments of the result in case.json.

@@ -26,7 +26,7 @@ public:
     }
     static QString padding(std::uint64_t bytes)
     {
-        return tr("%1 bytes of zeros, allocated ahead").arg(formatCount(static_cast<std::int64_t>(bytes)));
+        return tr("%1 bytes of zeros, preallocated").arg(formatCount(static_cast<std::int64_t>(bytes)));
     }
     static QString unproved(std::uint64_t bytes)
     {
@@ -35,7 +35,7 @@ public:
     }
     static QString badCrc(std::uint64_t pos)
     {
-        return tr("The checksum of the batch at byte %1 is wrong").arg(formatCount(static_cast<std::int64_t>(pos)));
+        return tr("Checksum mismatch in the batch at position %1").arg(formatCount(static_cast<std::int64_t>(pos)));
     }
     //: what a range is, and its first and last byte in hexadecimal
     static QString placed(const QString& words, const QString& from, const QString& to)
@@ -139,7 +139,7 @@ core::Result<std::vector<BytePage>> readPages(const ByteSource& source, std::sha
     std::vector<BytePage> pages;
     for (const std::uint64_t number : numbers) {
         if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "reading bytes was stopped"};
+            return core::Error{core::Errc::Cancelled, "reading bytes was cancelled"};
         }
         BytePage page;
         page.from = number * HexCache::kPageBytes;

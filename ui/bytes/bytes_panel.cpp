@@ -323,13 +323,13 @@ void BytesPanel::showNote()
                         .arg(formatBytes(stream.bytes().size()));
             button = tr("Decompress All");
         } else if (source_.isStream() && stream.state() == core::Decompressed::State::Damaged) {
-            words = tr("The compressed data are damaged at byte %1. What came out before is shown.")
+            words = tr("The compressed data is corrupt at position %1. Showing what was decompressed up to there.")
                         .arg(formatCount(static_cast<std::int64_t>(stream.filePos() + stream.faultPos())));
         } else if (stream.state() == core::Decompressed::State::UnknownCodec) {
-            words = tr("The codec of this batch is not known.");
+            words = tr("This batch uses an unknown compression codec.");
         } else if (unit.place.decompressed && !source_.isStream()) {
-            words = unit.place.record ? tr("The record lies inside the compressed payload, which is framed.")
-                                      : tr("The bytes lie inside the compressed payload, which is framed.");
+            words = unit.place.record ? tr("The record is inside the outlined compressed payload.")
+                                      : tr("The bytes are inside the outlined compressed payload.");
             button = tr("Show Decompressed");
         }
     }
@@ -362,7 +362,7 @@ void BytesPanel::refreshHeader()
             const auto row = rows.rowOf(at);
             const bool listed = row && rows.at(*row).batch && rows.at(*row).from == at;
             parts.push_back(listed ? tr("batch %1").arg(formatCount(static_cast<std::int64_t>(*rows.at(*row).batch)))
-                                   : tr("batch at byte %1").arg(formatCount(static_cast<std::int64_t>(at))));
+                                   : tr("batch at position %1").arg(formatCount(static_cast<std::int64_t>(at))));
         } else if (unit.damage) {
             parts.push_back(localized(core::damageWords(unit.damage->kind)));
         }
@@ -418,7 +418,7 @@ void BytesPanel::findRanges()
     findingRanges_ = true;
     context_.document.run<Ranges>(
         this, QStringLiteral("ranges"),
-        source_.bytes().size() > kListedBytes ? tr("Looking for equal bytes") : QString(),
+        source_.bytes().size() > kListedBytes ? tr("Finding repeated bytes") : QString(),
         [source = source_, index = batchIndex()](const core::RunContext& context) {
             return ui::findRanges(source, index, context);
         },
@@ -547,7 +547,7 @@ QString BytesPanel::tipAt(std::uint64_t pos)
     const bool known = field != nullptr && field->pos == leaf->pos && field->length == leaf->length;
     const QString name = QString::fromUtf8(leaf->spec->name);
     const QString place =
-        tr("byte %1, %Ln long", nullptr, static_cast<int>(std::min<std::uint64_t>(leaf->length, 2'000'000'000)))
+        tr("position %1, length %Ln", nullptr, static_cast<int>(std::min<std::uint64_t>(leaf->length, 2'000'000'000)))
             .arg(formatCount(static_cast<std::int64_t>(leaf->pos)));
     const QString value = known ? fieldValueText(*field) : QString();
     //: a field, its value, where it is
@@ -560,7 +560,7 @@ void BytesPanel::retranslate()
     batchStepper_->setTexts(tr("Batch"), tr("Previous batch (Shift+F7)"), tr("Next batch (F7)"));
     problemStepper_->setTexts(tr("Problem"), tr("Previous problem (Shift+F8)"), tr("Next problem (F8)"));
     space_->setTexts({tr("Stored"), tr("Decompressed")},
-                     {tr("The bytes as they are in the file"), tr("The records of the batch, decompressed (Ctrl+D)")});
+                     {tr("The raw bytes in the file"), tr("The records of the batch, decompressed (Ctrl+D)")});
 }
 
 void BytesPanel::changeEvent(QEvent* event)

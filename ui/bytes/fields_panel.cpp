@@ -193,7 +193,7 @@ void FieldsPanel::showTree()
             broken = broken || child.damaged;
         }
         look = broken ? Look::Loss : Look::Ok;
-        value = broken ? tr("damaged") : QString();
+        value = broken ? tr("corrupt") : QString();
     } else if (root != nullptr && unit.damage) {
         look = Look::Loss;
     }
@@ -386,8 +386,7 @@ QSize FieldsPanel::sizeHint() const
 void FieldsPanel::retranslate()
 {
     header_->setTitle(tr("Fields"));
-    kind_->setTexts({tr("Batch"), tr("Record")},
-                    {tr("Header of the batch and its records"), tr("The selected record")});
+    kind_->setTexts({tr("Batch"), tr("Record")}, {tr("The batch header and its records"), tr("The selected record")});
     tree_->setAccessibleName(tr("Fields"));
     doc_->setAccessibleName(tr("About the field"));
 }

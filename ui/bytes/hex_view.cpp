@@ -144,7 +144,8 @@ QString HexView::spokenValue() const
         byte ? QStringLiteral("%1").arg(static_cast<unsigned>(*byte), 2, 16, QLatin1Char('0')).toUpper() : QString();
     const QString place = formatOffset(static_cast<std::int64_t>(caret_));
     //: %1 place of a byte, %2 the byte in hexadecimal, %3 the field that it belongs to
-    return spoken_.isEmpty() ? tr("Byte %1: %2").arg(place, digits) : tr("Byte %1: %2, %3").arg(place, digits, spoken_);
+    return spoken_.isEmpty() ? tr("Position %1: %2").arg(place, digits)
+                             : tr("Position %1: %2, %3").arg(place, digits, spoken_);
 }
 
 int HexView::visibleRows() const

@@ -199,8 +199,8 @@ QString ChartFrame::spokenValue() const
 
 void ChartFrame::askWhere()
 {
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save the picture of the chart"), QString(),
-                                                      tr("Picture (*.png);;Drawing (*.svg)"));
+    const QString path = QFileDialog::getSaveFileName(this, tr("Save the chart as an image"), QString(),
+                                                      tr("PNG image (*.png);;SVG image (*.svg)"));
     if (!path.isEmpty() && !save(path)) {
         subtitle_->setText(tr("%1 could not be written.").arg(path));
     }
@@ -209,9 +209,9 @@ void ChartFrame::askWhere()
 void ChartFrame::retranslate()
 {
     tableButton_->setText(tr("Table"));
-    tableButton_->setToolTip(tr("The same numbers as a table"));
-    saveButton_->setToolTip(tr("Save the picture as PNG or SVG…"));
-    saveButton_->setAccessibleName(tr("Save the picture…"));
+    tableButton_->setToolTip(tr("Show the data as a table"));
+    saveButton_->setToolTip(tr("Save as PNG or SVG…"));
+    saveButton_->setAccessibleName(tr("Save image…"));
 }
 
 void ChartFrame::applyFonts()

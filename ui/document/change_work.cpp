@@ -46,7 +46,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
     static quint64 number = 0; // one job never stops another that writes
     document.run<core::ChangeRecord>(
         &document, QStringLiteral("write.%1").arg(++number),
-        how == ChangeEnd::Undo ? ChangeText::tr("Putting files back") : ChangeText::tr("Ending a change"),
+        how == ChangeEnd::Undo ? ChangeText::tr("Restoring files") : ChangeText::tr("Resuming a change"),
         [how, journal = change.journal, backupRoot](const core::RunContext& context) {
             return how == ChangeEnd::Undo ? core::undo(journal, backupRoot, context)
                                           : core::resume(journal, backupRoot, context);
@@ -83,37 +83,37 @@ QString wordInterrupted(const InterruptedChange& interrupted, const QString& nam
     const core::ChangeOutlook& outlook = interrupted.outlook;
     const bool undoing = interrupted.change.state == State::Undoing;
     if (outlook.undo && outlook.resume) {
-        return ChangeText::tr("A change of %1 of %2 was interrupted and can't be ended now. %3")
+        return ChangeText::tr("The change to %1 from %2 was interrupted and can't be resumed or undone now. %3")
             .arg(name, when, localized(*outlook.undo));
     }
     if (undoing) {
-        return ChangeText::tr("Undo of a change of %1 of %2 was interrupted; pressed again, it goes on.")
+        return ChangeText::tr("Undoing the change to %1 from %2 was interrupted. Choose Undo again to continue.")
             .arg(name, when);
     }
     if (outlook.resume) {
-        return ChangeText::tr("A change of %1 of %2 was interrupted; Undo takes back what was done.").arg(name, when);
+        return ChangeText::tr("The change to %1 from %2 was interrupted. Undo reverts the completed steps.")
+            .arg(name, when);
     }
     if (outlook.undo) {
-        return ChangeText::tr("A change of %1 of %2 was interrupted; Resume ends it as planned.").arg(name, when);
+        return ChangeText::tr("The change to %1 from %2 was interrupted. Resume completes it.").arg(name, when);
     }
-    return ChangeText::tr("A change of %1 of %2 was interrupted; Resume ends it as planned, Undo takes it back.")
+    return ChangeText::tr("The change to %1 from %2 was interrupted. Resume completes it; Undo reverts it.")
         .arg(name, when);
 }
 
 QString questionOf(ChangeEnd how, const core::ChangeRecord& change, const QString& name)
 {
     return how == ChangeEnd::Undo
-               ? ChangeText::tr("Put %Ln file(s) of %1 back?", nullptr, static_cast<int>(change.files.size())).arg(name)
-               : ChangeText::tr("End the interrupted change of %1?").arg(name);
+               ? ChangeText::tr("Restore %Ln file(s) of %1?", nullptr, static_cast<int>(change.files.size())).arg(name)
+               : ChangeText::tr("Resume the interrupted change to %1?").arg(name);
 }
 
 QString consequenceOf(ChangeEnd how, const core::ChangeRecord& change)
 {
     return how == ChangeEnd::Undo
-               ? ChangeText::tr("They become what they were on %1: bytes, times, owner and mode.")
+               ? ChangeText::tr("Content, file times, owner and permissions are restored to their state on %1.")
                      .arg(formatTime(change.startedMs))
-               : ChangeText::tr("Its remaining steps are taken as they were planned on %1. Undo stays "
-                                "possible.")
+               : ChangeText::tr("The remaining steps run as planned on %1. The change can still be undone afterwards.")
                      .arg(formatTime(change.startedMs));
 }
 

@@ -34,7 +34,7 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
     while (entries.hasNext()) {
         const QString from = entries.next();
         if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "stopped while copying the demo"};
+            return core::Error{core::Errc::Cancelled, "cancelled while copying the demo"};
         }
         const QString to = QDir(target).filePath(QDir(source).relativeFilePath(from));
         const bool ok = entries.fileInfo().isDir()

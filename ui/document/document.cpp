@@ -59,7 +59,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::string& path, co
     auto shared = std::make_shared<const core::PartitionDir>(std::move(partition).value());
     for (const core::Segment& segment : shared->segments) {
         if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "stopped while opening"};
+            return core::Error{core::Errc::Cancelled, "cancelled while opening"};
         }
         glance->segments.push_back(core::glanceSegment(*shared, segment));
     }

@@ -39,17 +39,17 @@ QString titleOf(HarmGroup group)
 {
     switch (group) {
     case HarmGroup::Fatal:
-        return HealthText::tr("Stops the broker");
+        return HealthText::tr("Prevents startup");
     case HarmGroup::Offline:
         return HealthText::tr("Takes the log dir offline");
     case HarmGroup::Loss:
-        return HealthText::tr("Loses data");
+        return HealthText::tr("Data loss");
     case HarmGroup::Wrong:
-        return HealthText::tr("Gives wrong answers");
+        return HealthText::tr("Wrong results");
     case HarmGroup::Degraded:
-        return HealthText::tr("Holds something up");
+        return HealthText::tr("Degraded");
     case HarmGroup::Info:
-        return HealthText::tr("Good to know");
+        return HealthText::tr("Information");
     case HarmGroup::Normal:
         return HealthText::tr("Normal, nothing to do");
     }
@@ -67,13 +67,13 @@ QString chipText(core::BrokerEffect effect)
     case core::BrokerEffect::WillNotStart:
         return HealthText::tr("Broker will not start");
     case core::BrokerEffect::DirOffline:
-        return HealthText::tr("Log dir goes offline");
+        return HealthText::tr("Log directory offline");
     case core::BrokerEffect::MakesWorse:
         return HealthText::tr("Broker makes it worse");
     case core::BrokerEffect::DoesNotNotice:
         return HealthText::tr("Broker does not notice");
     case core::BrokerEffect::LeavesIt:
-        return HealthText::tr("Broker leaves it so");
+        return HealthText::tr("Broker does not fix it");
     case core::BrokerEffect::Repairs:
         return HealthText::tr("Broker repairs this");
     case core::BrokerEffect::Normal:
@@ -109,19 +109,20 @@ QString placeText(const core::Finding& finding, std::size_t place)
     }
     const core::FindingPlace& at = finding.places[place];
     const QString byte = formatOffset(static_cast<std::int64_t>(at.filePos));
-    return at.offset ? HealthText::tr("byte %1 · offset %2").arg(byte, formatOffset(at.offset->value))
-                     : HealthText::tr("byte %1").arg(byte);
+    return at.offset ? HealthText::tr("position %1 · offset %2").arg(byte, formatOffset(at.offset->value))
+                     : HealthText::tr("position %1").arg(byte);
 }
 
 QString secondLine(const core::Finding& finding, std::size_t place)
 {
     QStringList facts;
     if (finding.count > 1) {
-        facts.push_back(place < finding.places.size()
-                            ? HealthText::tr("place %1 of %2")
-                                  .arg(formatCount(static_cast<std::int64_t>(place) + 1),
-                                       formatCount(static_cast<std::int64_t>(finding.count)))
-                            : HealthText::tr("%1 places").arg(formatCount(static_cast<std::int64_t>(finding.count))));
+        facts.push_back(
+            place < finding.places.size()
+                ? HealthText::tr("occurrence %1 of %2")
+                      .arg(formatCount(static_cast<std::int64_t>(place) + 1),
+                           formatCount(static_cast<std::int64_t>(finding.count)))
+                : HealthText::tr("%1 occurrences").arg(formatCount(static_cast<std::int64_t>(finding.count))));
     }
     facts.push_back(placeText(finding, place));
     facts.push_back(QString::fromStdString(finding.id));
@@ -160,18 +161,18 @@ QString asPlainText(const core::Finding& finding)
     const std::string place = finding.dir.empty() ? finding.file : finding.dir + "/" + finding.file;
     fact(HealthText::tr("File"), QString::fromStdString(core::escapeName(place)));
     for (std::size_t i = 0; i < finding.places.size() && i < 10; ++i) {
-        fact(HealthText::tr("Place"), placeText(finding, i));
+        fact(HealthText::tr("Location"), placeText(finding, i));
     }
     if (finding.count > 10) {
-        fact(HealthText::tr("Places in all"), formatCount(static_cast<std::int64_t>(finding.count)));
+        fact(HealthText::tr("Occurrences"), formatCount(static_cast<std::int64_t>(finding.count)));
     }
     for (const core::Evidence& evidence : finding.evidence) {
         fact(localized(evidence.label), localized(evidence.value));
     }
     fact(HealthText::tr("Likely cause"), localized(finding.cause));
     fact(HealthText::tr("Broker"), localized(finding.broker));
-    fact(HealthText::tr("Way out"), localized(finding.repair.how));
-    fact(HealthText::tr("It costs"), localized(finding.repair.loses));
+    fact(HealthText::tr("Fix"), localized(finding.repair.how));
+    fact(HealthText::tr("Cost"), localized(finding.repair.loses));
     fact(HealthText::tr("Rule"), QString::fromStdString(finding.id));
     return lines.join(QLatin1Char('\n'));
 }

@@ -108,12 +108,12 @@ QString Navigator::describe(const GoTarget& target) const
     case GoTarget::Kind::ByteForward:
     case GoTarget::Kind::ByteBackward:
         if (const auto byte = byteOf(target)) {
-            return tr("Byte %1 of %2").arg(formatCount(static_cast<std::int64_t>(*byte)), currentFile());
+            return tr("Position %1 in %2").arg(formatCount(static_cast<std::int64_t>(*byte)), currentFile());
         }
         return {};
     case GoTarget::Kind::Time:
         //: the first record that is not older than a time, in a zone
-        return tr("First record from %1 %2").arg(formatTime(target.number), zoneName());
+        return tr("First record at or after %1 %2").arg(formatTime(target.number), zoneName());
     case GoTarget::Kind::TimeBack:
         if (const auto newest = newestTime()) {
             return tr("%1 before the newest record: from %2 %3")
@@ -156,7 +156,7 @@ void Navigator::go(const GoTarget& target)
             selection_.select(next, this);
             emit arrived();
         } else {
-            emit failed(tr("%1 has %2 bytes.")
+            emit failed(tr("%1 is %2 bytes long.")
                             .arg(currentFile(), formatCount(static_cast<std::int64_t>(fileSize(currentFile())))));
         }
         return;
@@ -174,7 +174,7 @@ void Navigator::lookUp(std::function<core::Result<core::LookupResult>(const core
         [this, nothing](const core::Result<core::LookupResult>& result) {
             if (!result) {
                 if (result.error().code != core::Errc::Cancelled) {
-                    emit failed(tr("Can't look that up: %1.").arg(QString::fromStdString(result.error().detail)));
+                    emit failed(tr("Lookup failed: %1.").arg(QString::fromStdString(result.error().detail)));
                 }
                 return;
             }
@@ -219,7 +219,7 @@ void Navigator::goToTime(core::TimestampMs time)
 {
     lookUp([partition = document_.sharedPartition(),
             time](const core::RunContext& context) { return core::findTimestamp(*partition, time, context); },
-           tr("No record is from %1 %2 or later.").arg(formatTime(time.value), zoneName()));
+           tr("There is no record at %1 %2 or later.").arg(formatTime(time.value), zoneName()));
 }
 
 bool Navigator::hasSegment(int step) const

@@ -54,7 +54,7 @@ QString doesOf(const core::StartAction& action)
     case StartOp::SnapshotUnlink:
         return StartText::tr("Delete snapshot");
     case StartOp::EpochDrop:
-        return StartText::tr("Drop epochs");
+        return StartText::tr("Remove epochs");
     case StartOp::EpochAdd:
         return StartText::tr("Add epochs");
     case StartOp::EpochClamp:
@@ -65,13 +65,13 @@ QString doesOf(const core::StartAction& action)
     case StartOp::Split:
         return StartText::tr("Split");
     case StartOp::MarkStray:
-        return StartText::tr("Set aside");
+        return StartText::tr("Mark as stray");
     case StartOp::DirOffline:
-        return StartText::tr("Give the dir up");
+        return StartText::tr("Take directory offline");
     case StartOp::AbortStart:
-        return StartText::tr("Stop the start");
+        return StartText::tr("Abort startup");
     case StartOp::StartEmpty:
-        return StartText::tr("Begin empty");
+        return StartText::tr("Start an empty log");
     }
     return {};
 }
@@ -164,7 +164,7 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
     switch (action.op) {
     case StartOp::AbortStart:
         words.look = Look::Block;
-        words.result = StartText::tr("no broker");
+        words.result = StartText::tr("startup fails");
         break;
     case StartOp::DirOffline:
         words.look = Look::Block;
@@ -172,12 +172,12 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
         break;
     case StartOp::MarkStray:
         words.look = Look::Block;
-        words.result = StartText::tr("partition gone");
+        words.result = StartText::tr("partition lost");
         break;
     case StartOp::EpochDrop:
     case StartOp::EpochClamp:
         words.look = Look::Info;
-        words.result = loss.bytes() > 0 ? StartText::tr("follows the cut") : StartText::tr("no loss");
+        words.result = loss.bytes() > 0 ? StartText::tr("due to truncation") : StartText::tr("no loss");
         break;
     case StartOp::StartEmpty:
         words.look = Look::Info;
@@ -185,7 +185,7 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
         break;
     default:
         words.look = isMarker(action) ? Look::Info : Look::Ok;
-        words.result = isMarker(action) ? StartText::tr("used up") : StartText::tr("no loss");
+        words.result = isMarker(action) ? StartText::tr("deleted") : StartText::tr("no loss");
         break;
     }
     return words;
@@ -193,8 +193,7 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
 
 QString ruleOf(const core::StartAction& action)
 {
-    return action.section.empty() ? QString()
-                                  : StartText::tr("start-up %1").arg(QString::fromStdString(action.section));
+    return action.section.empty() ? QString() : StartText::tr("startup %1").arg(QString::fromStdString(action.section));
 }
 
 } // namespace ui

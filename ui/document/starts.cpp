@@ -154,7 +154,7 @@ void Starts::predictCurrent()
     const Key key{line_, isClean()};
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<StartHandle>(
-        this, QStringLiteral("start"), listed ? tr("Predicting the next start") : QString(),
+        this, QStringLiteral("start"), listed ? tr("Predicting the next startup") : QString(),
         [cache = cache_, partition = document_.sharedPartition(),
          options = optionsFor(key)](const core::RunContext& context) {
             return cache->ofLogDir({&partition, 1}, options, context);
@@ -167,9 +167,9 @@ void Starts::predictCurrent()
             if (result) {
                 keep(key, result.value());
             } else if (result.error().code == core::Errc::Cancelled) {
-                failure_ = tr("The prediction was stopped.");
+                failure_ = tr("The prediction was cancelled.");
             } else {
-                failure_ = tr("The start can't be predicted: %1.").arg(QString::fromStdString(result.error().detail));
+                failure_ = tr("Can't predict the startup: %1.").arg(QString::fromStdString(result.error().detail));
             }
             emit predicted();
         });
@@ -218,7 +218,7 @@ void Starts::predictAll()
     };
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<core::Done>(
-        this, QStringLiteral("starts"), listed ? tr("Predicting the start of every release") : QString(),
+        this, QStringLiteral("starts"), listed ? tr("Predicting startup for all Kafka versions") : QString(),
         [wanted = std::move(wanted), cache = cache_, partition = document_.sharedPartition(),
          deliver](const core::RunContext& context) -> core::Status {
             core::RunContext inner = context;
@@ -248,7 +248,7 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
         return;
     }
     document_.run<LogDirAfter>(
-        receiver, QStringLiteral("after"), tr("Making the directory as it will be"),
+        receiver, QStringLiteral("after"), tr("Simulating the directory after startup"),
         [directory = document_.glance().opened.directory, dir = document_.partition()->dir, cache = cache_,
          options = document_.checkOptions()](const core::RunContext& context) -> core::Result<LogDirAfter> {
             core::StartOptions start = cache->startOptions(options, context); // the cache keeps no files

@@ -229,7 +229,7 @@ void FindingDetail::refresh()
         plan_->hide();
         open_->hide();
         reason_->setText({});
-        setAccessibleName(tr("No finding is chosen"));
+        setAccessibleName(tr("No finding selected"));
         return;
     }
     const core::Finding& finding = *finding_;
@@ -240,22 +240,21 @@ void FindingDetail::refresh()
     if (finding.count > 1) {
         const auto kept = static_cast<std::int64_t>(finding.places.size());
         const auto all = static_cast<std::int64_t>(finding.count);
-        addRow(tr("Places"),
-               all > kept
-                   ? tr("%1 in this file; the first %2 can be stepped through").arg(formatCount(all), formatCount(kept))
-                   : tr("%1 in this file").arg(formatCount(all)));
+        addRow(tr("Occurrences"),
+               all > kept ? tr("%1 in this file; the first %2 can be viewed").arg(formatCount(all), formatCount(kept))
+                          : tr("%1 in this file").arg(formatCount(all)));
         stepper_->setTexts(
-            tr("Place %1 of %2").arg(formatCount(static_cast<std::int64_t>(place_) + 1), formatCount(kept)),
-            tr("Place before"), tr("Next place"));
+            tr("Occurrence %1 of %2").arg(formatCount(static_cast<std::int64_t>(place_) + 1), formatCount(kept)),
+            tr("Previous occurrence"), tr("Next occurrence"));
         stepper_->setAvailable(place_ > 0, place_ + 1 < finding.places.size());
     }
-    addRow(tr("Where"), fullPlace(finding, place_).toHtmlEscaped());
+    addRow(tr("Location"), fullPlace(finding, place_).toHtmlEscaped());
     addRow(tr("Evidence"), evidenceHtml(finding.evidence, false));
-    addRow(tr("Next good batch"), evidenceHtml(finding.evidence, true));
+    addRow(tr("Next valid batch"), evidenceHtml(finding.evidence, true));
     addRow(tr("Likely cause"), plain(finding.cause));
     addRow(tr("Broker"), plain(finding.broker));
-    addRow(tr("Way out"), plain(finding.repair.how));
-    addRow(tr("It costs"), plain(finding.repair.loses));
+    addRow(tr("Fix"), plain(finding.repair.how));
+    addRow(tr("Cost"), plain(finding.repair.loses));
     if (explain_->isChecked() && check != nullptr) {
         addRow(tr("Why it matters"), localizedSource(check->meaning).toHtmlEscaped());
     }

@@ -469,7 +469,7 @@ QString FindingModel::contentsOf(const Group& group) const
 QVariant FindingModel::groupData(const Group& group, int role) const
 {
     const QString title = by_ == GroupBy::Severity || group.harm == HarmGroup::Normal ? titleOf(group.harm)
-                          : group.key.empty()                                         ? tr("The partition as a whole")
+                          : group.key.empty()                                         ? tr("Whole partition")
                                               : QString::fromStdString(core::escapeName(group.key));
     switch (role) {
     case Qt::DisplayRole:

@@ -256,10 +256,10 @@ QString HealthView::reasonAgainstPlan() const
 {
     const auto finding = model_->finding(list_->currentIndex());
     if (finding == nullptr || !canPlan(*finding)) {
-        return tr("Nothing can be planned against this finding.");
+        return tr("No repair is available for this finding.");
     }
     if (!context_.document.glance().opened.directory->diskPath()) {
-        return tr("These files are in an archive: unpack it first.");
+        return tr("These files are in an archive: extract it first.");
     }
     return {};
 }
@@ -312,8 +312,8 @@ void HealthView::exportTo(const QString& file)
         this, QStringLiteral("export"), QString(),
         [path = encoded(file), content, opened = context_.document.glance().opened](const core::RunContext&) {
             return core::liesIn(path, opened)
-                       ? core::Status(core::Error{core::Errc::Refused, "it would be a file of the directory that it is "
-                                                                       "about"})
+                       ? core::Status(
+                             core::Error{core::Errc::Refused, "the file would be inside the directory being checked"})
                        : core::writeUserFile(path, content);
         },
         [this, file](const core::Status& written) { context_.pages.tellWritten(file, written); });
@@ -371,7 +371,8 @@ void HealthView::refreshState()
         strip_->setState(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))).join(QLatin1Char(' ')),
                          tr("Try again"), true);
     } else if (partial) {
-        strip_->setState(tr("Headers and checksums are checked; records not yet."), tr("Check records"), false);
+        strip_->setState(tr("Batch headers and checksums were checked; records have not been decoded yet."),
+                         tr("Check records"), false);
     } else {
         strip_->setState({}, {}, false);
     }

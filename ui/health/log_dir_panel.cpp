@@ -163,7 +163,7 @@ void LogDirPanel::openDir()
 void LogDirPanel::retranslate()
 {
     header_->setTitle(tr("Log directory"));
-    list_->setAccessibleName(tr("Findings of the log directory"));
+    list_->setAccessibleName(tr("Log directory findings"));
     model_->retranslate();
 }
 

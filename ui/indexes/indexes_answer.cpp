@@ -34,18 +34,19 @@ QString sentenceOf(bool broken, const Count& bad, const Count& all)
     const auto tr = [](const char* text) { return QCoreApplication::translate("ui::IndexesView", text); };
     if (bad.offset > 0 && bad.time > 0) {
         const char* text =
-            broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Broken: %1 of %2 offset indexes, %3 of %4 time indexes.")
+            broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Corrupt: %1 of %2 offset indexes, %3 of %4 time indexes.")
                    : QT_TRANSLATE_NOOP("ui::IndexesView",
-                                       "Missing or thin: %1 of %2 offset indexes, %3 of %4 time indexes.");
+                                       "Missing or too sparse: %1 of %2 offset indexes, %3 of %4 time indexes.");
         return tr(text).arg(badOffset, allOffset, badTime, allTime);
     }
     if (bad.offset > 0) {
-        const char* text = broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Broken: %1 of %2 offset indexes.")
-                                  : QT_TRANSLATE_NOOP("ui::IndexesView", "Missing or thin: %1 of %2 offset indexes.");
+        const char* text =
+            broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Corrupt: %1 of %2 offset indexes.")
+                   : QT_TRANSLATE_NOOP("ui::IndexesView", "Missing or too sparse: %1 of %2 offset indexes.");
         return tr(text).arg(badOffset, allOffset);
     }
-    const char* text = broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Broken: %1 of %2 time indexes.")
-                              : QT_TRANSLATE_NOOP("ui::IndexesView", "Missing or thin: %1 of %2 time indexes.");
+    const char* text = broken ? QT_TRANSLATE_NOOP("ui::IndexesView", "Corrupt: %1 of %2 time indexes.")
+                              : QT_TRANSLATE_NOOP("ui::IndexesView", "Missing or too sparse: %1 of %2 time indexes.");
     return tr(text).arg(badTime, allTime);
 }
 
@@ -87,9 +88,9 @@ IndexAnswer indexAnswer(const core::PartitionDir& partition, std::span<const cor
     if (files.empty()) {
         answer.look = checking ? std::nullopt : std::optional(Look::Ok);
         answer.sentence =
-            checking ? QCoreApplication::translate("ui::IndexesView", "Nothing is wrong with the indexes so far.")
-                     : QCoreApplication::translate(
-                           "ui::IndexesView", "The offset and time indexes of all segments (%1) are as they should be.")
+            checking ? QCoreApplication::translate("ui::IndexesView", "No index problems found so far.")
+                     : QCoreApplication::translate("ui::IndexesView",
+                                                   "The offset and time indexes of all segments (%1) are valid.")
                            .arg(formatCount(segments));
         return answer;
     }
@@ -104,10 +105,10 @@ IndexAnswer indexAnswer(const core::PartitionDir& partition, std::span<const cor
     const bool everything = answer.filesToRebuild == static_cast<int>(files.size());
     const QString way =
         everything
-            ? QCoreApplication::translate("ui::IndexesView", "A rebuild from the log puts that right without loss.")
+            ? QCoreApplication::translate("ui::IndexesView", "Rebuilding from the log fixes this without data loss.")
         : answer.filesToRebuild > 0
             ? QCoreApplication::translate("ui::IndexesView",
-                                          "A rebuild from the log puts a part of that right without loss.")
+                                          "Rebuilding from the log fixes part of this without data loss.")
             : QString();
     //: what is wrong with index files, and the way out
     answer.sentence =

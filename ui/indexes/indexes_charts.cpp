@@ -80,13 +80,13 @@ std::vector<ChartData::Note> notesOf(const core::IndexDensity& density, const Va
         const std::uint64_t each = stretch.bytes / (stretch.entries + 1);
         ChartData::Note note{from, to, static_cast<std::int64_t>(each), {}, Look::Info};
         if (stretch.oneBigBatch) {
-            note.words = Words::tr("%1 to %2: one batch, legal").arg(begin, end);
+            note.words = Words::tr("%1 to %2: one batch, normal").arg(begin, end);
         } else if (stretch.entries > 0) {
             note.words =
-                Words::tr("%1 to %2: one entry per append of about %3, legal").arg(begin, end, formatBytes(each));
+                Words::tr("%1 to %2: one entry per append of about %3, normal").arg(begin, end, formatBytes(each));
         } else {
             note.words =
-                Words::tr("%1 to %2: no entry, look-ups here scan %3").arg(begin, end, formatBytes(stretch.bytes));
+                Words::tr("%1 to %2: no entry, lookups here scan %3").arg(begin, end, formatBytes(stretch.bytes));
             note.look = Look::Slow;
         }
         notes.push_back(note);
@@ -134,7 +134,7 @@ ChartData spacingChart(const IndexContents& contents, const std::optional<ValueR
     chart.xWords = byteTick;
     chart.yWords = byteTick;
     chart.describe = [](const core::MinMax& column) {
-        return columnWords(Words::tr("Byte %1").arg(formatCount(column.x)),
+        return columnWords(Words::tr("Position %1").arg(formatCount(column.x)),
                            formatBytes(static_cast<std::uint64_t>(column.min)),
                            formatBytes(static_cast<std::uint64_t>(column.max)));
     };
@@ -163,7 +163,7 @@ ChartData entriesChart(const IndexContents& contents, const std::optional<ValueR
     chart.xWords = byteTick;
     chart.yWords = [](std::int64_t offset, std::int64_t) { return formatOffset(offset); };
     chart.describe = [](const core::MinMax& column) {
-        return columnWords(Words::tr("Byte %1").arg(formatCount(column.x)), formatOffset(column.min),
+        return columnWords(Words::tr("Position %1").arg(formatCount(column.x)), formatOffset(column.min),
                            formatOffset(column.max));
     };
     for (const std::size_t slot : contents.density().backwards) {
@@ -179,7 +179,7 @@ ChartData entriesChart(const IndexContents& contents, const std::optional<ValueR
         chart.mark = {entry.position, entry.offset.value,
                       Words::tr("selected: entry %1").arg(formatCount(static_cast<std::int64_t>(*row)))};
     }
-    chart.summary = Words::tr("Entries of the offset index of segment %1: %2; that go back: %3.")
+    chart.summary = Words::tr("Offset index entries in segment %1: %2; out of order: %3.")
                         .arg(formatOffset(contents.base().value),
                              formatCount(static_cast<std::int64_t>(contents.density().offsetFill.entries)),
                              formatCount(static_cast<std::int64_t>(contents.density().backwards.size())));
@@ -222,7 +222,7 @@ ChartData timesChart(const IndexContents& contents, const std::optional<ValueRan
         chart.mark = {entry.offset.value, entry.timestamp.value,
                       Words::tr("selected: entry %1").arg(formatCount(static_cast<std::int64_t>(*row)))};
     }
-    chart.summary = Words::tr("Entries of the time index of segment %1: %2; that go back: %3.")
+    chart.summary = Words::tr("Time index entries in segment %1: %2; out of order: %3.")
                         .arg(formatOffset(contents.base().value),
                              formatCount(static_cast<std::int64_t>(contents.density().timeFill.entries)),
                              formatCount(static_cast<std::int64_t>(contents.density().timeBackwards.size())));

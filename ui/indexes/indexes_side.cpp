@@ -197,14 +197,15 @@ void IndexesSide::refresh()
     if (!full) {
         fullAt_->clear();
     } else if (*full <= roll) {
-        fullAt_->setText(tr("Full at %1 of log with this spacing: the segment rolls then, before %2 (%3).")
+        fullAt_->setText(tr("At this spacing the index is full after %1 of log, so the segment rolls before %2 (%3).")
                              .arg(formatBytes(*full), rolls, name));
     } else if (settings_.isGiven(QStringLiteral("segment.bytes").toStdString())) {
-        fullAt_->setText(
-            tr("Full at %1 of log with this spacing; the segment rolls at %2 first.").arg(formatBytes(*full), rolls));
+        fullAt_->setText(tr("At this spacing the index is full after %1 of log; the segment rolls first, at %2.")
+                             .arg(formatBytes(*full), rolls));
     } else {
-        fullAt_->setText(tr("Full at %1 of log with this spacing; the segment rolls at %2 first (%3, default).")
-                             .arg(formatBytes(*full), rolls, name));
+        fullAt_->setText(
+            tr("At this spacing the index is full after %1 of log; the segment rolls first, at %2 (%3, default).")
+                .arg(formatBytes(*full), rolls, name));
     }
     fullAt_->setVisible(full.has_value());
 
@@ -217,24 +218,24 @@ void IndexesSide::refresh()
     setFact(1, tr("Interval"), intervalText(density.interval));
     const std::size_t back = density.backwards.size() + density.timeBackwards.size();
     setFact(2, tr("Order"),
-            back == 0 ? tr("every entry rises")
-                      : tr("entries that do not rise: %1 of .index, %2 of .timeindex")
+            back == 0 ? tr("all entries increase")
+                      : tr("entries out of order: %1 in .index, %2 in .timeindex")
                             .arg(formatCount(static_cast<std::int64_t>(density.backwards.size())),
                                  formatCount(static_cast<std::int64_t>(density.timeBackwards.size()))));
     const std::size_t zeros = contents_->zeroTail(IndexTable::Offset) + contents_->zeroTail(IndexTable::Time);
-    setFact(3, tr("Zero tail"),
+    setFact(3, tr("Trailing zeros"),
             zeros == 0 ? QString()
-                       : tr("%1 slots of .index, %2 of .timeindex: allocated, not written")
+                       : tr("preallocated, unused entries: %1 in .index, %2 in .timeindex")
                              .arg(formatCount(static_cast<std::int64_t>(contents_->zeroTail(IndexTable::Offset))),
                                   formatCount(static_cast<std::int64_t>(contents_->zeroTail(IndexTable::Time)))));
     choice_->setAvailable(0, contents_->has(IndexTable::Offset));
     choice_->setAvailable(1, contents_->has(IndexTable::Time));
     const std::size_t oddRows = contents_->odd(model_->table()).size();
-    oddCount_->setText(oddRows == 0 ? tr("none odd")
-                                    : tr("%1 odd").arg(formatCount(static_cast<std::int64_t>(oddRows))));
+    oddCount_->setText(oddRows == 0 ? tr("none unusual")
+                                    : tr("%1 unusual").arg(formatCount(static_cast<std::int64_t>(oddRows))));
     odd_->setEnabled(oddRows > 0);
-    view_->setAccessibleName(model_->table() == IndexTable::Offset ? tr("Entries of the offset index")
-                                                                   : tr("Entries of the time index"));
+    view_->setAccessibleName(model_->table() == IndexTable::Offset ? tr("Offset index entries")
+                                                                   : tr("Time index entries"));
 }
 
 void IndexesSide::copyTable()
@@ -266,12 +267,12 @@ bool IndexesSide::eventFilter(QObject* watched, QEvent* event)
 
 void IndexesSide::retranslate()
 {
-    fillTitle_->setText(tr("Fill"));
-    factsTitle_->setText(tr("What it says"));
+    fillTitle_->setText(tr("Usage"));
+    factsTitle_->setText(tr("Summary"));
     choice_->setTexts({QStringLiteral(".index"), QStringLiteral(".timeindex")});
     //: button: jump to the next entry that is out of the ordinary
-    odd_->setText(tr("Next odd"));
-    odd_->setToolTip(tr("Next entry that does not rise, lies outside or is far from the next one (E)"));
+    odd_->setText(tr("Next unusual"));
+    odd_->setToolTip(tr("Next entry that is out of order, out of range or followed by a large gap (E)"));
     copy_->setText(tr("Copy table"));
     bytes_->setText(tr("Show bytes"));
     model_->retranslate();

@@ -77,7 +77,7 @@ QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
                                                                           : QVariant();
     case Qt::AccessibleTextRole:
         if (index.column() == kToNext && contents_->isOdd(table_, row)) {
-            return tr("%1, odd").arg(text(row, index.column()));
+            return tr("%1, unusual").arg(text(row, index.column()));
         }
         return text(row, index.column());
     default:
@@ -103,10 +103,10 @@ QVariant IndexEntriesModel::headerData(int section, Qt::Orientation orientation,
     case kFirst:
         return offset ? tr("Offset") : tr("Time");
     case kSecond:
-        return offset ? tr("Byte") : tr("Offset");
+        return offset ? tr("Position") : tr("Offset");
     default:
         //: bytes or offsets from an index entry to the next one
-        return tr("To next");
+        return tr("Gap");
     }
 }
 

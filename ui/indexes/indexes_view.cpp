@@ -159,7 +159,7 @@ void IndexesView::followSelection()
         return;
     }
     if (partition->segments.empty()) {
-        showState(tr("No segments: there are no indexes to look at."), {});
+        showState(tr("There are no segments, and therefore no indexes."), {});
         return;
     }
     const Selection& selection = context_.selection.current();
@@ -220,10 +220,9 @@ void IndexesView::adopt(const core::Result<std::shared_ptr<const IndexContents>>
     contents_ = result.value();
     if (!contents_->has(IndexTable::Offset) && !contents_->has(IndexTable::Time)) {
         plansRebuild_ = findView(QStringLiteral("plan")) != nullptr;
-        showState(
-            tr("Segment %1 has no .index and no .timeindex: the broker makes them anew from the log when it starts.")
-                .arg(formatOffset(segment->base.value)),
-            plansRebuild_ ? tr("Plan rebuild…") : QString());
+        showState(tr("Segment %1 has no .index and no .timeindex: the broker rebuilds them from the log at startup.")
+                      .arg(formatOffset(segment->base.value)),
+                  plansRebuild_ ? tr("Plan rebuild…") : QString());
     } else {
         stack_->setCurrentWidget(page_);
         side_->setContents(contents_, segmentEnd(), context_.document.settings());
@@ -267,7 +266,7 @@ void IndexesView::showCharts()
     spacing_->setData(spacingChart(*contents_, bytes_),
                       contents_->has(IndexTable::Offset)
                           ? tr("The .index of segment %1 has no entries.").arg(base)
-                          : tr("Segment %1 has no .index: the broker makes it anew when it starts.").arg(base));
+                          : tr("Segment %1 has no .index: the broker rebuilds it at startup.").arg(base));
     showMarkedCharts();
 }
 
@@ -393,11 +392,11 @@ void IndexesView::zoomOffsets(const std::optional<ValueRange>& range)
 void IndexesView::retranslate()
 {
     spacing_->setTitle(tr("Bytes between entries"), tr("smallest and largest per column, powers of two"));
-    spacing_->setHeads(tr("Byte"), tr("Smallest"), tr("Largest"));
-    entries_->setTitle(tr("Entries over the file"), tr("offset against byte"));
-    entries_->setHeads(tr("Byte"), tr("First offset"), tr("Last offset"));
+    spacing_->setHeads(tr("Position"), tr("Smallest"), tr("Largest"));
+    entries_->setTitle(tr("Entries by position"), tr("offset against position"));
+    entries_->setHeads(tr("Position"), tr("First offset"), tr("Last offset"));
     times_->setTitle(tr("Time index"), tr("largest timestamp so far"));
-    times_->setHeads(tr("Offset"), tr("First time"), tr("Last time"));
+    times_->setHeads(tr("Offset"), tr("First timestamp"), tr("Last timestamp"));
     side_->setFixedWidth(scaled(kSideWidth));
     plan_->setFixedHeight(scaled(kPlanHeight));
     showAnswer();

@@ -18,7 +18,7 @@ core::Result<std::vector<std::uint32_t>> matchingRows(const OpenedFile& file, co
     for (std::uint64_t number = 0; number < rows.count(); ++number) {
         const BatchRows::Row row = rows.at(number);
         if (number % kRowsBetweenAsks == 0 && context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "filtering was stopped", row.from};
+            return core::Error{core::Errc::Cancelled, "filtering was cancelled", row.from};
         }
         if (row.from - givenBack >= kBlock) {
             file.content.giveBack(givenBack, row.from);

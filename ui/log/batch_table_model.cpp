@@ -219,7 +219,7 @@ void BatchTableModel::fetch()
             const core::Bytes log = file->content.bytes();
             for (const std::uint64_t page : pages) {
                 if (context.stopRequested()) {
-                    return core::Error{core::Errc::Cancelled, "reading batches was stopped"};
+                    return core::Error{core::Errc::Cancelled, "reading batches was cancelled"};
                 }
                 std::vector<ShownBatch>& into = read.emplace_back(page, std::vector<ShownBatch>()).second;
                 const std::uint64_t first = page * RowPages<ShownBatch>::kRows;
@@ -353,7 +353,8 @@ QString BatchTableModel::text(const ShownBatch& shown, const BatchRows::Row& pla
     case MaxTime:
         return header.maxTimestamp.value == -1 ? QString() : shortTime(header.maxTimestamp.value);
     case Kind:
-        return shown.batch->crcValid ? kindWords(*shown.batch) : tr("%1, checksum wrong").arg(kindWords(*shown.batch));
+        return shown.batch->crcValid ? kindWords(*shown.batch)
+                                     : tr("%1, checksum mismatch").arg(kindWords(*shown.batch));
     case Sequence:
         if (header.baseSequence < 0) {
             return {};
@@ -420,7 +421,7 @@ QVariant BatchTableModel::data(const QModelIndex& index, int role) const
             if (mark != nullptr && !mark->words.isEmpty()) {
                 return mark->words;
             }
-            return broken ? tr("damaged") : tr("checksum right");
+            return broken ? tr("corrupt") : tr("checksum valid");
         }
     }
     if (role == Qt::DecorationRole || column == State) {
@@ -462,7 +463,7 @@ QVariant BatchTableModel::headerData(int section, Qt::Orientation orientation, i
     case Batch:
         return tr("Batch");
     case Byte:
-        return tr("Byte");
+        return tr("Position");
     case Size:
         return tr("Size");
     case Offsets:

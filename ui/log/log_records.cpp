@@ -69,7 +69,7 @@ QString LogRecords::stateOf(const Unit& unit, bool sameSegment) const
         return tr("Select a batch to see its records.");
     }
     if (unit.damage) {
-        return tr("These bytes hold no batch.");
+        return tr("These bytes are not a valid batch.");
     }
     if (unit.stream == nullptr) {
         return {};
@@ -78,10 +78,10 @@ QString LogRecords::stateOf(const Unit& unit, bool sameSegment) const
     const QString end = formatCount(static_cast<std::int64_t>(stream.records()));
     switch (stream.state()) {
     case core::Decompressed::State::UnknownCodec:
-        return tr("The codec of this batch is not known, so its records can't be read.");
+        return tr("This batch uses an unknown compression codec, so its records can't be read.");
     case core::Decompressed::State::Damaged:
-        return stream.records() == 0 ? tr("The records can't be decompressed: the data are damaged.")
-                                     : tr("The compressed data are damaged after record %1.").arg(end);
+        return stream.records() == 0 ? tr("The records can't be decompressed: the data is corrupt.")
+                                     : tr("The compressed data is corrupt after record %1.").arg(end);
     case core::Decompressed::State::OverLimit:
         return tr("The batch is too large to be decompressed at once: the first %1 records are shown.").arg(end);
     case core::Decompressed::State::Whole:
@@ -89,13 +89,13 @@ QString LogRecords::stateOf(const Unit& unit, bool sameSegment) const
     }
     if (stream.fault() != core::RecordFault::None) {
         return stream.records() == 0 ? tr("The records can't be read.")
-                                     : tr("What follows record %1 can't be read.").arg(end);
+                                     : tr("The data after record %1 can't be read.").arg(end);
     }
     if (stream.records() == 0) {
         return tr("This batch has no records: compaction removed them.");
     }
     return stream.records() > RecordTableModel::kMostRows
-               ? tr("Of %1 records the first %2 are shown.").arg(end, formatCount(RecordTableModel::kMostRows))
+               ? tr("Showing the first %2 of %1 records.").arg(end, formatCount(RecordTableModel::kMostRows))
                : QString();
 }
 
@@ -117,7 +117,7 @@ void LogRecords::show(const Unit& unit, const QString& batchName, bool sameSegme
 void LogRecords::retranslate()
 {
     form_->setTexts({tr("JSON"), tr("Text"), tr("Hex")},
-                    {tr("Keys and values as JSON without spaces, where they are JSON"), tr("Keys and values as text"),
+                    {tr("Keys and values as compact JSON where possible"), tr("Keys and values as text"),
                      tr("Keys and values as hexadecimal digits")});
     table_->setAccessibleName(tr("Records"));
 }

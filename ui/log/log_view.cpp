@@ -164,7 +164,7 @@ QString LogView::batchName() const
     const auto row = rows.rowOf(at);
     const bool listed = row && rows.at(*row).batch && rows.at(*row).from == at;
     return listed ? formatCount(static_cast<std::int64_t>(*rows.at(*row).batch))
-                  : tr("at byte %1").arg(formatCount(static_cast<std::int64_t>(at)));
+                  : tr("at position %1").arg(formatCount(static_cast<std::int64_t>(at)));
 }
 
 void LogView::openSegment(core::Offset segment)
@@ -246,7 +246,7 @@ void LogView::showAnswer()
     if (partition != nullptr && partition->segments.empty()) {
         state_->setState(tr("No segments: the broker would start an empty log."), QString());
         stack_->setCurrentWidget(state_);
-        answer_->setAnswer(tr("There is nothing in this log."));
+        answer_->setAnswer(tr("This log is empty."));
         return;
     }
     stack_->setCurrentWidget(split_);

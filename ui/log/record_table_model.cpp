@@ -121,7 +121,7 @@ void RecordTableModel::fetch()
             Read read;
             for (const std::uint64_t page : pages) {
                 if (context.stopRequested()) {
-                    return core::Error{core::Errc::Cancelled, "reading records was stopped"};
+                    return core::Error{core::Errc::Cancelled, "reading records was cancelled"};
                 }
                 std::vector<ShownRecord>& rows = read.emplace_back(page, std::vector<ShownRecord>()).second;
                 stream->forEach(page * RowPages<ShownRecord>::kRows, [&](std::uint64_t, const core::Record& record) {

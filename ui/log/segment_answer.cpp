@@ -30,7 +30,7 @@ public:
     //: counted records, counted batches
     static QString good(const QString& records, const QString& batches)
     {
-        return tr("%1 in %2; every checksum is right.").arg(records, batches);
+        return tr("%1 in %2; all checksums are valid.").arg(records, batches);
     }
     static QString plain(const QString& records, const QString& batches)
     {
@@ -38,7 +38,7 @@ public:
     }
     static QString ranges(std::uint64_t count, std::uint64_t bytes)
     {
-        return tr("%Ln damaged range(s) hold no batch: %1.", nullptr, form(count)).arg(formatBytes(bytes));
+        return tr("%Ln corrupt range(s) contain no batch: %1.", nullptr, form(count)).arg(formatBytes(bytes));
     }
     static QString badCrc(std::uint64_t count) { return tr("%Ln batch(es) fail the checksum.", nullptr, form(count)); }
 };
@@ -58,7 +58,7 @@ core::Result<SegmentTotals> addUp(const OpenedFile& file, const BatchRows& rows,
             file.content.giveBack(givenBack, pos);
             givenBack = pos;
             if (context.stopRequested()) {
-                return core::Error{core::Errc::Cancelled, "adding up was stopped"};
+                return core::Error{core::Errc::Cancelled, "counting was cancelled"};
             }
             context.report(pos, log.size());
         }

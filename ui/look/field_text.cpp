@@ -28,7 +28,7 @@ public:
     //: a difference in milliseconds, and the time that it leads to
     static QString delta(const QString& ms, const QString& time) { return tr("%1 ms = %2").arg(ms, time); }
     static QString both(const QString& value, const QString& note) { return tr("%1 (%2)").arg(value, note); }
-    static QString damaged() { return tr("damaged"); }
+    static QString damaged() { return tr("corrupt"); }
     static QString bytes(std::uint64_t count)
     {
         return tr("%Ln byte(s)", nullptr, static_cast<int>(std::min<std::uint64_t>(count, 2'000'000'000)));

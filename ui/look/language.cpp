@@ -1,6 +1,7 @@
 #include "ui/look/language.h"
 
-#include <QCoreApplication>
+#include <QFontDatabase>
+#include <QGuiApplication>
 #include <QLibraryInfo>
 #include <QLocale>
 #include <QTranslator>
@@ -13,6 +14,7 @@ namespace {
 
 struct Loaded {
     QString code;
+    bool fontMissing = false;
     std::unique_ptr<QTranslator> own;
     std::unique_ptr<QTranslator> qt;
 };
@@ -58,7 +60,11 @@ void setLanguage(const QString& code)
     if (wanted.isEmpty()) {
         wanted = QLocale::system().language() == QLocale::Chinese ? QStringLiteral("zh_CN") : QStringLiteral("en");
     }
-    if (!languages().contains(wanted)) {
+    // The font database exists only in a GUI application.
+    loaded().fontMissing = wanted == QLatin1String("zh_CN") &&
+                           qobject_cast<QGuiApplication*>(QCoreApplication::instance()) != nullptr &&
+                           QFontDatabase::families(QFontDatabase::SimplifiedChinese).isEmpty();
+    if (loaded().fontMissing || !languages().contains(wanted)) {
         wanted = QStringLiteral("en");
     }
     if (wanted == loaded().code) {
@@ -82,6 +88,11 @@ void setLanguage(const QString& code)
 QString currentLanguage()
 {
     return loaded().code;
+}
+
+bool chineseFontMissing()
+{
+    return loaded().fontMissing;
 }
 
 const QTranslator* currentTranslator()

@@ -20,6 +20,8 @@ std::unique_ptr<QTranslator> loadCatalogue(const QString& code);
 /// An empty code: the system's language where there is a catalogue, else English.
 void setLanguage(const QString& code);
 QString currentLanguage();
+/// True when Chinese was requested but English is shown, because no installed font covers Chinese.
+bool chineseFontMissing();
 /// The catalogue of the window and of core's sentences; null before the first setLanguage().
 const QTranslator* currentTranslator();
 

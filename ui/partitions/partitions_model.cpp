@@ -47,7 +47,7 @@ void PartitionsModel::setRow(std::size_t row, PartitionRow value)
 QString PartitionsModel::worstOf(const PartitionRow& row) const
 {
     if (row.foreign) {
-        return tr("The folder's name is not one of a partition: the broker does not start");
+        return tr("Invalid partition directory name: the broker will not start");
     }
     if (!row.failure.isEmpty()) {
         return row.failure;

@@ -45,7 +45,7 @@ HistoryDialog::HistoryDialog(Document& document, const Preferences& preferences,
     , reason_(new QLabel(this))
 {
     setObjectName(QStringLiteral("history"));
-    setWindowTitle(tr("Changes of %1").arg(document.title()));
+    setWindowTitle(tr("Changes to %1").arg(document.title()));
     resize(scaled(720), scaled(380));
     list_->setHeaderLabels({tr("When"), tr("Command"), tr("Files"), tr("Backup"), tr("State")});
     list_->setRootIsDecorated(false);
@@ -176,37 +176,37 @@ QString HistoryDialog::sentence() const
         return outcome_;
     }
     if (loaded_ && changes_.empty()) {
-        return tr("No change of %1 is known in %2.")
+        return tr("No changes to %1 are recorded in %2.")
             .arg(document_.title(), QString::fromStdString(core::escapeName(backupRoot_)));
     }
     if (change == nullptr) {
         return {};
     }
     if (known == nullptr) {
-        return tr("Looking whether it can be taken back");
+        return tr("Checking whether it can be undone");
     }
     if (change->state == State::Undone) {
-        return known->undo ? localized(*known->undo) : tr("The files are as they were before the change.");
+        return known->undo ? localized(*known->undo) : tr("The files were restored to their state before the change.");
     }
     const bool started = change->state == State::Started;
     if (started && known->undo && !known->resume) {
-        return tr("It was interrupted. Resume ends it as planned. Undo is not possible: %1")
+        return tr("The change was interrupted. Resume completes it. Undo is not possible: %1")
             .arg(localized(*known->undo));
     }
     if (known->undo) {
         return known->running ? localized(*known->undo) : tr("Undo is not possible: %1").arg(localized(*known->undo));
     }
     if (started && !known->resume) {
-        return tr("It was interrupted. Resume ends it as planned, Undo takes it back.");
+        return tr("The change was interrupted. Resume completes it; Undo reverts it.");
     }
     if (started) {
-        return tr("It was interrupted. Undo takes back what was done; Resume is not possible: %1")
+        return tr("The change was interrupted. Undo reverts the completed steps. Resume is not possible: %1")
             .arg(localized(*known->resume));
     }
     if (change->state == State::Undoing) {
-        return tr("Its undo was interrupted. Undo goes on with it.");
+        return tr("The undo was interrupted. Choose Undo to continue.");
     }
-    return tr("It can be taken back: nothing has changed its files since, and its backup is whole.");
+    return tr("The change can be undone: its files have not been modified since, and its backup is intact.");
 }
 
 QString HistoryDialog::reason() const
@@ -240,8 +240,8 @@ void HistoryDialog::end(ChangeEnd how, const core::ChangeRecord& change)
                   }
                   self->busy_ = false;
                   self->load(!result ? tr("Nothing was changed: %1.").arg(QString::fromStdString(result.error().detail))
-                             : how == ChangeEnd::Undo ? tr("The files are as they were before the change.")
-                                                      : tr("The change has ended as it was planned."));
+                             : how == ChangeEnd::Undo ? tr("The files were restored to their state before the change.")
+                                                      : tr("The change has already completed."));
               });
 }
 

@@ -227,7 +227,7 @@ QString PlanBytes::messageOf(std::size_t side) const
         return {};
     }
     const bool gone = side == 0 ? !step_->existed : step_->goes;
-    return gone ? tr("The file is absent.") : tr("The file is empty.");
+    return gone ? tr("The file does not exist.") : tr("The file is empty.");
 }
 
 void PlanBytes::fillDecoded()
@@ -302,13 +302,13 @@ QString PlanBytes::wordDifference() const
     const std::uint64_t same = step_->changed[0].from;
     const QString at = formatCount(static_cast<std::int64_t>(same));
     if (!step_->existed) {
-        return tr("new file of %1").arg(formatBytes(after));
+        return tr("new file (%1)").arg(formatBytes(after));
     }
     if (step_->goes) {
-        return tr("the file of %1 is removed").arg(formatBytes(before));
+        return tr("the file (%1) is removed").arg(formatBytes(before));
     }
     if (same == after && before > after) {
-        return tr("the last %1 are removed, the rest stays").arg(formatBytes(before - after));
+        return tr("the last %1 are removed, the rest is unchanged").arg(formatBytes(before - after));
     }
     if (same == before && after > before) {
         return tr("%1 are added at the end").arg(formatBytes(after - before));
@@ -316,12 +316,12 @@ QString PlanBytes::wordDifference() const
     const std::uint64_t gone = step_->changed[0].length;
     const std::uint64_t come = step_->changed[1].length;
     if (gone == 0 && come == 0) {
-        return tr("the bytes stay as they are");
+        return tr("the content is unchanged");
     }
     if (come == 0) {
-        return tr("%1 at byte %2 are removed, the rest stays").arg(formatBytes(gone), at);
+        return tr("%1 at position %2 are removed, the rest is unchanged").arg(formatBytes(gone), at);
     }
-    return tr("%1 at byte %2 become %3").arg(formatBytes(gone), at, formatBytes(come));
+    return tr("%1 at position %2 become %3").arg(formatBytes(gone), at, formatBytes(come));
 }
 
 QString PlanBytes::summary() const

@@ -83,7 +83,7 @@ void PlanChecks::refresh()
         const QString sentence = localized(lines_[i].text);
         cell.text->setText(sentence);
         //: a condition of a repair, as a screen reader speaks it
-        cell.text->setAccessibleName(ok ? tr("Met: %1").arg(sentence) : tr("Not met: %1").arg(sentence));
+        cell.text->setAccessibleName(ok ? tr("Passed: %1").arg(sentence) : tr("Failed: %1").arg(sentence));
     }
 }
 

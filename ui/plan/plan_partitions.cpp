@@ -74,11 +74,12 @@ void PlanPartitions::refresh()
 {
     const QSignalBlocker quiet(this);
     //: columns of a list: how many steps a plan takes there, how many findings it leaves
-    setHeaderLabels({tr("Partition"), tr("Steps"), tr("Left")});
-    setAccessibleName(tr("Partitions of the plan"));
+    setHeaderLabels({tr("Partition"), tr("Steps"), tr("Remaining")});
+    setAccessibleName(tr("Partitions in the plan"));
     clear();
     for (const Row& row : rows_) {
-        const QString name = row.dir.empty() ? tr("Root files") : QString::fromStdString(core::escapeName(row.dir));
+        const QString name =
+            row.dir.empty() ? tr("Top-level files") : QString::fromStdString(core::escapeName(row.dir));
         auto* item = new QTreeWidgetItem(this, {name, formatCount(row.steps), formatCount(row.left)});
         item->setToolTip(0, name);
         for (const int column : {1, 2}) {

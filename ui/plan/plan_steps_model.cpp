@@ -173,7 +173,7 @@ QString PlanStepsModel::omissionText(const core::PlanOmission& omission, int col
     switch (column) {
     case kStep:
         //: in the place of a step: this file is not changed
-        return tr("Left out");
+        return tr("Skipped");
     case kFile:
         return omission.file.empty() && omission.segment ? tr("segment %1").arg(formatOffset(omission.segment->value))
                                                          : named(omission.file);
@@ -252,7 +252,7 @@ QVariant PlanStepsModel::headerData(int section, Qt::Orientation orientation, in
     case kAfter:
         return executed_ ? tr("Now") : tr("After");
     case kWhy:
-        return tr("Why");
+        return tr("Reason");
     default:
         return {};
     }

@@ -78,20 +78,21 @@ void PlanTopicId::refresh()
     const bool valid = core::isTopicId(id.toStdString());
     QPalette colors = tints.quietPalette();
     if (id.isEmpty()) {
-        hint_->setText(tr("It is the cluster's: take it from another replica's partition.metadata."));
+        hint_->setText(tr("The cluster assigns this id. Copy it from another replica's partition.metadata."));
     } else if (!valid) {
         hint_->setText(
             id.size() == kIdCharacters
-                ? tr("No topic id: it is all zeros, or has other characters than A to Z, a to z, 0 to 9, - and _.")
-                : tr("No topic id: %Ln character(s) of %1.", nullptr, static_cast<int>(id.size())).arg(kIdCharacters));
+                ? tr("Invalid topic id: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.")
+                : tr("Invalid topic id: %Ln character(s), expected %1.", nullptr, static_cast<int>(id.size()))
+                      .arg(kIdCharacters));
         colors.setColor(QPalette::WindowText, tints.foreground(Look::Block));
     } else if (id.toStdString() == suggested_) {
-        hint_->setText(tr("Known from the cluster's metadata or the topic's other partitions."));
+        hint_->setText(tr("Taken from the cluster metadata or the topic's other partitions."));
     } else if (!suggested_.empty()) {
-        hint_->setText(tr("The cluster knows the topic as %1.").arg(QString::fromStdString(suggested_)));
+        hint_->setText(tr("The topic id in the cluster is %1.").arg(QString::fromStdString(suggested_)));
         colors.setColor(QPalette::WindowText, tints.foreground(Look::Loss));
     } else {
-        hint_->setText(tr("Typed here. A wrong id makes the broker set the directory aside as stray."));
+        hint_->setText(tr("Entered manually. With a wrong id, the broker marks the directory as stray."));
     }
     hint_->setPalette(colors);
     field_->setAccessibleDescription(hint_->text());

@@ -35,13 +35,14 @@ void PlanView::askToExecute()
 {
     if (canExecute() && !planned_.output.empty()) {
         ask(tr("Write a copy of %1?").arg(partitionName()),
-            tr("It goes to %1. %2 stays as it is.")
+            tr("The copy is written to %1. %2 is not modified.")
                 .arg(QString::fromStdString(core::escapeName(planned_.output)), partitionName()),
             tr("Write copy"), [this] { execute(); });
     } else if (canExecute()) {
         const QString folder = QString::fromStdString(core::escapeName(backupRoot()));
         ask(tr("Change %Ln file(s) of %1?", nullptr, stepCount()).arg(partitionName()),
-            tr("They are copied to %1 first. Undo puts them back.").arg(folder), tr("Execute"), [this] { execute(); });
+            tr("The originals are backed up to %1 first. Undo restores them.").arg(folder), tr("Execute"),
+            [this] { execute(); });
     }
 }
 

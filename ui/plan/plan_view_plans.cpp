@@ -122,12 +122,12 @@ void PlanView::makePlan()
         return;
     }
     if (isInArchive()) {
-        failure_ = tr("the files are in an archive, into which nothing is written; unpack it first");
+        failure_ = tr("the files are in an archive and cannot be modified; extract it first");
         setState(State::Failed);
         return;
     }
     if (document.isPrediction()) {
-        failure_ = tr("this is the log dir as a start would leave it; nothing of it is on disk");
+        failure_ = tr("this is a simulation of the log directory after startup; it does not exist on disk");
         setState(State::Failed);
         return;
     }
@@ -285,7 +285,7 @@ void PlanView::lookAfter()
         return;
     }
     context_.document.run<PlanOutcome>(
-        this, QStringLiteral("outcome"), tr("Checking what the plan leaves"),
+        this, QStringLiteral("outcome"), tr("Checking the result of the plan"),
         [source = source(), plan = chosenPlan()](const core::RunContext& context) {
             return planOutcome(source, plan, context);
         },
@@ -308,7 +308,7 @@ StartWords PlanView::withPlan() const
         return wordOutcome(outcome_->value(), plan()->lost);
     }
     StartWords words;
-    words.headline = outcome_ ? tr("not known") : tr("being worked out");
+    words.headline = outcome_ ? tr("not known") : tr("calculating");
     if (outcome_) {
         words.details.push_back(QString::fromStdString(outcome_->error().detail));
     }

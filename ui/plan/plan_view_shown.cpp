@@ -219,11 +219,11 @@ void PlanView::refreshAnswer()
         break;
     case State::Planning:
         answer = wordPlanning(way(), partitionName());
-        detail = tr("Nothing is written before Execute.");
+        detail = tr("Nothing is written until you choose Execute.");
         break;
     case State::Ready:
         if (count == 0 && plan() != nullptr && !plan()->steps.empty()) {
-            answer = tr("No step of the plan is chosen");
+            answer = tr("No step selected");
             break;
         }
         answer = count > 0        ? wordReady(way(), partitionName(), count)
@@ -238,7 +238,7 @@ void PlanView::refreshAnswer()
         look = Look::Ok;
         answer = wordDone(way(), partitionName(), change_ ? static_cast<int>(change_->files.size()) : 0);
         if (!copied_.empty()) {
-            detail = tr("It lies in %1; %2 is as it was.")
+            detail = tr("The copy is in %1; %2 is unchanged.")
                          .arg(QString::fromStdString(core::escapeName(copied_)), partitionName());
         } else if (isOfSeveral() && outcome_ && *outcome_) {
             //: %1 is "Starts · No problems found"
@@ -253,16 +253,16 @@ void PlanView::refreshAnswer()
         break;
     }
     case State::Undoing:
-        answer = tr("Putting the files of %1 back").arg(partitionName());
+        answer = tr("Restoring the files of %1").arg(partitionName());
         break;
     case State::Undone:
-        answer = tr("%Ln file(s) of %1 are as they were before", nullptr, static_cast<int>(change_->files.size()))
+        answer = tr("%Ln file(s) of %1 were restored", nullptr, static_cast<int>(change_->files.size()))
                      .arg(partitionName());
         break;
     case State::Failed:
         look = change_ ? Look::Loss : Look::Info;
-        answer = change_ ? tr("The change of %1 did not end").arg(partitionName())
-                         : tr("No plan can be made for %1").arg(partitionName());
+        answer = change_ ? tr("The change to %1 is incomplete").arg(partitionName())
+                         : tr("Can't create a plan for %1").arg(partitionName());
         break;
     }
     glyph_->setVisible(look.has_value());
@@ -282,7 +282,7 @@ void PlanView::refreshButtons()
     const bool sealed = state_ == State::Failed && isInArchive();
     execute_->setVisible((ready && steps) || sealed);
     execute_->setEnabled(canExecute());
-    execute_->setToolTip(sealed ? tr("These files are in an archive: unpack it first.") : checks_->objection());
+    execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.") : checks_->objection());
     const std::optional<core::ChangeRecord> last = lastChange();
     const QString against = last && outlook_ && outlook_->undo ? localized(*outlook_->undo) : QString();
     undo_->setVisible(!isBusy() && last);
@@ -307,7 +307,7 @@ void PlanView::refreshButtons()
     checks_->setVisible(ready && steps);
     QString note;
     if (!failure_.isEmpty() && (refused_ || change_)) {
-        note = refused_ ? tr("Nothing was changed: %1.").arg(failure_) : tr("It stopped: %1.").arg(failure_);
+        note = refused_ ? tr("Nothing was changed: %1.").arg(failure_) : tr("Stopped: %1.").arg(failure_);
     }
     if (note.isEmpty() && !isBusy() && !against.isEmpty()) {
         //: a change that was made before: the reason is a sentence of its own
@@ -342,11 +342,11 @@ QString PlanView::sentence() const
     switch (state_) {
     case State::Idle:
     case State::Planning:
-        return tr("The logs are read to see what their files should hold.");
+        return tr("Reading the logs to determine the correct file contents.");
     case State::Failed:
         return change_ ? QString() : tr("No plan: %1.").arg(failure_);
     case State::Undone:
-        return model_->rowCount() == 0 ? tr("The files are as they were before the change.") : QString();
+        return model_->rowCount() == 0 ? tr("The files were restored to their state before the change.") : QString();
     default:
         if (way().verb == RepairRequest::Verb::Refetch) {
             return wordRefetch(partitionName());
@@ -365,16 +365,16 @@ void PlanView::refreshWays()
         const WayWords words = wordWay(way.request);
         PlanWays::Way card{words.title, words.sentence, {}, {}};
         if (way.request.verb == RepairRequest::Verb::Refetch) {
-            card.loss = tr("Loses nothing, if one is in sync");
+            card.loss = tr("No data loss if another replica is in sync");
             card.look = Look::Ok;
         } else if (!way.failure.isEmpty()) {
-            card.loss = tr("Can't be done here");
+            card.loss = tr("Not available here");
         } else if (!way.planned) {
-            card.loss = tr("Being worked out");
+            card.loss = tr("Calculating");
         } else if (way.planned->plan->steps.empty()) {
             card.loss = way.request.topicId.empty() && needsTopicId(way.request, context_.document.findings())
                             ? tr("Needs the topic id")
-                            : tr("Changes nothing");
+                            : tr("No changes");
         } else {
             card.loss = wordLoss(way.planned->plan->lost);
             card.look = way.planned->plan->lost.empty() ? Look::Ok : Look::Loss;
@@ -415,7 +415,7 @@ void PlanView::refreshStrips()
         const StartHandle start = document.starts().current();
         if (start != nullptr && start->partition() != nullptr) {
             const StartWords words = wordStart(document.verdict().startup);
-            PlanStrips::Row broker{tr("If the broker does it"), {}, words.headline, words.look, {}};
+            PlanStrips::Row broker{tr("After broker startup"), {}, words.headline, words.look, {}};
             const bool started = start->outcome() == core::StartPrediction::Outcome::Started;
             if (start->partition()->result) {
                 for (const auto& size : start->partition()->result->segments) {
@@ -437,14 +437,14 @@ void PlanView::retranslate()
     execute_->setText(tr("Execute…"));
     resume_->setText(tr("Resume…"));
     partitions_->setFixedWidth(wayCards_->minimumWidth());
-    place_->setText(tr("Put in place…"));
+    place_->setText(tr("Replace original…"));
     output_->setText(tr("Folder…"));
     health_->setText(tr("Show findings"));
     again_->setText(tr("Plan again"));
     save_->setText(tr("Save plan…"));
     copy_->setText(tr("Copy command line"));
     stop_->setText(tr("Stop"));
-    table_->setAccessibleName(tr("Steps of the plan"));
+    table_->setAccessibleName(tr("Plan steps"));
     command_->setFont(fixedFont());
     QPalette quiet = palette();
     quiet.setColor(QPalette::WindowText, Tints::current().color(Tint::Text2));

@@ -158,7 +158,7 @@ void PlanWays::setWays(const std::vector<Way>& ways, std::size_t chosen)
 
 void PlanWays::dress()
 {
-    title_->setText(tr("Choose a way"));
+    title_->setText(tr("Choose a fix"));
     title_->setFont(bold(bodyFont()));
     setFixedWidth(scaled(kWidth));
     for (WayCard* card : cards_) {

@@ -24,32 +24,31 @@ WayWords wordWay(const RepairRequest& way)
     switch (way.verb) {
     case Verb::Rebuild:
         return {Say::tr("Rebuild index files"),
-                Say::tr("Writes them anew from the logs, as the broker's recovery would. In place, with undo.")};
+                Say::tr("Rebuilds them from the logs, as the broker's log recovery would. In place, with undo.")};
     case Verb::Findings:
         return way.lossless
-                   ? WayWords{Say::tr("Repair all that loses nothing"),
-                              Say::tr("Only what follows from the files themselves. In place, with undo.")}
+                   ? WayWords{Say::tr("Apply all lossless repairs"),
+                              Say::tr("Only repairs that the files fully determine. In place, with undo.")}
                    : WayWords{way.ids.empty() ? Say::tr("Repair all findings") : Say::tr("Repair this finding"),
-                              Say::tr("Takes the repair of each finding, all in one change. In place, with undo.")};
+                              Say::tr("Applies the repair for each finding as one change. In place, with undo.")};
     case Verb::Recover:
         return {Say::tr("Same as the broker"),
-                Say::tr("What the broker does at its next start, without starting it. In place, with undo.")};
+                Say::tr("What the broker does at its next startup, without starting it. In place, with undo.")};
     case Verb::Truncate:
         return {Say::tr("Truncate at offset %1").arg(formatOffset(way.to.value)),
-                Say::tr("Drops everything from there on, as a follower does. In place, with undo.")};
+                Say::tr("Removes all records from that offset on, as a follower does. In place, with undo.")};
     case Verb::Salvage:
-        return {Say::tr("Salvage into a copy"),
-                Say::tr("Leaves out only the bad bytes, keeps every later batch, rebuilds what depends on it. "
-                        "The original stays.")};
+        return {Say::tr("Salvage into a copy"), Say::tr("Skips only the corrupt bytes, keeps all later batches and "
+                                                        "rebuilds dependent files. The original is unchanged.")};
     case Verb::Clean:
-        return {Say::tr("Remove leftovers"),
+        return {Say::tr("Remove leftover files"),
                 Say::tr("Files that no broker reads any more. They are kept in the backup.")};
     case Verb::Place:
-        return {Say::tr("Put the copy in place"),
-                Say::tr("The original is moved into the backup, the copy gets its name. Undo turns it round.")};
+        return {Say::tr("Replace the original with the copy"),
+                Say::tr("The original is moved into the backup and the copy takes its name. Undo reverses this.")};
     case Verb::Refetch:
         return {Say::tr("Refetch from a replica"),
-                Say::tr("Best when another replica is in sync. Done with the broker; here are the steps.")};
+                Say::tr("Best when another replica is in sync. The broker does the work; follow these steps.")};
     }
     return {};
 }
@@ -72,8 +71,8 @@ QString wordLoss(const std::vector<core::LostRange>& lost)
         }
     }
     if (joined.empty()) {
-        return bytes == 0 ? Say::tr("Loses nothing")
-                          : Say::tr("Loses %1 without a whole batch").arg(formatBytes(bytes));
+        return bytes == 0 ? Say::tr("No data loss")
+                          : Say::tr("Loses %1 containing no complete batch").arg(formatBytes(bytes));
     }
     if (joined.size() == 1) {
         const core::LostRange& range = joined.front();
@@ -103,16 +102,16 @@ QString wordReady(const RepairRequest& way, const QString& partition, int steps)
     case Verb::Rebuild:
         return Say::tr("Rebuild %Ln index file(s) of %1, no loss", nullptr, steps).arg(partition);
     case Verb::Recover:
-        return Say::tr("Do now what the broker would do to %1: %Ln step(s)", nullptr, steps).arg(partition);
+        return Say::tr("Apply the broker's startup changes to %1: %Ln step(s)", nullptr, steps).arg(partition);
     case Verb::Truncate:
         return Say::tr("Truncate %1 at offset %2: %Ln step(s)", nullptr, steps)
             .arg(partition, formatOffset(way.to.value));
     case Verb::Salvage:
         return Say::tr("Salvage %1 into a copy: %Ln step(s)", nullptr, steps).arg(partition);
     case Verb::Clean:
-        return Say::tr("Remove %Ln leftover(s) of %1", nullptr, steps).arg(partition);
+        return Say::tr("Remove %Ln leftover file(s) from %1", nullptr, steps).arg(partition);
     case Verb::Place:
-        return Say::tr("Put the copy in the place of %1").arg(partition);
+        return Say::tr("Replace %1 with the copy").arg(partition);
     default:
         return Say::tr("Repair %1: %Ln step(s)", nullptr, steps).arg(partition);
     }
@@ -148,9 +147,9 @@ QString wordDone(const RepairRequest& way, const QString& partition, int files)
     case Verb::Rebuild:
         return Say::tr("%Ln file(s) of %1 were rebuilt", nullptr, files).arg(partition);
     case Verb::Salvage:
-        return Say::tr("The copy of %1 is written").arg(partition);
+        return Say::tr("The copy of %1 was written").arg(partition);
     case Verb::Place:
-        return Say::tr("The copy has taken the place of %1").arg(partition);
+        return Say::tr("The copy has replaced %1").arg(partition);
     default:
         return Say::tr("%Ln file(s) of %1 were changed", nullptr, files).arg(partition);
     }
@@ -160,36 +159,35 @@ QString wordWhyNothing(const RepairRequest& way)
 {
     switch (way.verb) {
     case Verb::Rebuild:
-        return Say::tr("Every index file holds what its log gives. Nothing has to be rebuilt.");
+        return Say::tr("All index files match their logs. There is nothing to rebuild.");
     case Verb::Recover:
-        return Say::tr("The next start would leave every file as it is.");
+        return Say::tr("The next startup would not change any files.");
     case Verb::Truncate:
-        return Say::tr("The log ends before this offset. Nothing is dropped.");
+        return Say::tr("This offset is at or past the log end offset. Nothing is removed.");
     case Verb::Salvage:
-        return Say::tr("Every batch is good. There is nothing to leave out.");
+        return Say::tr("All batches are valid. There is nothing to skip.");
     case Verb::Clean:
-        return Say::tr("There are no leftovers that are surely void.");
+        return Say::tr("There are no leftover files that are safe to delete.");
     default:
-        return Say::tr("Nothing here has to be changed.");
+        return Say::tr("No changes are needed.");
     }
 }
 
 QString wordPromise(const RepairRequest& way, const std::vector<core::LostRange>& lost)
 {
     if (way.verb == Verb::Rebuild) {
-        return Say::tr("The logs stay as they are. Nothing is written before Execute.");
+        return Say::tr("The logs are not modified. Nothing is written until you choose Execute.");
     }
     //: what a plan loses, and that it only is a plan
-    return Say::tr("%1. Nothing is written before Execute.").arg(wordLoss(lost));
+    return Say::tr("%1. Nothing is written until you choose Execute.").arg(wordLoss(lost));
 }
 
 QString wordRefetch(const QString& partition)
 {
     return Say::tr("1. Make sure that another replica of %1 is in sync and is the leader. Never do this to the only "
-                   "replica, nor to the leader.\n"
-                   "2. Stop this broker.\n"
-                   "3. Move the directory %1 out of the log dir. Keep it until the replica is back in sync.\n"
-                   "4. Start the broker. It makes the partition anew and fetches it from the leader.")
+                   "replica, nor to the leader.\n2. Stop this broker.\n3. Move the directory %1 out of the log "
+                   "directory. Keep it until the replica is back in sync.\n4. Start the broker. It recreates the "
+                   "partition and fetches it from the leader.")
         .arg(partition);
 }
 

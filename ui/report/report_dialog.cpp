@@ -96,14 +96,14 @@ ReportDialog::ReportDialog(const Document& document, const QString& language, st
         ++row;
     };
     about_->addItem(tr("The whole log directory"));
-    about_->addItem(tr("The %Ln chosen partition(s)", nullptr, static_cast<int>(chosen_.size())));
+    about_->addItem(tr("The %Ln selected partition(s)", nullptr, static_cast<int>(chosen_.size())));
     if (document.isLogDir() && !chosen_.empty()) {
         about_->setCurrentIndex(chosen_.size() > 1 ? 1 : 0); // one is always current, chosen or not
-        add(tr("&About"), QStringLiteral("report.about"), about_, nullptr);
+        add(tr("&Scope"), QStringLiteral("report.about"), about_, nullptr);
     } else {
         about_->hide();
     }
-    add(tr("&Form"), QStringLiteral("report.form"), form_, nullptr);
+    add(tr("&Format"), QStringLiteral("report.form"), form_, nullptr);
     add(tr("&Language"), QStringLiteral("report.language"), language_, nullptr);
     add(tr("&Keys, values, headers"), QStringLiteral("report.payloads"), payloads_, nullptr);
     add(tr("F&ile"), QStringLiteral("report.file"), file_, choose);
@@ -180,15 +180,15 @@ void ReportDialog::refresh()
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {
-        refusal_ = tr("Name the file that the report is written to.");
+        refusal_ = tr("Enter a file name for the report.");
     } else if (file.isDir()) {
         refusal_ = tr("This is a folder.");
     } else if (core::liesIn(QFile::encodeName(wanted.file).toStdString(), document_.glance().opened)) {
-        refusal_ = tr("This would be a file of the directory that the report is about. Choose another folder.");
+        refusal_ = tr("This file would be inside the directory being reported on. Choose another folder.");
     } else if (file.exists()) {
-        note = tr("This file is there already. It is replaced.");
+        note = tr("This file already exists and will be replaced.");
     } else if (wanted.payloads) {
-        note = tr("Bytes of records around each finding are in the report.");
+        note = tr("The report includes record data around each finding.");
     }
     note_->setText(refusal_.isEmpty() ? note : refusal_);
     write_->setEnabled(refusal_.isEmpty());

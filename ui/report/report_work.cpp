@@ -108,8 +108,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
 {
     const std::string file = encoded(request.file);
     if (core::liesIn(file, source.opened)) {
-        return core::Error{core::Errc::Refused,
-                           core::escapeName(file) + " would be a file of the directory that the report is about"};
+        return core::Error{core::Errc::Refused, core::escapeName(file) + " is inside the directory being reported on"};
     }
     const core::Result<core::Report> report = core::makeReport(source.opened, source.path, source.options, context);
     if (!report) {
@@ -132,7 +131,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
         break;
     }
     if (context.stopRequested()) {
-        return core::Error{core::Errc::Cancelled, "stopped before the report was written"};
+        return core::Error{core::Errc::Cancelled, "cancelled before the report was written"};
     }
     return core::writeUserFile(file, content);
 }

@@ -101,7 +101,7 @@ ActionWords StartActionsModel::wordsOf(const Row& row) const
 QString StartActionsModel::heading() const
 {
     const bool clean = start_->prediction->next->clean;
-    return clean ? tr("The start after it, clean:") : tr("The start after it, unclean:");
+    return clean ? tr("The following startup (clean shutdown):") : tr("The following startup (unclean shutdown):");
 }
 
 int StartActionsModel::rowCount(const QModelIndex& parent) const
@@ -178,11 +178,11 @@ QVariant StartActionsModel::headerData(int section, Qt::Orientation orientation,
         //: number of an action
         return tr("#");
     case kDoes:
-        return tr("Broker does");
+        return tr("Broker action");
     case kFile:
         return tr("File");
     case kWhy:
-        return tr("Why");
+        return tr("Reason");
     case kRule:
         return tr("Rule");
     case kResult:

@@ -79,10 +79,10 @@ void StartupLog::copyAll() const
 
 void StartupLog::retranslate()
 {
-    header_->setTitle(tr("The broker log will say"));
-    list_->setAccessibleName(tr("Lines of the broker's log"));
+    header_->setTitle(tr("Expected broker log"));
+    list_->setAccessibleName(tr("Broker log lines"));
     copy_->setText(tr("Copy"));
-    copy_->setToolTip(tr("Copy all lines. Between the parts of a line stands \"…\" for what is not known before."));
+    copy_->setToolTip(tr("Copy all lines. \"…\" marks the parts that cannot be predicted."));
 }
 
 void StartupLog::paintEvent(QPaintEvent*)

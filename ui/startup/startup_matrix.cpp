@@ -168,11 +168,11 @@ QVariant StartMatrixModel::data(const QModelIndex& index, int role) const
         return cell ? cell->text : QStringLiteral("…");
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole: {
-        const QString kind = index.column() == kClean ? tr("clean start") : tr("unclean start");
+        const QString kind = index.column() == kClean ? tr("clean shutdown") : tr("unclean shutdown");
         //: a cell of the matrix as it is spoken: releases, kind of start, what happens
         const QString spoken =
-            tr("Broker %1, %2: %3").arg(releasesOf(row), kind, cell ? cell->text : tr("not known yet"));
-        return chosen && role == Qt::AccessibleTextRole ? tr("%1, chosen").arg(spoken) : spoken;
+            tr("Kafka %1, %2: %3").arg(releasesOf(row), kind, cell ? cell->text : tr("not known yet"));
+        return chosen && role == Qt::AccessibleTextRole ? tr("%1, selected").arg(spoken) : spoken;
     }
     case kLookRole:
         return static_cast<int>(cell ? cell->look : Look::Info);
@@ -196,7 +196,7 @@ QVariant StartMatrixModel::headerData(int section, Qt::Orientation orientation, 
     }
     switch (section) {
     case kRelease:
-        return tr("Release");
+        return tr("Version");
     case kUnclean:
         //: "now": the files say that the next start is of this kind
         return foundClean_ ? tr("Unclean") : tr("Unclean (now)");

@@ -30,29 +30,29 @@ QString lostText(const core::StartLoss& loss)
     }
     QStringList lines;
     const auto records = static_cast<std::int64_t>(loss.records());
-    lines.push_back(records == 0 ? StartupSide::tr("no whole record, %1").arg(formatBytes(loss.bytes()))
+    lines.push_back(records == 0 ? StartupSide::tr("no complete record, %1").arg(formatBytes(loss.bytes()))
                                  : StartupSide::tr("%1 records, %2; intact on disk: %3")
                                        .arg(formatCount(records), formatBytes(loss.bytes()),
                                             formatCount(static_cast<std::int64_t>(loss.intact()))));
     for (const core::StartLoss::Part& part : loss.parts) {
         if (lines.size() > kMostParts) {
-            lines.push_back(StartupSide::tr("and %Ln segment(s) more", nullptr,
+            lines.push_back(StartupSide::tr("and %Ln more segment(s)", nullptr,
                                             static_cast<int>(loss.parts.size()) - static_cast<int>(kMostParts)));
             break;
         }
         const QString segment = formatOffset(part.segment.value);
         const QString from = formatOffset(static_cast<std::int64_t>(part.from));
         if (part.deleted) {
-            lines.push_back(part.endOffset > part.firstOffset
-                                ? StartupSide::tr("segment %1 as a whole: %2")
-                                      .arg(segment, offsets(part.firstOffset, part.endOffset))
-                                : StartupSide::tr("segment %1 as a whole").arg(segment));
+            lines.push_back(
+                part.endOffset > part.firstOffset
+                    ? StartupSide::tr("all of segment %1: %2").arg(segment, offsets(part.firstOffset, part.endOffset))
+                    : StartupSide::tr("all of segment %1").arg(segment));
             continue;
         }
         lines.push_back(part.endOffset > part.firstOffset
-                            ? StartupSide::tr("segment %1 from byte %2: %3")
+                            ? StartupSide::tr("segment %1 from position %2: %3")
                                   .arg(segment, from, offsets(part.firstOffset, part.endOffset))
-                            : StartupSide::tr("segment %1 from byte %2").arg(segment, from));
+                            : StartupSide::tr("segment %1 from position %2").arg(segment, from));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -71,10 +71,11 @@ QString whyText(const Starts& starts)
 {
     const QString found =
         starts.foundClean()
-            ? StartupSide::tr("The files say clean: .kafka_cleanshutdown is there, so a broker trusts the log.")
-            : StartupSide::tr("The files say unclean: .kafka_cleanshutdown is absent, so a broker checks the log from "
-                              "the recovery point on.");
-    return starts.isChanged() ? found + QLatin1Char(' ') + StartupSide::tr("What is shown is the other kind.") : found;
+            ? StartupSide::tr("Clean shutdown: .kafka_cleanshutdown exists, so the broker skips log recovery.")
+            : StartupSide::tr("Unclean shutdown: .kafka_cleanshutdown is absent, so the broker recovers the log from "
+                              "the recovery point.");
+    return starts.isChanged() ? found + QLatin1Char(' ') + StartupSide::tr("This prediction assumes the opposite.")
+                              : found;
 }
 
 } // namespace
@@ -152,14 +153,14 @@ void StartupSide::setFacts(const std::vector<std::pair<QString, QString>>& facts
 void StartupSide::refresh(const Document& document)
 {
     const Starts& starts = document.starts();
-    title_->setText(tr("Every release line, both kinds of start"));
+    title_->setText(tr("By Kafka version and type of shutdown"));
     matrix_->setAccessibleName(title_->text());
     matrix_->matrix().refresh(document);
     matrix_->showChosen();
-    all_->setText(tr("Predict every release"));
+    all_->setText(tr("Predict all versions"));
     all_->setVisible(!starts.hasAll() && !starts.isPredictingAll() && document.partition() != nullptr);
     why_->setText(whyText(starts));
-    after_->setText(tr("Show the directory as it will be…"));
+    after_->setText(tr("Show the directory after startup…"));
     const StartHandle start = starts.current();
     after_->setEnabled(start != nullptr);
     std::vector<std::pair<QString, QString>> facts;
@@ -168,16 +169,16 @@ void StartupSide::refresh(const Document& document)
         if (const core::PartitionStart* const partition = start->partition();
             partition != nullptr && partition->result) {
             const core::PartitionStart::Result& result = *partition->result;
-            facts.emplace_back(tr("Then"),
-                               tr("log start %1, log end %2, recovery point %3")
+            facts.emplace_back(tr("Afterwards"),
+                               tr("log start offset %1, log end offset %2, recovery point %3")
                                        .arg(formatOffset(result.logStart.value), formatOffset(result.logEnd.value),
                                             formatOffset(result.recoveryPoint.value)) +
                                    QLatin1Char('\n') + segmentsText(result));
         } else if (start->prediction->failure) {
-            facts.emplace_back(tr("Then"), localized(start->prediction->failure->reason));
+            facts.emplace_back(tr("Afterwards"), localized(start->prediction->failure->reason));
         }
         if (start->prediction->next != nullptr) {
-            facts.emplace_back(tr("Lost by the start after it"), lostText(start->nextLoss));
+            facts.emplace_back(tr("Lost at the following startup"), lostText(start->nextLoss));
         }
     }
     setFacts(facts);

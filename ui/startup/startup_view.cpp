@@ -103,7 +103,7 @@ void StartupView::refresh()
 {
     const Starts& starts = context_.document.starts();
     side_->refresh(context_.document);
-    table_->setAccessibleName(tr("What broker %1 does").arg(starts.releaseName()));
+    table_->setAccessibleName(tr("What Kafka %1 does").arg(starts.releaseName()));
     const StartHandle start = starts.current();
     if (start != shown_ || shownLine_ != starts.line()) {
         shown_ = start;
@@ -128,11 +128,11 @@ void StartupView::refreshState()
         return;
     }
     if (shown_ != nullptr) {
-        state_->setState(tr("This start changes no file."), {});
+        state_->setState(tr("This startup changes no files."), {});
     } else if (!starts.failure().isEmpty()) {
         state_->setState(starts.failure(), tr("Try again"));
     } else {
-        state_->setState(tr("Predicting what broker %1 does.").arg(starts.releaseName()), {});
+        state_->setState(tr("Predicting what Kafka %1 does.").arg(starts.releaseName()), {});
     }
     stack_->setCurrentWidget(state_);
 }
@@ -188,8 +188,8 @@ void StartupView::showAfter()
     const QString title =
         starts.isClean()
             //: title of a window: a partition, a release
-            ? tr("%1 after a clean start of broker %2").arg(document.title(), starts.releaseName())
-            : tr("%1 after an unclean start of broker %2").arg(document.title(), starts.releaseName());
+            ? tr("%1 after startup of Kafka %2 (clean shutdown)").arg(document.title(), starts.releaseName())
+            : tr("%1 after startup of Kafka %2 (unclean shutdown)").arg(document.title(), starts.releaseName());
     document.starts().makeAfter(this, [this, title](const core::Result<LogDirAfter>& after) {
         if (after) {
             context_.pages.showAfter(after.value(), title);

@@ -9,7 +9,7 @@ namespace ui {
 
 inline constexpr auto kTimelineActions = std::to_array<ActionSpec>({
     {.id = "view.timeline",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Timeline in Full"),
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Expand &Timeline"),
      .shortcut = "Ctrl+Shift+T",
      .needs = Needs::Partition,
      .group = "on",

@@ -304,7 +304,7 @@ void TimelineView::retranslate()
         tips.push_back(action == nullptr ? QString() : action->shortcut().toString(QKeySequence::NativeText));
     }
     axis_->setTexts(axes, tips);
-    axis_->setAccessibleName(tr("Axis of the timeline"));
+    axis_->setAccessibleName(tr("Timeline axis"));
     const auto name = [](QToolButton* button, const QString& words, const QString& key) {
         //: a button and its key
         button->setToolTip(tr("%1 (%2)").arg(words, key));

@@ -14,16 +14,16 @@ QString markerName(TimelineMarkerKind kind)
 {
     switch (kind) {
     case TimelineMarkerKind::LogStart:
-        return QCoreApplication::translate("ui::TimelineView", "log start");
+        return QCoreApplication::translate("ui::TimelineView", "log start offset");
     case TimelineMarkerKind::CleanerPoint:
-        return QCoreApplication::translate("ui::TimelineView", "cleaner point");
+        return QCoreApplication::translate("ui::TimelineView", "cleaner checkpoint");
     case TimelineMarkerKind::RecoveryPoint:
         return QCoreApplication::translate("ui::TimelineView", "recovery point");
     case TimelineMarkerKind::HighWatermark:
         return QCoreApplication::translate("ui::TimelineView", "high watermark");
     case TimelineMarkerKind::Cut:
         //: marker of the timeline: here the next start cuts the log
-        return QCoreApplication::translate("ui::TimelineView", "next start cuts at");
+        return QCoreApplication::translate("ui::TimelineView", "startup truncates at");
     case TimelineMarkerKind::End:
         return QCoreApplication::translate("ui::TimelineView", "end");
     }
@@ -122,13 +122,13 @@ QString lookName(Look look)
 {
     switch (look) {
     case Look::Block:
-        return QCoreApplication::translate("ui::TimelineView", "stops the start");
+        return QCoreApplication::translate("ui::TimelineView", "prevents startup");
     case Look::Loss:
-        return QCoreApplication::translate("ui::TimelineView", "loses data");
+        return QCoreApplication::translate("ui::TimelineView", "data loss");
     case Look::Wrong:
-        return QCoreApplication::translate("ui::TimelineView", "gives wrong answers");
+        return QCoreApplication::translate("ui::TimelineView", "wrong results");
     case Look::Slow:
-        return QCoreApplication::translate("ui::TimelineView", "holds something up");
+        return QCoreApplication::translate("ui::TimelineView", "degraded");
     case Look::Ok:
         return QCoreApplication::translate("ui::TimelineView", "normal");
     case Look::Info:
@@ -179,14 +179,13 @@ QString index(const TimelineSegment& segment, std::size_t kind)
                                .arg(name, base)
                          : QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: absent").arg(name, base);
     case IndexState::Form::Broken:
-        return QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: damaged").arg(name, base);
+        return QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: corrupt").arg(name, base);
     case IndexState::Form::Fine:
         break;
     }
-    return state.hollow > 0
-               ? QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: %3 % of it is a zero tail")
-                     .arg(name, base, QLocale().toString(state.hollow * 100, 'f', 1))
-               : QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: fine").arg(name, base);
+    return state.hollow > 0 ? QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: %3 % trailing zeros")
+                                  .arg(name, base, QLocale().toString(state.hollow * 100, 'f', 1))
+                            : QCoreApplication::translate("ui::TimelineView", "%1 of segment %2: OK").arg(name, base);
 }
 
 QString finding(const core::Text& text, std::uint64_t count)

@@ -21,13 +21,12 @@ AboutDialog::AboutDialog(QWidget* parent)
     picture->setPixmap(QIcon(QStringLiteral(":/icons/seglens.svg")).pixmap(QSize(64, 64), devicePixelRatioF()));
     auto* name = new QLabel(tr("Seglens %1").arg(QStringLiteral(SEGLENS_VERSION)), this);
     name->setFont(headlineFont());
-    auto* text =
-        new QLabel(tr("Looks into the files of an Apache Kafka partition, says what is wrong with them and rebuilds "
-                      "what can be rebuilt.\n\nIndependent of the Apache Kafka project. Apache Kafka is a trademark "
-                      "of the Apache Software Foundation.\n\nFree software under the GNU General Public License, "
-                      "version 3 or later. It comes without any warranty.\n\nUses Qt %1.")
-                       .arg(QString::fromLatin1(qVersion())),
-                   this);
+    auto* text = new QLabel(
+        tr("Inspects, checks and repairs Apache Kafka partition files.\n\nIndependent of the Apache Kafka project. "
+           "Apache Kafka is a trademark of the Apache Software Foundation.\n\nFree software under the GNU General "
+           "Public License, version 3 or later. It comes without any warranty.\n\nUses Qt %1.")
+            .arg(QString::fromLatin1(qVersion())),
+        this);
     text->setWordWrap(true);
     text->setMinimumWidth(scaled(380));
     text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);

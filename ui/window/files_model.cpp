@@ -189,7 +189,7 @@ void FilesModel::build()
     if (rootState.known) {
         Node group;
         group.kind = Kind::RootGroup;
-        group.name = tr("Log dir");
+        group.name = tr("Log directory");
         group.icon = QStringLiteral("folder");
         const int root = add(-1, std::move(group));
         if (!rootState.cleanMarker) {
@@ -301,7 +301,7 @@ int FilesModel::columnCount(const QModelIndex&) const
 QString FilesModel::toolTipOf(const Node& node) const
 {
     if (node.kind == Kind::Absent) {
-        return tr("%1 is absent: the broker was not stopped cleanly, or is running.").arg(node.name);
+        return tr("%1 is absent: the broker had an unclean shutdown or is still running.").arg(node.name);
     }
     return node.file.isEmpty() ? QString()
                                : tr("%1, %2 bytes").arg(node.file, formatCount(static_cast<qint64>(node.size)));

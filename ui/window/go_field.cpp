@@ -73,10 +73,10 @@ GoField::GoField(ActionRegistry& actions, QWidget* parent)
 
 void GoField::retranslate()
 {
-    setPlaceholderText(tr("Go to offset, time, @byte, or > a command"));
-    setAccessibleName(tr("Go to offset, time or byte, or run a command"));
-    setToolTip(tr("Offset 2,143,552 · byte @41941730 or +61 · time 2025-11-28 09:00 or -2h · command >reload"));
-    list_->setAccessibleName(tr("How it is read"));
+    setPlaceholderText(tr("Go to offset, time, @position, or > a command"));
+    setAccessibleName(tr("Go to offset, time or position, or run a command"));
+    setToolTip(tr("Offset 2,143,552 · position @41941730 or +61 · time 2025-11-28 09:00 or -2h · command >reload"));
+    list_->setAccessibleName(tr("Input interpreted as"));
 }
 
 void GoField::setNavigator(Navigator* navigator)
@@ -120,7 +120,7 @@ void GoField::refresh()
         }
         if (list_->count() == 0) {
             say(navigator_ == nullptr ? tr("Open a partition first.")
-                                      : tr("That is no offset, time or byte of this partition."),
+                                      : tr("Not a valid offset, time or position in this partition."),
                 false);
             return;
         }

@@ -215,7 +215,7 @@ void JobsPanel::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange) {
         table_->setAccessibleName(tr("Jobs"));
         stop_->setText(tr("Stop"));
-        clear_->setText(tr("Clear ended"));
+        clear_->setText(tr("Clear finished"));
         model_->retranslate();
     } else if (event->type() == QEvent::FontChange) {
         table_->verticalHeader()->setDefaultSectionSize(scaled(24));

@@ -21,6 +21,7 @@
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
+#include "ui/look/language.h"
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_view.h"
@@ -38,6 +39,21 @@ namespace {
 constexpr QSize kLeastSize(1000, 640);
 constexpr QSize kUsualSize(1440, 900);
 constexpr int kLowForVerdict = 600;
+
+void updateFontNotice(Banner& banner)
+{
+    const QString id = QStringLiteral("font");
+    if (chineseFontMissing()) {
+        banner.show(
+            {id,
+             QStringLiteral(
+                 "No Chinese font is installed, so English is shown. Install fonts-noto-cjk and restart Seglens."),
+             {},
+             {}});
+    } else {
+        banner.remove(id);
+    }
+}
 
 } // namespace
 
@@ -70,6 +86,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     bannerTools_ = addBar(banner_, QStringLiteral("bar.banner"));
     bannerTools_->hide();
     connect(banner_, &Banner::changed, this, [this] { bannerTools_->setVisible(!banner_->text().isEmpty()); });
+    connect(&preferences_, &Preferences::changed, this, [this] { updateFontNotice(*banner_); });
+    updateFontNotice(*banner_);
     central_->addWidget(start_);
     setCentralWidget(central_);
     setStatusBar(status_);
@@ -217,6 +235,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     status_->setDocument(nullptr, nullptr);
     selectors_->setDocument(nullptr);
     banner_->clear();
+    updateFontNotice(*banner_);
     delete workspace_;
     workspace_ = workspace;
     if (workspace_ == nullptr) {
@@ -238,18 +257,19 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(&workspace_->pages(), &Pages::fileWritten, this, &MainWindow::tellWritten);
     connect(&document, &Document::glanceReady, this, [this] {
         banner_->clear();
+        updateFontNotice(*banner_);
         refreshState();
         layout_->setPage(workspace_->page());
         if (workspace_->document().isPrediction()) {
             banner_->show({QStringLiteral("prediction"),
-                           tr("This is the log dir as the start would leave it. It is in memory only: nothing of it is "
-                              "on disk, and nothing here can be repaired."),
+                           tr("This is a simulation of the log directory after startup. It exists only in memory and "
+                              "cannot be repaired."),
                            {},
                            {}});
         }
         if (workspace_->document().isLive()) {
             banner_->show({QStringLiteral("live"),
-                           tr("A broker is running on this log dir: its files change while you look."),
+                           tr("A broker is running on this log directory, so its files may change at any time."),
                            {},
                            {}});
         }
@@ -377,11 +397,10 @@ void MainWindow::tellOfArchive()
         return;
     }
     const QString name = QString::fromStdString(core::escapeName(archive->name));
-    banner_->show(
-        {QStringLiteral("archive"),
-         tr("These files are in the archive %1. Nothing is written into it: unpack it to repair them.").arg(name),
-         {},
-         {}});
+    banner_->show({QStringLiteral("archive"),
+                   tr("These files are in the archive %1, which is read-only. Extract it to repair them.").arg(name),
+                   {},
+                   {}});
     int number = 0;
     for (const core::Text& note : archive->notes) {
         banner_->show({QStringLiteral("archive.note%1").arg(++number), localized(note), {}, {}});
@@ -432,7 +451,7 @@ void MainWindow::retranslate()
     layout_->retranslate();
     //: short text of the button in the tool bar
     actions_->action(QStringLiteral("file.openFolder"))->setIconText(tr("Open"));
-    lock_->setToolTip(tr("Opening never writes. Repairs are planned first and ask before they run."));
+    lock_->setToolTip(tr("Opening never modifies files. Repairs show a plan and ask for confirmation first."));
     verdictTools_->setWindowTitle(tr("Verdict"));
     tools_->setWindowTitle(tr("Tool bar"));
     refreshState();

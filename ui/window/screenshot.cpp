@@ -57,7 +57,7 @@ void Screenshot::step()
 {
     Workspace* workspace = window_.workspace();
     if (clock_.elapsed() > kMostMs) {
-        failure_ = tr("%1 was not read to the end in %n second(s).", nullptr, kMostMs / 1000)
+        failure_ = tr("%1 did not finish loading within %n second(s).", nullptr, kMostMs / 1000)
                        .arg(workspace == nullptr ? request_.file : workspace->document().path());
     } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed) {
         failure_ = workspace->document().failure();

@@ -88,7 +88,7 @@ void SettingsDialog::addAppearance()
     for (const QString& code : languages()) {
         language->addItem(languageName(code), code);
     }
-    translators_.push_back([language] { language->setItemText(0, tr("As the system")); });
+    translators_.push_back([language] { language->setItemText(0, tr("System default")); });
     fillers_.push_back([=, this] { language->setCurrentIndex(qMax(0, language->findData(preferences_.language()))); });
     connect(language, &QComboBox::activated, this,
             [=, this] { preferences_.setLanguage(language->currentData().toString()); });
@@ -97,7 +97,7 @@ void SettingsDialog::addAppearance()
     theme->setObjectName(QStringLiteral("settings.theme"));
     theme->addItems({QString(), QString(), QString()});
     translators_.push_back([theme] {
-        theme->setItemText(0, tr("As the system"));
+        theme->setItemText(0, tr("System default"));
         theme->setItemText(1, tr("Light"));
         theme->setItemText(2, tr("Dark"));
     });
@@ -106,15 +106,14 @@ void SettingsDialog::addAppearance()
             [this](int index) { preferences_.setTheme(static_cast<Theme>(index)); });
 
     auto* text =
-        addRow(QT_TR_NOOP("Text &size"), QT_TR_NOOP("Also with Ctrl+plus and Ctrl+minus."), new QSpinBox(this));
+        addRow(QT_TR_NOOP("Text &size"), QT_TR_NOOP("Shortcuts: Ctrl+plus and Ctrl+minus."), new QSpinBox(this));
     text->setRange(Preferences::kLeastTextPercent, Preferences::kMostTextPercent);
     text->setSingleStep(10);
     text->setSuffix(QStringLiteral(" %"));
     fillers_.push_back([=, this] { text->setValue(preferences_.textPercent()); });
     connect(text, &QSpinBox::editingFinished, this, [=, this] { preferences_.setTextPercent(text->value()); });
 
-    auto* zone =
-        addRow(QT_TR_NOOP("Time &zone"), QT_TR_NOOP("In which times are shown and typed."), new QComboBox(this));
+    auto* zone = addRow(QT_TR_NOOP("Time &zone"), QT_TR_NOOP("Used to display and enter times."), new QComboBox(this));
     zone->setObjectName(QStringLiteral("settings.zone"));
     zone->addItems({QString(), QString()});
     translators_.push_back([zone] {
@@ -138,12 +137,12 @@ void SettingsDialog::addReading()
                 [=, this] { preferences_.setBytesPerRow(row->currentData().toInt()); });
 
         auto* tints = addRow(QT_TR_NOOP("&Field colours"), "", new QCheckBox(this));
-        translators_.push_back([tints] { tints->setText(tr("Colour bytes by the kind of their field")); });
+        translators_.push_back([tints] { tints->setText(tr("Colour bytes by field type")); });
         fillers_.push_back([=, this] { tints->setChecked(preferences_.fieldTints()); });
         connect(tints, &QCheckBox::clicked, &preferences_, &Preferences::setFieldTints);
     }
     auto* history =
-        addRow(QT_TR_NOOP("&History"), QT_TR_NOOP("So many steps lead back with Alt+Left."), new QSpinBox(this));
+        addRow(QT_TR_NOOP("&History"), QT_TR_NOOP("Number of steps that Alt+Left can go back."), new QSpinBox(this));
     history->setRange(Preferences::kLeastHistorySteps, Preferences::kMostHistorySteps);
     history->setSingleStep(20);
     fillers_.push_back([=, this] { history->setValue(preferences_.historySteps()); });
@@ -159,7 +158,7 @@ void SettingsDialog::addReading()
         auto* choose = new QPushButton(place);
         line->addWidget(folder, 1);
         line->addWidget(choose);
-        addRow(QT_TR_NOOP("Bac&kup folder"), QT_TR_NOOP("Where a repair keeps what it replaces, and its journal."),
+        addRow(QT_TR_NOOP("Bac&kup folder"), QT_TR_NOOP("Where repairs store the original files and their journals."),
                place);
         rows_.back().label->setBuddy(folder);
         translators_.push_back([choose] { choose->setText(tr("Choose…")); });
@@ -172,8 +171,8 @@ void SettingsDialog::addReading()
             }
         });
     }
-    auto* reopen = addRow(QT_TR_NOOP("At &start"), "", new QCheckBox(this));
-    translators_.push_back([reopen] { reopen->setText(tr("Open again what was open last")); });
+    auto* reopen = addRow(QT_TR_NOOP("On &startup"), "", new QCheckBox(this));
+    translators_.push_back([reopen] { reopen->setText(tr("Reopen the last location")); });
     fillers_.push_back([=, this] { reopen->setChecked(preferences_.reopenLast()); });
     connect(reopen, &QCheckBox::clicked, &preferences_, &Preferences::setReopenLast);
 }

@@ -195,18 +195,18 @@ void StartPage::retranslate()
         return actions_.action(QString::fromLatin1(id))->shortcut().toString(QKeySequence::NativeText);
     };
     openTitle_->setText(tr("Open"));
-    folder_->setTexts(tr("Partition or log dir…"), tr("a folder such as orders-3, or the whole log.dirs entry"),
+    folder_->setTexts(tr("Partition or log directory…"), tr("a folder such as orders-3, or the whole log.dirs entry"),
                       shortcut("file.openFolder"));
     file_->setTexts(tr("File or archive…"), tr(".log .index .timeindex .snapshot, checkpoints, .tar .tar.gz .zip"),
                     shortcut("file.openFile"));
     drop_->title = tr("Drop a folder or file here");
-    drop_->line = tr("Opening never writes. A broker may be running.");
+    drop_->line = tr("Opening never modifies files, so the broker can keep running.");
     //: title above what can be tried out
     tryTitle_->setText(tr("Try"));
-    demo_->setTexts(tr("Demo partition"), tr("real damage to look at and to repair, in a copy of its own"));
-    footer_->setText(tr("Reads every release from 0.8 to 4.x. Independent of the Apache Kafka project."));
+    demo_->setTexts(tr("Demo partition"), tr("a private copy with real corruption to inspect and repair"));
+    footer_->setText(tr("Supports Kafka 0.8 to 4.x. Independent of the Apache Kafka project."));
     recentTitle_->setText(tr("Recent"));
-    empty_->setText(tr("What you open is listed here with its last verdict."));
+    empty_->setText(tr("Recently opened items appear here with their last verdict."));
     clear_->setText(tr("Clear list"));
     list_->setAccessibleName(tr("Recent"));
     drop_->update();

@@ -64,20 +64,21 @@ void StartSelectors::refresh()
         label->setFont(secondaryFont());
     }
     releaseLabel_->setText(tr("Broker"));
-    kindLabel_->setText(tr("Next start"));
+    kindLabel_->setText(tr("Shutdown"));
     if (!shown) {
         return;
     }
     const Starts& starts = document_->starts();
     release_->setText(starts.releaseName());
-    release_->setAccessibleName(tr("Release of the broker: %1").arg(starts.releaseName()));
+    release_->setAccessibleName(tr("Kafka version: %1").arg(starts.releaseName()));
     const QString kind = starts.isClean() ? tr("Clean") : tr("Unclean");
     const bool changed = starts.isChanged();
-    kind_->setText(changed ? tr("%1, not as found").arg(kind) : kind);
+    kind_->setText(changed ? tr("%1, assumed").arg(kind) : kind);
     kind_->setFont(changed ? bold(bodyFont()) : bodyFont());
-    kind_->setAccessibleName(tr("Kind of the next start: %1").arg(kind_->text()));
-    kind_->setToolTip(starts.foundClean() ? tr(".kafka_cleanshutdown is there: a start is clean.")
-                                          : tr(".kafka_cleanshutdown is absent: a start is unclean."));
+    kind_->setAccessibleName(tr("Last shutdown: %1").arg(kind_->text()));
+    kind_->setToolTip(starts.foundClean()
+                          ? tr(".kafka_cleanshutdown exists: the last shutdown was clean.")
+                          : tr(".kafka_cleanshutdown is absent: the broker assumes an unclean shutdown."));
 }
 
 void StartSelectors::changeEvent(QEvent* event)

@@ -110,8 +110,8 @@ QString StatusLine::selectionText() const
         text = at.offset ? tr("offset %1 · decompressed byte %2").arg(formatOffset(at.offset->value), byte)
                          : tr("decompressed byte %1").arg(byte);
     } else {
-        text =
-            at.offset ? tr("offset %1 · byte %2").arg(formatOffset(at.offset->value), byte) : tr("byte %1").arg(byte);
+        text = at.offset ? tr("offset %1 · position %2").arg(formatOffset(at.offset->value), byte)
+                         : tr("position %1").arg(byte);
     }
     if (at.length > 0) {
         //: %1 is "offset N · byte N"

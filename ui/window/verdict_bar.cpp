@@ -188,7 +188,7 @@ void VerdictBar::setWords(const VerdictWords& words)
     wrong_->details_->setText(words.details.join(QLatin1Char('\n')));
     start_->caption_->setText(words.notAsFound
                                   //: behind the caption of a cell: another start than the files say
-                                  ? tr("%1 · not as found").arg(words.startCaption)
+                                  ? tr("%1 · assumed").arg(words.startCaption)
                                   : words.startCaption);
     start_->headline_->setText(words.start.headline);
     start_->details_->setText(words.start.details.join(QLatin1Char('\n')));

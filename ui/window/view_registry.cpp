@@ -103,8 +103,8 @@ std::vector<ViewSpec> makeViews()
                      .make = make<IndexesView>,
                      .badge = indexBadge});
     views.push_back({.id = "startup",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Start-up"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Start-up"),
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Startup"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Startup"),
                      .shortcut = "Ctrl+8",
                      .docks = ViewDocks::None,
                      .fullVerdict = true,

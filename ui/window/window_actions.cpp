@@ -110,14 +110,13 @@ void MainWindow::connectFileActions()
 {
     const auto open = [this] { return workspace_ != nullptr; };
     actions_->handle(QString::fromLatin1("file.openFolder"), this, [this] {
-        const QString path = QFileDialog::getExistingDirectory(this, tr("Open a partition or log dir"));
+        const QString path = QFileDialog::getExistingDirectory(this, tr("Open a partition or log directory"));
         if (!path.isEmpty()) {
             this->open(path);
         }
     });
     actions_->handle(QString::fromLatin1("file.openFile"), this, [this] {
-        const QString path =
-            QFileDialog::getOpenFileName(this, tr("Open a file of a partition or log dir, or an archive"));
+        const QString path = QFileDialog::getOpenFileName(this, tr("Open a Kafka file or an archive"));
         if (!path.isEmpty()) {
             this->open(path);
         }
@@ -182,7 +181,7 @@ void MainWindow::tellWritten(const QString& file, const core::Status& written)
         const QString why = QString::fromStdString(written.error().detail);
         const bool stopped = written.error().code == core::Errc::Cancelled;
         message = {QString::fromLatin1("written"),
-                   stopped ? tr("Stopped: %1 is not written.").arg(file)
+                   stopped ? tr("Cancelled: %1 was not written.").arg(file)
                            : tr("%1 could not be written: %2.").arg(file, why),
                    {},
                    {}};
@@ -201,7 +200,7 @@ void MainWindow::fillRecentMenu()
         menu->addAction(shown, this, [this, path = entry.path] { open(path); });
     }
     if (entries.isEmpty()) {
-        menu->addAction(tr("Nothing was opened yet"))->setEnabled(false);
+        menu->addAction(tr("No recent items"))->setEnabled(false);
     }
 }
 

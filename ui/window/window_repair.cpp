@@ -197,7 +197,7 @@ void MainWindow::askToEndChange(ChangeEnd how, const core::ChangeRecord& change)
                           [window = QPointer<MainWindow>(this)](const core::Result<core::ChangeRecord>& result) {
                               if (window != nullptr && !result) {
                                   window->banner_->show({QString::fromLatin1("interrupted.failed"),
-                                                         tr("The change could not be ended: %1.")
+                                                         tr("The change could not be resumed or undone: %1.")
                                                              .arg(QString::fromStdString(result.error().detail)),
                                                          tr("Try again"), [window] { window->lookForInterrupted(); }});
                               }
@@ -212,8 +212,8 @@ void MainWindow::askWhereToTruncate()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Truncate"));
     auto* column = new QVBoxLayout(dialog);
-    auto* question =
-        new QLabel(tr("Drop everything from which offset on? A batch that holds the offset goes as a whole."), dialog);
+    auto* question = new QLabel(
+        tr("Truncate to which offset? The batch that contains it and all later batches are removed."), dialog);
     question->setWordWrap(true);
     auto* line = new QLineEdit(dialog);
     line->setObjectName(QStringLiteral("repair.truncate.offset"));

@@ -249,7 +249,7 @@ void Workspace::refreshState()
         state_->setState(tr("Opening %1").arg(document_->path()), {});
         stack_->setCurrentWidget(state_);
     } else if (page_.isEmpty()) {
-        state_->setState(tr("%1 is a file of a log dir.").arg(document_->placePath()), {});
+        state_->setState(tr("%1 is a top-level file of a log directory.").arg(document_->placePath()), {});
         stack_->setCurrentWidget(state_);
     } else if (stack_->currentWidget() == state_) {
         stack_->setCurrentWidget(views_.value(page_));

@@ -24,7 +24,7 @@ bool mayChange(Session& session, const std::string& question)
         return true;
     }
     if (!session.streams().inIsTerminal || !session.streams().errIsTerminal) {
-        session.failUsage("nothing was changed: without a terminal to ask at, --yes is needed");
+        session.failUsage("nothing was changed: --yes is required when there is no terminal for confirmation");
         return false;
     }
     session.document().flush();
@@ -49,11 +49,11 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
     }
     const std::string journal = core::shellWord(change->journal);
     if (change->state == core::ChangeRecord::State::Started) {
-        session.note("the change is not finished: " +
-                     (change->resumable ? "seglens resume " + journal + " ends it, " : std::string()) +
-                     "seglens undo " + journal + " takes it back");
+        session.note("the change is incomplete: " +
+                     (change->resumable ? "seglens resume " + journal + " completes it, " : std::string()) +
+                     "seglens undo " + journal + " reverts it");
     } else if (change->state == core::ChangeRecord::State::Undoing) {
-        session.note("the change is taken back in part: seglens undo " + journal + " goes on");
+        session.note("the change is only partly undone: seglens undo " + journal + " continues the undo");
     }
 }
 
@@ -73,7 +73,7 @@ bool PlanRun::begin()
     }
     if (!outputDir_.empty()) {
         if (path_.opened.what == core::Opened::What::File) {
-            session_.failUsage("--output needs a PATH that is a directory");
+            session_.failUsage("--output requires PATH to be a directory");
             return false;
         }
         if (const core::Status may = core::mayCopyTree(session_.arguments().paths.front(), outputDir_); !may) {
@@ -104,7 +104,7 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
             document_.line(line);
         }
         for (const core::PreflightLine& line : checks) {
-            document_.line((line.ok ? "  ok: " : "  no: ") + core::english(line.text),
+            document_.line((line.ok ? "  ok: " : "  failed: ") + core::english(line.text),
                            line.ok ? core::Tone::Plain : core::Tone::Bad);
         }
         document_.flush();
@@ -181,7 +181,7 @@ void PlanRun::executeAll()
         }
         document_.object([&](core::JsonWriter& json) { core::writeChange(json, change.value()); });
         document_.line("Written: " + core::escapeName(plan.partitionPath) + ", files " +
-                       std::to_string(change.value().files.size()) + ". To take it back: seglens undo " +
+                       std::to_string(change.value().files.size()) + ". To revert: seglens undo " +
                        core::escapeName(change.value().journal));
     }
     document_.endRows();
@@ -201,16 +201,16 @@ void PlanRun::writeCopy()
         const core::Status written = core::takeStepsInCopy(plan, source, outputDir_, session_.context());
         if (!written) {
             core::Error error = written.error();
-            error.detail += "; the copy is not finished";
+            error.detail += "; the copy is incomplete";
             session_.fail(error);
             return;
         }
         outside = outside || core::hasStepsOutside(plan, source);
     }
     document_.member("output", [&](core::JsonWriter& json) { json.value(core::escapeName(outputDir_)); });
-    document_.line("Written to " + core::escapeName(outputDir_) + "; " + path_.shown + " is as it was.");
+    document_.line("Written to " + core::escapeName(outputDir_) + "; " + path_.shown + " is unchanged.");
     if (outside) {
-        session_.note("steps outside of " + path_.shown + " have no place in the copy and were left out");
+        session_.note("steps outside " + path_.shown + " do not apply to the copy and were skipped");
     }
 }
 

@@ -44,9 +44,10 @@ public:
         }
         if (targets.size() != 2 || targets[0].path == targets[1].path) {
             const bool firstIsWhole = targets.size() > 1 && targets[0].path == targets[1].path;
-            session_.fail({core::Errc::Unsupported, session_.arguments().paths[firstIsWhole ? 0 : 1] +
-                                                        " holds more than one partition; compare takes a partition "
-                                                        "dir or a file of one"});
+            session_.fail(
+                {core::Errc::Unsupported,
+                 session_.arguments().paths[firstIsWhole ? 0 : 1] +
+                     " contains more than one partition; compare expects a partition directory or one of its files"});
             return;
         }
         const core::Result<core::Comparison> comparison =
@@ -81,7 +82,7 @@ private:
             }
             table.write();
             if (comparison.rangeCount > comparison.ranges.size()) {
-                document_.line("and ranges that are not listed: " +
+                document_.line("further ranges not listed: " +
                                std::to_string(comparison.rangeCount - comparison.ranges.size()));
             }
         } else {
@@ -157,8 +158,8 @@ private:
 
     void show(std::size_t rowsA, std::size_t rowsB)
     {
-        const std::string sentence =
-            first_ ? "The entries differ, first entry " + std::to_string(*first_) + "." : "The entries are the same.";
+        const std::string sentence = first_ ? "The entries differ, starting at entry " + std::to_string(*first_) + "."
+                                            : "The entries are the same.";
         document_.members([&](core::JsonWriter& json) {
             json.member("outcome", first_ ? "different" : "same");
             json.member("sentence", sentence);
@@ -173,8 +174,7 @@ private:
         document_.line(sentence, core::Tone::Strong);
         document_.line("A: " + a_.shown + ", entries " + std::to_string(rowsA));
         document_.line("B: " + b_.shown + ", entries " + std::to_string(rowsB));
-        document_.line("entries that are equal " + std::to_string(equal_) + ", different " +
-                       std::to_string(different_));
+        document_.line("identical entries " + std::to_string(equal_) + ", different " + std::to_string(different_));
         document_.beginRows("rows");
         for (const Shown& each : shown_) {
             document_.object([&](core::JsonWriter& json) {
@@ -183,8 +183,8 @@ private:
                 json.key("b").raw(each.b.empty() ? "null" : each.b);
             });
             document_.line("entry " + std::to_string(each.entry));
-            document_.line("   A " + (each.a.empty() ? "has none" : each.a));
-            document_.line("   B " + (each.b.empty() ? "has none" : each.b));
+            document_.line("   A " + (each.a.empty() ? "has no such entry" : each.a));
+            document_.line("   B " + (each.b.empty() ? "has no such entry" : each.b));
         }
         document_.endRows();
     }
@@ -221,7 +221,7 @@ void runCompare(Session& session)
 {
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage("compare needs two paths: A and B");
+        session.failUsage("compare requires two paths: A and B");
         return;
     }
     std::vector<OpenedPath> small;
@@ -241,8 +241,8 @@ void runCompare(Session& session)
     }
     if (small.size() == 1 ||
         core::parseFileName(small[0].opened.file).kind != core::parseFileName(small[1].opened.file).kind) {
-        session.fail({core::Errc::Unsupported, "compare takes two partition dirs, two files of batches, or two other "
-                                               "files of one kind"});
+        session.fail({core::Errc::Unsupported,
+                      "compare expects two partition directories, two log files, or two other files of the same type"});
         return;
     }
     std::optional<EntryFile> a = openEntries(session, small[0]);

@@ -45,11 +45,11 @@ std::optional<core::DumpOptions> dumpOptions(Session& session)
     const auto keyDecoder = decoderOf(arguments.keyDecoder);
     const auto valueDecoder = decoderOf(arguments.valueDecoder);
     if (!keyDecoder || !valueDecoder) {
-        session.failUsage("the only decoder classes are StringDecoder, IntegerDecoder and LongDecoder");
+        session.failUsage("the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder");
         return std::nullopt;
     }
     if (arguments.maxBytes < 0) {
-        session.failUsage("--max-bytes takes a number of bytes");
+        session.failUsage("--max-bytes expects a number of bytes");
         return std::nullopt;
     }
     core::DumpOptions options;
@@ -91,7 +91,7 @@ void dumpOne(Session& session, const std::string& path, const core::DumpOptions&
         return;
     }
     if (target->opened.what != core::Opened::What::File) {
-        session.fail({core::Errc::Io, manyFilesWords(*target) + "; dump takes files"});
+        session.fail({core::Errc::Io, manyFilesWords(*target) + "; dump expects files"});
         return;
     }
     const core::DumpSink sink{[&](std::string_view text) { return session.write(text); },
@@ -111,7 +111,7 @@ void runDump(Session& session)
     std::erase(files, std::string()); // between two commas
     files.insert(files.end(), session.arguments().paths.begin(), session.arguments().paths.end());
     if (files.empty() || std::ranges::count(files, std::string()) > 0) {
-        session.failUsage("dump needs a file");
+        session.failUsage("dump requires a file");
         return;
     }
     const std::optional<core::DumpOptions> options = dumpOptions(session);

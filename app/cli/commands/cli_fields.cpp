@@ -125,7 +125,7 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
         return;
     }
     if (!batch.value()) {
-        session.fail({core::Errc::Malformed, file.shown + " holds no batch there", at});
+        session.fail({core::Errc::Malformed, file.shown + " has no batch at that position", at});
         return;
     }
     const core::Result<std::shared_ptr<const core::RecordStream>> stream =
@@ -142,13 +142,13 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
     if (session.arguments().record && first >= records.records()) {
         session.fail(
             {core::Errc::Malformed,
-             file.shown + ": of this batch's records, this many can be read: " + std::to_string(records.records()),
+             file.shown + ": no such record; readable records in this batch: " + std::to_string(records.records()),
              static_cast<std::uint64_t>(records.header().pos.value)});
         return;
     }
     if (records.fault() != core::RecordFault::None || records.state() != core::Decompressed::State::Whole) {
         session.note(file.shown + ": the records of this batch cannot be read beyond byte " +
-                     std::to_string(records.faultPos()) + " of them");
+                     std::to_string(records.faultPos()) + " of the record data");
     }
     for (std::uint64_t next = first; next < first + count; next += kRecordsAtOnce) {
         const bool last = next + kRecordsAtOnce >= first + count;
@@ -176,7 +176,7 @@ void showFile(Session& session, const FieldFile& file)
     if (!done) {
         session.fail(done.error());
     } else if (options.at && list.added() == 0) {
-        session.fail({core::Errc::Malformed, file.shown + " ends before that byte", *options.at});
+        session.fail({core::Errc::Malformed, file.shown + " ends before that position", *options.at});
     }
     list.finish();
 }
@@ -190,7 +190,7 @@ void runFields(Session& session)
         return;
     }
     if (path->opened.what != core::Opened::What::File) {
-        session.fail({core::Errc::Io, manyFilesWords(*path) + "; fields takes a file"});
+        session.fail({core::Errc::Io, manyFilesWords(*path) + "; fields expects a file"});
         return;
     }
     const core::Result<core::FileContent> content = path->opened.directory->open(filePathOf(path->opened));
@@ -201,7 +201,7 @@ void runFields(Session& session)
     const FieldFile file{content.value(), core::parseFileName(path->opened.file), path->shown};
     const bool inside = session.arguments().record || session.arguments().decompressed;
     if (inside && !file.holdsBatches()) {
-        session.failUsage("--record and --decompressed are for files of batches (.log and .checkpoint)");
+        session.failUsage("--record and --decompressed apply only to .log and .checkpoint files");
         return;
     }
     session.document().member("file", [&](core::JsonWriter& json) { json.value(file.shown); });

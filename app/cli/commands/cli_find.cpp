@@ -62,7 +62,7 @@ std::optional<Wanted> wantedOf(Session& session)
     const int given = (arguments.offset ? 1 : 0) + (arguments.timestamp.empty() ? 0 : 1) + (arguments.key ? 1 : 0) +
                       (arguments.bytes.empty() ? 0 : 1) + (arguments.producer ? 1 : 0);
     if (given != 1) {
-        session.failUsage("find takes exactly one of --offset, --timestamp, --key, --bytes and --producer");
+        session.failUsage("find expects exactly one of --offset, --timestamp, --key, --bytes and --producer");
         return std::nullopt;
     }
     if (arguments.offset) {
@@ -71,7 +71,7 @@ std::optional<Wanted> wantedOf(Session& session)
     if (!arguments.timestamp.empty()) {
         const std::optional<core::TimestampMs> time = core::parseTime(arguments.timestamp);
         if (!time) {
-            session.failUsage("--timestamp takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
+            session.failUsage("--timestamp expects ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
             return std::nullopt;
         }
         return LookupWanted{{}, time};
@@ -84,7 +84,7 @@ std::optional<Wanted> wantedOf(Session& session)
     }
     const std::optional<std::vector<std::byte>> bytes = bytesOfHex(arguments.bytes);
     if (!bytes) {
-        session.failUsage("--bytes takes pairs of hexadecimal digits");
+        session.failUsage("--bytes expects pairs of hexadecimal digits");
         return std::nullopt;
     }
     return core::SearchTarget(core::HoldsBytes{*bytes});
@@ -152,9 +152,9 @@ private:
             }
         }
         if (result.indexWrong) {
-            document_.line("The index leads a broker to another place" +
+            document_.line("Using the index, the broker gets a different result" +
                                (result.broker ? ": offset " + std::to_string(result.broker->offset.value)
-                                              : std::string(": to nothing")),
+                                              : std::string(": no record")),
                            core::Tone::Bad);
         }
     }

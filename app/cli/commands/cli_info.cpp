@@ -79,11 +79,12 @@ private:
             }
             json.endArray();
         });
-        document_.line(path.shown + ": log dir, partitions " + std::to_string(listing.value().partitionDirs.size()),
+        document_.line(path.shown + ": log directory, partitions " +
+                           std::to_string(listing.value().partitionDirs.size()),
                        core::Tone::Strong);
         writeLines(core::rootLines(*root));
         for (const std::string& dir : listing.value().foreignDirs) {
-            document_.line("not a partition dir: " + core::escapeName(dir), core::Tone::Warning);
+            document_.line("not a partition directory: " + core::escapeName(dir), core::Tone::Warning);
         }
         document_.line();
         HeldTable table(session_, core::partitionColumns());
@@ -118,7 +119,7 @@ private:
         if (!document_.isText()) {
             return;
         }
-        document_.line(path.shown + ": partition dir", core::Tone::Strong);
+        document_.line(path.shown + ": partition directory", core::Tone::Strong);
         writeLines(core::partitionLines(info));
         writeLines(core::rootLines(*root));
         document_.line();
@@ -138,7 +139,7 @@ private:
         }
         const auto entry = std::ranges::find(entries.value(), path.opened.file, &core::DirEntry::name);
         if (entry == entries.value().end()) {
-            session_.fail({core::Errc::Io, path.shown + " is gone"});
+            session_.fail({core::Errc::Io, path.shown + " no longer exists"});
             return;
         }
         const core::FileName name = core::parseFileName(entry->name);

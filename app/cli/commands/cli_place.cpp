@@ -9,7 +9,7 @@ void runPlace(Session& session)
 {
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage("place needs two directories: the copy, and the one whose place it takes");
+        session.failUsage("place requires two directories: the copy and the directory that it replaces");
         return;
     }
     const std::optional<OpenedPath> original = openTarget(session, paths[1]);

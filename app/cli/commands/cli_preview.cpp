@@ -66,13 +66,14 @@ void runPreview(Session& session)
         return;
     }
     if (path->opened.what == core::Opened::What::File) {
-        session.fail({core::Errc::Unsupported, path->shown + " is a file; a start loads a partition dir or a log dir"});
+        session.fail({core::Errc::Unsupported,
+                      path->shown + " is a file; preview expects a partition directory or a log directory"});
         return;
     }
     if (path->opened.archive != nullptr && path->opened.archive->logDirs > 1) {
-        session.fail(
-            {core::Errc::Unsupported, path->shown + " holds " + std::to_string(path->opened.archive->logDirs) +
-                                          " log dirs; a start loads one: unpack the archive, and give that one"});
+        session.fail({core::Errc::Unsupported,
+                      path->shown + " contains " + std::to_string(path->opened.archive->logDirs) +
+                          " log directories, but preview expects one: extract the archive and pass one of them"});
         return;
     }
     if (path->opened.what == core::Opened::What::PartitionDir) {

@@ -77,7 +77,7 @@ private:
         if (document_.isText()) {
             showText(target, table.value(), std::span(producers).first(shown), now);
             if (shown < producers.size()) {
-                document_.line("and producers that are not listed: " + std::to_string(producers.size() - shown));
+                document_.line("further producers not listed: " + std::to_string(producers.size() - shown));
             }
         } else {
             writeRows(target, std::span(producers).first(shown), now);

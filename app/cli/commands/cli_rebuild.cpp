@@ -35,7 +35,7 @@ std::optional<core::RebuildRequest> requestOf(Session& session)
         } else if (kind == "snapshot") {
             request.kinds.insert(core::IndexKind::Snapshot);
         } else {
-            session.failUsage("--only takes index, timeindex, txnindex and snapshot, not " + core::escapeName(kind));
+            session.failUsage("--only expects index, timeindex, txnindex and snapshot, not " + core::escapeName(kind));
             return std::nullopt;
         }
     }
@@ -69,7 +69,7 @@ private:
         if (!target.file.empty()) {
             const std::optional<core::Offset> base = core::parseFileName(target.file).base;
             if (!base) {
-                session_.fail({core::Errc::Unsupported, path_.shown + " belongs to no segment"});
+                session_.fail({core::Errc::Unsupported, path_.shown + " is not a segment file"});
                 return false;
             }
             request.segments = {*base};

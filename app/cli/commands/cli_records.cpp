@@ -108,7 +108,7 @@ private:
         if (!summary) {
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
-            session_.note(core::escapeName(segment.log.name) + " changed while it was read");
+            session_.note(core::escapeName(segment.log.name) + " changed while it was being read");
         }
     }
 

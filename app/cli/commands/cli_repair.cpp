@@ -21,7 +21,7 @@ std::optional<OpenedPath> openDirectory(Session& session)
     std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
     if (path && path->opened.what == core::Opened::What::File) {
         session.fail({core::Errc::Unsupported, path->shown + " is a file; " + session.arguments().command +
-                                                   " takes a partition dir or a log dir"});
+                                                   " expects a partition directory or a log directory"});
         return std::nullopt;
     }
     return path && refuseArchive(session, *path) ? std::nullopt : path;
@@ -84,7 +84,8 @@ void runRequest(Session& session, RequestVerb verb)
         return;
     }
     if (verb == RequestVerb::Truncate && path->opened.what != core::Opened::What::PartitionDir) {
-        session.fail({core::Errc::Unsupported, path->shown + " is a log dir; truncate takes a partition dir"});
+        session.fail(
+            {core::Errc::Unsupported, path->shown + " is a log directory; truncate expects a partition directory"});
         return;
     }
     PlanRun plans(session, *path);
@@ -105,7 +106,7 @@ void runRepair(Session& session)
 {
     for (const std::string& id : session.arguments().findings) {
         if (core::findCheck(id) == nullptr) {
-            session.failUsage("--finding: there is no finding " + core::escapeName(id));
+            session.failUsage("--finding: unknown finding id " + core::escapeName(id));
             return;
         }
     }
@@ -115,7 +116,7 @@ void runRepair(Session& session)
 void runSalvage(Session& session)
 {
     if (session.arguments().outputDir.empty()) {
-        session.failUsage("salvage never writes in place and needs --output DIR");
+        session.failUsage("salvage never writes in place and requires --output DIR");
         return;
     }
     runRequest(session, RequestVerb::Salvage);
@@ -124,7 +125,7 @@ void runSalvage(Session& session)
 void runTruncate(Session& session)
 {
     if (!session.arguments().toOffset) {
-        session.failUsage("truncate needs --to-offset O");
+        session.failUsage("truncate requires --to-offset O");
         return;
     }
     runRequest(session, RequestVerb::Truncate);

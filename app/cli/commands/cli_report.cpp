@@ -66,7 +66,7 @@ void runReport(Session& session)
     const std::string& file = session.arguments().reportFile;
     const std::optional<Form> form = formOf(file);
     if (!form) {
-        session.failUsage("--output takes a file that ends in .html, .md or .json, not " + core::escapeName(file));
+        session.failUsage("--output expects a file that ends in .html, .md or .json, not " + core::escapeName(file));
         return;
     }
     std::optional<core::ReportOptions> options = optionsOf(session);
@@ -79,8 +79,7 @@ void runReport(Session& session)
         return;
     }
     if (core::liesIn(file, opened->opened)) {
-        session.failUsage("--output: " + core::escapeName(file) +
-                          " would be a file of the directory that the report is about");
+        session.failUsage("--output: " + core::escapeName(file) + " is inside the directory being reported on");
         return;
     }
     ClusterStates clusters(session);

@@ -30,8 +30,8 @@ private:
     bool show(const Target& target)
     {
         if (!target.file.empty()) {
-            session_.fail(
-                {core::Errc::Unsupported, "retention takes a log dir or a partition dir, not one file of it"});
+            session_.fail({core::Errc::Unsupported,
+                           "retention expects a log directory or a partition directory, not a single file"});
             return false;
         }
         const core::Settings settings = clusters_.settingsOf(target.partition, settings_);

@@ -24,7 +24,7 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
 {
     if (isFile(path) && core::isArchive(path)) {
         session.fail(
-            {core::Errc::Refused, core::escapeName(path) + " is an archive: nothing was ever written into it"});
+            {core::Errc::Refused, core::escapeName(path) + " is an archive, and Seglens never modifies archives"});
         return std::nullopt;
     }
     if (isFile(path)) {
@@ -38,7 +38,7 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
     if (std::optional<core::ChangeRecord> last = core::lastChange(path, backupRoot)) {
         return last;
     }
-    session.fail({core::Errc::Refused, "there is no change of " + core::escapeName(path) + " that could be undone"});
+    session.fail({core::Errc::Refused, "there is no change to " + core::escapeName(path) + " that can be undone"});
     return std::nullopt;
 }
 
@@ -75,12 +75,12 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
     const auto change = std::ranges::find_if(
         changes, [&](const core::ChangeRecord& each) { return core::realPath(each.journal) == wanted; });
     if (change == changes.end()) {
-        session.fail({core::Errc::Refused,
-                      core::escapeName(session.arguments().drop) + " is the journal of no change that was made here"});
+        session.fail({core::Errc::Refused, core::escapeName(session.arguments().drop) +
+                                               " is not the journal of a change to this directory"});
         return;
     }
     writeMember(session, "plan", *change);
-    showChange(session.document(), *change, "its backup goes, so that it cannot be taken back any more");
+    showChange(session.document(), *change, "its backup will be deleted, so the change can no longer be undone");
     if (!mayChange(session, "Delete the backup, " + std::to_string(change->backupBytes) + " bytes?")) {
         return;
     }
@@ -103,13 +103,13 @@ void runUndo(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Undone) {
-        session.fail({core::Errc::Refused, "the change is undone already"});
+        session.fail({core::Errc::Refused, "the change has already been undone"});
         return;
     }
     writeMember(session, "plan", *change);
-    showChange(session.document(), *change, "back to what it was before");
+    showChange(session.document(), *change, "will be restored");
     const std::size_t files = change->files.size();
-    if (!mayChange(session, "Take back " + std::to_string(files) + (files == 1 ? " file?" : " files?"))) {
+    if (!mayChange(session, "Restore " + std::to_string(files) + (files == 1 ? " file?" : " files?"))) {
         return;
     }
     const Changing changing(session);
@@ -120,7 +120,7 @@ void runUndo(Session& session)
         return;
     }
     writeMember(session, "undone", undone.value());
-    session.document().line("Taken back.");
+    session.document().line("The change was undone.");
 }
 
 void runResume(Session& session)
@@ -131,12 +131,12 @@ void runResume(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Done) {
-        session.fail({core::Errc::Refused, "the last change was not interrupted, so there is nothing to end"});
+        session.fail({core::Errc::Refused, "the last change was not interrupted, so there is nothing to resume"});
         return;
     }
     writeMember(session, "plan", *change);
-    showChange(session.document(), *change, "as it was planned");
-    if (!mayChange(session, "End the interrupted change?")) {
+    showChange(session.document(), *change, "will be changed as planned");
+    if (!mayChange(session, "Resume the interrupted change?")) {
         return;
     }
     const Changing changing(session);
@@ -147,7 +147,7 @@ void runResume(Session& session)
         return;
     }
     writeMember(session, "resumed", resumed.value());
-    session.document().line("Ended as planned. To take it back: seglens undo " +
+    session.document().line("Completed as planned. To revert: seglens undo " +
                             core::escapeName(resumed.value().journal));
 }
 
@@ -171,7 +171,7 @@ void runHistory(Session& session)
     }
     document.endRows();
     if (changes.empty()) {
-        document.line("No change is known.");
+        document.line("No changes are recorded.");
     }
 }
 

@@ -13,7 +13,7 @@ namespace app {
 
 namespace {
 
-constexpr const char* kAbout = "Look into, judge and repair the files of an Apache Kafka partition";
+constexpr const char* kAbout = "Inspect, check and repair Apache Kafka partition files";
 constexpr std::size_t kHelpColumn = 32;
 
 /// Options of kafka-dump-log that read the meaning of keys and values.
@@ -40,10 +40,10 @@ std::string readNumber(std::string& text)
     const char* const end = text.data() + text.size();
     const auto [stop, problem] = std::from_chars(begin, end, number);
     if (stop != end || problem == std::errc::invalid_argument) {
-        return (text.empty() ? "an empty text" : text) + " is no whole number";
+        return (text.empty() ? "an empty value" : text) + " is not an integer";
     }
     if (below) {
-        return text + " is below 0";
+        return text + " must not be negative";
     }
     if (problem != std::errc{}) {
         return text + " is too " + (text.starts_with('-') ? "small" : "large");
@@ -143,7 +143,7 @@ private:
                     }
                     choices += (choices.empty() ? "" : ", ") + std::string(choice);
                 }
-                return value + " is none of " + choices;
+                return value + " is not one of " + choices;
             });
         }
     }
@@ -178,11 +178,11 @@ private:
         }
         if (dynamic_cast<const CLI::RequiredError*>(&error) != nullptr && app_.get_subcommands().empty()) {
             const auto word = std::ranges::find_if(args, [](const std::string& arg) { return !arg.starts_with('-'); });
-            return word == args.end() ? std::string("a command is needed") : "there is no command " + *word;
+            return word == args.end() ? std::string("a command is required") : "unknown command " + *word;
         }
         if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr) {
             const std::string name = text.substr(0, text.find(':'));
-            return name + (name.starts_with('-') ? " needs a value" : " can be given once only");
+            return name + (name.starts_with('-') ? " requires a value" : " can only be given once");
         }
         return text;
     }

@@ -6,9 +6,10 @@ namespace {
 
 using Options = std::vector<OptionSpec>;
 
-constexpr const char* kDiskPathHelp = "A log dir, a partition dir or one file of it";
-constexpr const char* kPathHelp = "A log dir, a partition dir, one file of it, an archive, or - for a tar stream";
-constexpr const char* kDirHelp = "A log dir or a partition dir";
+constexpr const char* kDiskPathHelp = "A log directory, a partition directory or a single file";
+constexpr const char* kPathHelp =
+    "A log directory, a partition directory, a single file, an archive, or - for a tar stream";
+constexpr const char* kDirHelp = "A log directory or a partition directory";
 
 Options joined(std::initializer_list<Options> parts)
 {
@@ -23,7 +24,7 @@ Options json()
 {
     return {
         {.name = "json", .target = &Arguments::json, .help = "Print one JSON document"},
-        {.name = "jsonl", .target = &Arguments::jsonl, .help = "Print JSON, one object a line, as results appear"},
+        {.name = "jsonl", .target = &Arguments::jsonl, .help = "Stream the results as JSON, one object per line"},
     };
 }
 
@@ -42,7 +43,7 @@ Options threads()
     return {{.name = "threads",
              .value = "N",
              .target = &Arguments::threads,
-             .help = "Use up to N threads (default: one for each core)"}};
+             .help = "Use up to N threads (default: one per core)"}};
 }
 
 Options payload()
@@ -50,7 +51,7 @@ Options payload()
     return {{.name = "payload",
              .value = "FORM",
              .target = &Arguments::payload,
-             .help = "Show bytes of keys, values and headers as text, hex or base64 (default: sizes and a hash)",
+             .help = "Show keys, values and headers as text, hex or base64 (default: sizes and a hash)",
              .choices = {"text", "hex", "base64"}}};
 }
 
@@ -62,8 +63,8 @@ Options limit(const char* help)
 Options range()
 {
     return {
-        {.name = "from", .value = "O", .target = &Arguments::from, .help = "Begin with offset O"},
-        {.name = "to", .value = "O", .target = &Arguments::to, .help = "End with offset O"},
+        {.name = "from", .value = "O", .target = &Arguments::from, .help = "Start at offset O"},
+        {.name = "to", .value = "O", .target = &Arguments::to, .help = "Stop after offset O"},
     };
 }
 
@@ -72,7 +73,7 @@ Options config()
     return {{.name = "config",
              .value = "NAME=VALUE",
              .target = &Arguments::config,
-             .help = "A setting of the topic or broker, by Kafka's name; may be given again"}};
+             .help = "A topic or broker config, by its Kafka name; repeatable"}};
 }
 
 Options release()
@@ -80,7 +81,7 @@ Options release()
     return {{.name = "release",
              .value = "R",
              .target = &Arguments::release,
-             .help = "The broker's release, such as 3.9 or 3.9.1 (default: the newest)"}};
+             .help = "The broker's Kafka version, such as 3.9 or 3.9.1 (default: the newest)"}};
 }
 
 Options failOn()
@@ -88,7 +89,7 @@ Options failOn()
     return {{.name = "fail-on",
              .value = "SEVERITY",
              .target = &Arguments::failOn,
-             .help = "Exit with 1 from this severity on (default: degraded)",
+             .help = "Exit with 1 on findings of this severity or worse (default: degraded)",
              .choices = {"fatal", "offline", "loss", "wrong", "degraded", "info", "never"}}};
 }
 
@@ -97,7 +98,7 @@ Options backup()
     return {{.name = "backup",
              .value = "DIR",
              .target = &Arguments::backup,
-             .help = "Where backups and journals are (default: $XDG_STATE_HOME/seglens)",
+             .help = "Directory for backups and journals (default: $XDG_STATE_HOME/seglens)",
              .path = true}};
 }
 
@@ -106,15 +107,16 @@ Options intoCopy()
     return {{.name = "output",
              .value = "DIR",
              .target = &Arguments::outputDir,
-             .help = "Write into a copy of PATH, and leave PATH alone",
+             .help = "Write the result to a copy and leave PATH unchanged",
              .path = true}};
 }
 
 Options changing()
 {
-    return joined({{{.name = "dry-run", .target = &Arguments::dryRun, .help = "Print the plan and stop"},
-                    {.name = "yes", .target = &Arguments::yes, .help = "Do not ask"}},
-                   backup()});
+    return joined(
+        {{{.name = "dry-run", .target = &Arguments::dryRun, .help = "Print the plan without changing anything"},
+          {.name = "yes", .target = &Arguments::yes, .help = "Do not ask for confirmation"}},
+         backup()});
 }
 
 Options start()
@@ -122,7 +124,7 @@ Options start()
     return {{.name = "start",
              .value = "KIND",
              .target = &Arguments::start,
-             .help = "A clean or an unclean start, or auto: as the marker says (default)",
+             .help = "Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file",
              .choices = {"clean", "unclean", "auto"}}};
 }
 
@@ -133,14 +135,13 @@ Options brokerStart()
         {.name = "topic-ids",
          .value = "FILE",
          .target = &Arguments::topicIds,
-         .help =
-             "Lines with a topic and its id that the cluster knows (default: those of the metadata log; without one, "
-             "all ids)",
+         .help = "The cluster's topics, one name and topic id per line (default: from the metadata log; without one, "
+                 "any id is accepted)",
          .path = true},
         {.name = "log-dir",
          .value = "DIR",
          .target = &Arguments::logDirs,
-         .help = "Another log dir of the same broker; may be given again",
+         .help = "Another log directory of the same broker; repeatable",
          .path = true},
     };
     return joined({start(), own});
@@ -149,7 +150,7 @@ Options brokerStart()
 CommandSpec infoSpec()
 {
     return {.name = "info",
-            .help = "Tell what a path is, without reading the logs",
+            .help = "Summarize a directory or file without scanning the logs",
             .positionalHelp = kPathHelp,
             .options = output()};
 }
@@ -157,7 +158,7 @@ CommandSpec infoSpec()
 CommandSpec batchesSpec()
 {
     return {.name = "batches",
-            .help = "List every batch with its header, and the bytes that hold none",
+            .help = "List record batches with their headers, and any corrupt ranges",
             .positionalHelp = kPathHelp,
             .options = joined({range(), limit("Print at most N rows"), output(), threads()})};
 }
@@ -165,7 +166,7 @@ CommandSpec batchesSpec()
 CommandSpec recordsSpec()
 {
     return {.name = "records",
-            .help = "List every record, those of Kafka's own topics decoded",
+            .help = "List records, decoding those of internal topics",
             .positionalHelp = kPathHelp,
             .options = joined({range(), limit("Print at most N rows"), payload(), output(), threads()})};
 }
@@ -186,16 +187,16 @@ CommandSpec fieldsSpec()
         {.name = "at",
          .value = "POS",
          .target = &Arguments::at,
-         .help = "Only the batch or entry that byte POS belongs to"},
+         .help = "Only the batch or entry that contains position POS"},
         {.name = "record", .value = "N", .target = &Arguments::record, .help = "Only record N (from 0) of that batch"},
         {.name = "decompressed",
          .target = &Arguments::decompressed,
-         .help = "What the batch holds after decompression; positions then count from its start"},
+         .help = "Show the decompressed batch; positions are relative to the decompressed data"},
     };
     return {.name = "fields",
-            .help = "Show each byte of a file as a field of its format",
+            .help = "Decode a file field by field, with positions and raw bytes",
             .positional = "FILE",
-            .positionalHelp = "A file of a partition or of a log dir",
+            .positionalHelp = "A file from a partition directory or log directory",
             .single = true,
             .options = joined({own, limit("Show at most N batches, entries or records"), payload(), output()})};
 }
@@ -214,27 +215,27 @@ CommandSpec findSpec()
         {.name = "key",
          .value = "TEXT",
          .target = &Arguments::key,
-         .help = "Records with exactly this key; in Kafka's own topics those of a group, a member, a topic or a "
+         .help = "Records with exactly this key; in internal topics, the records of a group, member, topic or "
                  "transactional id"},
         {.name = "bytes",
          .value = "HEX",
          .target = &Arguments::bytes,
-         .help = "Records that hold these bytes in key, value or a header"},
+         .help = "Records whose key, value or headers contain these bytes"},
         {.name = "producer", .value = "ID", .target = &Arguments::producer, .help = "Batches of this producer id"},
         {.name = "explain",
          .target = &Arguments::explain,
-         .help = "List each step of the broker's look-up (of an offset or a time)"},
+         .help = "Show each step of the broker's offset or timestamp lookup"},
     };
     return {.name = "find",
-            .help = "Find an offset, a time, a key, bytes or a producer",
+            .help = "Find records by offset, timestamp, key, bytes or producer id",
             .positionalHelp = kPathHelp,
-            .options = joined({own, limit("List up to N hits, not just the first"), output(), threads()})};
+            .options = joined({own, limit("List up to N matches, not just the first"), output(), threads()})};
 }
 
 CommandSpec statsSpec()
 {
     return {.name = "stats",
-            .help = "Sizes, counts, rates, keys, codecs and index density",
+            .help = "Show sizes, counts, rates, keys, compression and index density",
             .positionalHelp = kPathHelp,
             .options = joined({config(), limit("List the N largest batches and records (default: 5, at most 100)"),
                                output(), threads()})};
@@ -245,33 +246,33 @@ Options fileNow()
     return {{.name = "now",
              .value = "T",
              .target = &Arguments::now,
-             .help = "The time to judge ages by (default: that of the newest file)"}};
+             .help = "Reference time for ages (default: the time of the newest file)"}};
 }
 
 CommandSpec producersSpec()
 {
     return {.name = "producers",
-            .help = "List who wrote: producer ids, their offsets and ages, and the style of their batches",
+            .help = "List producer ids with their offsets, ages and batch formats",
             .positionalHelp = kPathHelp,
-            .options = joined({fileNow(), limit("List at most N producers of a partition"), output(), threads()})};
+            .options = joined({fileNow(), limit("List at most N producers per partition"), output(), threads()})};
 }
 
 CommandSpec retentionSpec()
 {
     return {.name = "retention",
-            .help = "Tell which segments retention deletes, which stay until when, and why each was closed",
-            .positionalHelp = "A log dir, a partition dir, an archive, or - for a tar stream",
+            .help = "Show which segments retention deletes and when, and why each was rolled",
+            .positionalHelp = "A log directory, a partition directory, an archive, or - for a tar stream",
             .options = joined({fileNow(), release(), config(), output(), threads()})};
 }
 
 CommandSpec compareSpec()
 {
     return {.name = "compare",
-            .help = "Tell where two copies of a partition part, and which one a broker would follow",
+            .help = "Compare two replicas and show where they diverge",
             .positional = "A B",
-            .positionalHelp = "Two partition dirs, two files of batches, or two other files of one kind",
-            .options = joined(
-                {limit("Of other files list at most N entries that differ (default: 20)"), output(), threads()})};
+            .positionalHelp = "Two partition directories, two log files, or two other files of the same type",
+            .options = joined({limit("For files other than logs, list at most N differing entries (default: 20)"),
+                               output(), threads()})};
 }
 
 CommandSpec dumpSpec()
@@ -280,36 +281,36 @@ CommandSpec dumpSpec()
         {.name = "files",
          .value = "A,B",
          .target = &Arguments::files,
-         .help = "Files to dump, with commas between them",
+         .help = "Comma-separated files to dump",
          .path = true,
          .list = true},
-        {.name = "print-data-log", .target = &Arguments::printDataLog, .help = "Print keys and values too"},
+        {.name = "print-data-log", .target = &Arguments::printDataLog, .help = "Also print keys and values"},
         {.name = "deep-iteration", .target = &Arguments::deepIteration, .help = "Print a line for each record"},
         {.name = "skip-record-metadata",
          .target = &Arguments::skipRecordMetadata,
-         .help = "Print keys and values alone, and nothing of control records"},
+         .help = "Print only keys and values, and skip control records"},
         {.name = "index-sanity-check",
          .target = &Arguments::indexSanityCheck,
-         .help = "Only tell whether an index passes the check of a starting broker"},
+         .help = "Only run the broker's index sanity check"},
         {.name = "verify-index-only",
          .target = &Arguments::verifyIndexOnly,
          .help = "Do not print the entries of an index"},
         {.name = "max-bytes",
          .value = "N",
          .target = &Arguments::maxBytes,
-         .help = "Leave out batches that end beyond byte N"},
+         .help = "Skip batches that end beyond position N"},
         {.name = "max-message-size",
          .value = "N",
          .target = &Arguments::maxMessageSize,
-         .help = "Taken as kafka-dump-log takes it; what is printed does not depend on it"},
+         .help = "Accepted for compatibility with kafka-dump-log; has no effect"},
         {.name = "key-decoder-class",
          .value = "CLASS",
          .target = &Arguments::keyDecoder,
-         .help = "How keys are printed: Kafka's StringDecoder, IntegerDecoder or LongDecoder"},
+         .help = "Key decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder"},
         {.name = "value-decoder-class",
          .value = "CLASS",
          .target = &Arguments::valueDecoder,
-         .help = "How values are printed, likewise"},
+         .help = "Value decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder"},
         {.name = "offsets-decoder",
          .target = &Arguments::offsetsDecoder,
          .help = "Decode records of __consumer_offsets"},
@@ -327,7 +328,7 @@ CommandSpec dumpSpec()
          .help = "Decode records of __remote_log_metadata"},
     };
     return {.name = "dump",
-            .help = "Print what kafka-dump-log 4.4 prints, going on after damage",
+            .help = "Dump files like kafka-dump-log 4.4, continuing past corrupt data",
             .positional = "FILE",
             .positionalHelp = "Files to dump",
             .positionalNeeded = false,
@@ -340,12 +341,13 @@ Options judging()
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = "How deep to read: glance, walk (default) or decode",
+         .help = "How much to read: glance (no log scan), walk (batch headers and checksums; default) or decode (every "
+                 "record)",
          .choices = {"glance", "walk", "decode"}},
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = "The time to judge ages by (default: the newest that the files tell of)"},
+         .help = "Reference time for ages (default: the latest time found in the files)"},
     };
 }
 
@@ -355,11 +357,11 @@ CommandSpec checkSpec()
         {.name = "only",
          .value = "IDS",
          .target = &Arguments::only,
-         .help = "Only these findings, with commas between them",
+         .help = "Only these finding ids, comma-separated",
          .list = true},
     };
     return {.name = "check",
-            .help = "Tell what is wrong and what a broker does about it",
+            .help = "Check for problems and show how the broker handles them",
             .positionalHelp = kPathHelp,
             .options = joined({judging(), own, failOn(), limit("List at most N findings"), release(), config(),
                                output(), threads()})};
@@ -377,7 +379,7 @@ Options startupTime()
 CommandSpec previewSpec()
 {
     return {.name = "preview",
-            .help = "Tell what a broker does to the files at its next start",
+            .help = "Predict what the broker will do to the files at its next startup",
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined({brokerStart(), startupTime(), failOn(), release(), config(), output(), threads()})};
@@ -395,7 +397,7 @@ CommandSpec reportSpec()
          .needed = true},
     };
     return {.name = "report",
-            .help = "Write verdict, findings and the predicted start into one file",
+            .help = "Write a report with the verdict, findings and startup prediction",
             .positionalHelp = kPathHelp,
             .single = true,
             .options = joined({own, judging(), start(), payload(), release(), config(), output(), threads()})};
@@ -407,17 +409,16 @@ CommandSpec rebuildSpec()
         {.name = "segment",
          .value = "BASE",
          .target = &Arguments::segments,
-         .help = "Only the segment with this base offset; may be given again"},
+         .help = "Only the segment with this base offset; repeatable"},
         {.name = "only",
          .value = "KINDS",
          .target = &Arguments::only,
-         .help = "These files, with commas between them: index, timeindex, txnindex, snapshot (default: "
-                 "index,timeindex)",
+         .help = "Comma-separated file types: index, timeindex, txnindex, snapshot (default: index,timeindex)",
          .choices = {"index", "timeindex", "txnindex", "snapshot"},
          .list = true},
     };
     return {.name = "rebuild",
-            .help = "Write index files anew from the log, as a broker's recovery would",
+            .help = "Rebuild index files from the log, as the broker's log recovery would",
             .positionalHelp = kDiskPathHelp,
             .single = true,
             .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
@@ -426,7 +427,7 @@ CommandSpec rebuildSpec()
 CommandSpec recoverSpec()
 {
     return {.name = "recover",
-            .help = "Do now what a broker would do to the files at its next start",
+            .help = "Apply now the file changes that the broker would make at its next startup",
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined(
@@ -439,20 +440,20 @@ CommandSpec repairSpec()
         {.name = "finding",
          .value = "ID",
          .target = &Arguments::findings,
-         .help = "Only findings with this id; may be given again"},
-        {.name = "lossless", .target = &Arguments::lossless, .help = "Only what is automatic and loses nothing"},
+         .help = "Only findings with this id; repeatable"},
+        {.name = "lossless", .target = &Arguments::lossless, .help = "Only automatic repairs that lose no data"},
         {.name = "topic-id",
          .value = "ID",
          .target = &Arguments::topicId,
-         .help = "The topic id for a partition.metadata that is missing or damaged"},
+         .help = "The topic id for a partition.metadata that is missing or corrupt"},
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = "How deep to look for findings: glance, walk (default) or decode",
+         .help = "How much to read when checking: glance, walk (default) or decode",
          .choices = {"glance", "walk", "decode"}},
     };
     return {.name = "repair",
-            .help = "Mend what check finds, as far as the files alone tell how",
+            .help = "Repair the problems found by check",
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined({own, start(), intoCopy(), release(), config(), changing(), output(), threads()})};
@@ -463,10 +464,10 @@ CommandSpec salvageSpec()
     const Options own = {
         {.name = "records",
          .target = &Arguments::brokenRecords,
-         .help = "Also keep the records that can be decoded of batches with a wrong checksum"},
+         .help = "Also keep decodable records from batches with a checksum mismatch"},
     };
     return {.name = "salvage",
-            .help = "Write the good batches from around damage into another directory",
+            .help = "Copy the valid batches of a corrupt log to another directory",
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
@@ -478,12 +479,12 @@ CommandSpec truncateSpec()
         {.name = "to-offset",
          .value = "O",
          .target = &Arguments::toOffset,
-         .help = "Drop every record from offset O on, and the whole batch that holds it"},
+         .help = "Remove all records from offset O on, including the whole batch that contains it"},
     };
     return {.name = "truncate",
-            .help = "Cut the end off a log, as a follower does",
+            .help = "Truncate a log to an offset, as a follower does",
             .positional = "PATH",
-            .positionalHelp = "A partition dir",
+            .positionalHelp = "A partition directory",
             .single = true,
             .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
 }
@@ -491,7 +492,7 @@ CommandSpec truncateSpec()
 CommandSpec cleanSpec()
 {
     return {.name = "clean",
-            .help = "Remove leftovers that are surely void",
+            .help = "Remove leftover files, such as .deleted and .cleaned, that are safe to delete",
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined({intoCopy(), release(), config(), changing(), output(), threads()})};
@@ -500,8 +501,8 @@ CommandSpec cleanSpec()
 CommandSpec undoSpec()
 {
     return {.name = "undo",
-            .help = "Take a change back, byte for byte",
-            .positionalHelp = "A partition dir or log dir, whose last change is meant, or a journal",
+            .help = "Undo a change, restoring the files byte for byte",
+            .positionalHelp = "A journal, or a partition or log directory to select its last change",
             .single = true,
             .options = joined({changing(), output()})};
 }
@@ -509,8 +510,8 @@ CommandSpec undoSpec()
 CommandSpec resumeSpec()
 {
     return {.name = "resume",
-            .help = "End a change that was interrupted, as it was planned",
-            .positionalHelp = "A partition dir or log dir, whose last change is meant, or a journal",
+            .help = "Complete an interrupted change as planned",
+            .positionalHelp = "A journal, or a partition or log directory to select its last change",
             .single = true,
             .options = joined({changing(), output()})};
 }
@@ -518,9 +519,9 @@ CommandSpec resumeSpec()
 CommandSpec placeSpec()
 {
     return {.name = "place",
-            .help = "Put a copy that --output wrote in the place of the original, which is moved into the backup",
+            .help = "Replace a directory with a copy written by --output, moving the original to the backup",
             .positional = "DIR",
-            .positionalHelp = "The copy, and the partition dir or log dir whose place it takes",
+            .positionalHelp = "The copy, and the partition or log directory that it replaces",
             .options = joined({changing(), output()})};
 }
 
@@ -533,7 +534,7 @@ CommandSpec historySpec()
             .options = joined({{{.name = "drop",
                                  .value = "JOURNAL",
                                  .target = &Arguments::drop,
-                                 .help = "Delete the backup of this change; it cannot be taken back any more",
+                                 .help = "Delete the backup of this change, so that it can no longer be undone",
                                  .path = true}},
                                changing(),
                                output()})};

@@ -42,7 +42,7 @@ int exitCodeOf(core::Errc code)
 
 std::string sentenceOf(const core::Error& error)
 {
-    return error.filePos ? error.detail + " (byte " + std::to_string(*error.filePos) + ")" : error.detail;
+    return error.filePos ? error.detail + " (position " + std::to_string(*error.filePos) + ")" : error.detail;
 }
 
 core::PayloadForm payloadForm(const Arguments& arguments)

@@ -34,7 +34,7 @@ std::optional<core::Settings> settingsOf(Session& session)
     if (!arguments.release.empty()) {
         const std::optional<core::Release> release = core::parseRelease(arguments.release);
         if (!release || !core::isKnownRelease(*release)) {
-            session.failUsage("--release takes a Kafka release from 0.8 to " + newestLine() +
+            session.failUsage("--release expects a Kafka version from 0.8 to " + newestLine() +
                               ", such as 3.9 or 3.9.1, not " + core::escapeName(arguments.release));
             return std::nullopt;
         }
@@ -43,7 +43,7 @@ std::optional<core::Settings> settingsOf(Session& session)
     for (const std::string& each : arguments.config) {
         const std::size_t equals = each.find('=');
         if (equals == std::string::npos || equals == 0) {
-            session.failUsage("--config takes NAME=VALUE, not " + core::escapeName(each));
+            session.failUsage("--config expects NAME=VALUE, not " + core::escapeName(each));
             return std::nullopt;
         }
         const std::string name = each.substr(0, equals);
@@ -69,7 +69,7 @@ bool readNow(Session& session, std::optional<core::TimestampMs>& now)
     }
     now = core::parseTime(given);
     if (!now) {
-        session.failUsage("--now takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
+        session.failUsage("--now expects ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
     }
     return now.has_value();
 }
@@ -108,7 +108,7 @@ ClusterStates::State ClusterStates::read(const core::Directory& directory)
         core::readClusterState(directory, {session_.context().stop, {}, session_.arguments().threads});
     if (!read) {
         if (read.error().code != core::Errc::Cancelled) {
-            session_.note("The cluster metadata cannot be read, so nothing is taken from it: " + read.error().detail);
+            session_.note("The cluster metadata cannot be read and is ignored: " + read.error().detail);
         }
         return nullptr;
     }
@@ -118,9 +118,9 @@ ClusterStates::State ClusterStates::read(const core::Directory& directory)
     State state = std::make_shared<const core::ClusterState>(*read.value());
     if (state->skippedCount > 0) {
         const core::ClusterState::Skipped& first = state->skipped.front();
-        session_.note("Not all of the cluster metadata can be read (places: " + std::to_string(state->skippedCount) +
-                      "), first at byte " + std::to_string(first.pos.value) + " of " + core::escapeName(first.file) +
-                      ": " + core::english(first.why));
+        session_.note("The cluster metadata is only partly readable (errors: " + std::to_string(state->skippedCount) +
+                      "), first at position " + std::to_string(first.pos.value) + " of " +
+                      core::escapeName(first.file) + ": " + core::english(first.why));
     }
     return state;
 }

@@ -33,7 +33,7 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
         }
         if (!(words >> id) || words >> surplus) {
             session.failUsage("--topic-ids: line " + std::to_string(number) + " of " + core::escapeName(path) +
-                              " is no topic and its id");
+                              " is not a topic name followed by a topic id");
             return std::nullopt;
         }
         ids.insert(id);
@@ -85,7 +85,7 @@ bool addLogDirs(Session& session, const OpenedPath& path, core::StartOptions& op
             return false;
         }
         if (opened->opened.what != core::Opened::What::LogDir) {
-            session.failUsage("--log-dir takes a log dir, not " + opened->shown);
+            session.failUsage("--log-dir expects a log directory, not " + opened->shown);
             return false;
         }
         options.otherLogDirs.push_back(opened->opened.directory);

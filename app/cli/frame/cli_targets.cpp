@@ -53,7 +53,8 @@ core::Result<Opened> openAny(Session& session, const std::string& path)
         return core::openPath(path, session.context());
     }
     if (session.streams().inIsTerminal || session.streams().in < 0) {
-        return core::Error{core::Errc::Io, "- stands for a tar stream on standard input, but no pipe or file is there"};
+        return core::Error{core::Errc::Io,
+                           "- reads a tar stream from standard input, but standard input is not a pipe or file"};
     }
     return core::openStream(session.streams().in, "-", session.context());
 }
@@ -66,7 +67,7 @@ void tell(Session& session, const core::OpenedArchive& archive)
     }
     if (archive.damage) {
         core::Error damage = *archive.damage;
-        damage.detail += "; what could be read is shown";
+        damage.detail += "; showing the readable part";
         session.fail(damage);
     }
 }
@@ -147,11 +148,11 @@ private:
                 return;
             }
             if (batchesWanted_ && target.segments.empty()) {
-                session_.fail({core::Errc::Unsupported, path.shown + " is no file of batches (.log or .checkpoint)"});
+                session_.fail({core::Errc::Unsupported, path.shown + " is not a .log or .checkpoint file"});
                 return;
             }
         } else if (batchesWanted_ && opened.what == Opened::What::PartitionDir && target.segments.empty()) {
-            session_.fail({core::Errc::Io, path.shown + " holds no segment"});
+            session_.fail({core::Errc::Io, path.shown + " contains no log segments"});
             return;
         }
         ended_ = !action_(target);
@@ -180,7 +181,8 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path)
         session.archives().emplace(path, opened.value());
         tell(session, *opened.value().archive);
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
-        session.fail({core::Errc::Unsupported, core::escapeName(path) + " is called as an archive, but is none"});
+        session.fail(
+            {core::Errc::Unsupported, core::escapeName(path) + " has an archive extension but is not an archive"});
         return std::nullopt;
     }
     return OpenedPath{core::escapeName(path), std::move(opened).value()};
@@ -188,7 +190,7 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path)
 
 std::string manyFilesWords(const OpenedPath& path)
 {
-    return path.shown + (path.opened.archive != nullptr ? " holds more than one file" : " is a directory");
+    return path.shown + (path.opened.archive != nullptr ? " contains more than one file" : " is a directory");
 }
 
 bool refuseArchive(Session& session, const OpenedPath& path)
@@ -196,8 +198,7 @@ bool refuseArchive(Session& session, const OpenedPath& path)
     if (path.opened.archive == nullptr) {
         return false;
     }
-    session.fail(
-        {core::Errc::Refused, path.shown + " is an archive, and nothing is written into one: unpack it first"});
+    session.fail({core::Errc::Refused, path.shown + " is an archive and cannot be modified: extract it first"});
     return true;
 }
 

@@ -195,15 +195,15 @@ std::string damageWords(DamageKind kind)
 {
     switch (kind) {
     case DamageKind::TornTail:
-        return "the last one is torn";
+        return "the last batch is incomplete";
     case DamageKind::ZeroTail:
-        return "zeros to the end";
+        return "trailing zeros";
     case DamageKind::ZeroHole:
         return "zeros";
     case DamageKind::LengthInvalid:
-        return "a size field that is too small";
+        return "batch length too small";
     case DamageKind::LengthHuge:
-        return "a size field that reaches past the end";
+        return "batch length extends past the end of the file";
     case DamageKind::Garbage:
         break;
     }

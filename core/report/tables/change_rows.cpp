@@ -142,14 +142,14 @@ std::vector<std::string> planLines(const RepairPlan& plan)
         lines.push_back(
             lost.to > lost.from
                 ? fmt::format("  lost: offsets {} to {}, bytes {}", lost.from.value, lost.to.value - 1, lost.bytes)
-                : fmt::format("  lost: bytes {} from offset {} on, which hold no whole batch", lost.bytes,
+                : fmt::format("  lost: bytes {} from offset {} on, containing no complete batch", lost.bytes,
                               lost.from.value));
     }
     for (const PlanOmission& omission : plan.omissions) {
         const std::string what = !omission.file.empty() ? escapeName(omission.file)
                                  : omission.segment     ? fmt::format("segment {}", omission.segment->value)
                                                         : std::string("the partition");
-        lines.push_back(fmt::format("  left out: {}. {}", what, english(omission.why)));
+        lines.push_back(fmt::format("  skipped: {}. {}", what, english(omission.why)));
     }
     return lines;
 }

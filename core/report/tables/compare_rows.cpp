@@ -164,14 +164,14 @@ std::string offsetWords(const std::optional<Offset>& offset)
 
 std::string spotWords(const LogSpot& spot)
 {
-    std::string words = fmt::format("segment {}, byte {}", spot.segment.value, spot.pos);
+    std::string words = fmt::format("segment {}, position {}", spot.segment.value, spot.pos);
     if (!spot.batch) {
-        return words + ": the log ends";
+        return words + ": end of log";
     }
     const BatchHeader& header = *spot.batch;
     words += fmt::format(": batch {} to {}, {} bytes, CRC {:08x}", header.baseOffset.value, header.lastOffset.value,
                          header.size, header.crc);
-    words += spot.sound ? "" : " (damaged)";
+    words += spot.sound ? "" : " (corrupt)";
     if (!header.isLegacy()) {
         words += fmt::format(", leader epoch {}", header.partitionLeaderEpoch);
     }
@@ -184,28 +184,28 @@ const char* differenceWords(RangeState state)
     case RangeState::Epoch:
         return "only the leader epoch differs";
     case RangeState::Records:
-        return "the same offsets hold other records";
+        return "different records at the same offsets";
     case RangeState::OnlyInA:
         return "only A has a batch there";
     case RangeState::OnlyInB:
         return "only B has a batch there";
     case RangeState::FewerInA:
-        return "A lacks records of the batch";
+        return "A is missing records from the batch";
     case RangeState::FewerInB:
-        return "B lacks records of the batch";
+        return "B is missing records from the batch";
     case RangeState::FewerInBoth:
-        return "each lacks records of the other";
+        return "each is missing records that the other has";
     case RangeState::DamagedInA:
-        return "A is damaged there";
+        return "A is corrupt there";
     case RangeState::DamagedInB:
-        return "B is damaged there";
+        return "B is corrupt there";
     case RangeState::DamagedInBoth:
-        return "both are damaged there";
+        return "both are corrupt there";
     case RangeState::Equal:
     case RangeState::SameRecords:
         break;
     }
-    return "nothing differs";
+    return "no difference";
 }
 
 void addCopyLines(std::vector<std::string>& lines, const Comparison& comparison, std::size_t side,
@@ -213,9 +213,10 @@ void addCopyLines(std::vector<std::string>& lines, const Comparison& comparison,
 {
     const ComparedCopy& copy = comparison.copies[side];
     lines.push_back(fmt::format("{}: {}", kSides[side], name));
-    lines.push_back(fmt::format("   segments {}, bytes {}, batches {}, log start {}, log end {}, high watermark {}",
-                                copy.segments, copy.logBytes, copy.batches, offsetWords(copy.logStart),
-                                offsetWords(copy.logEnd), offsetWords(copy.highWatermark)));
+    lines.push_back(
+        fmt::format("   segments {}, bytes {}, batches {}, log start offset {}, log end offset {}, high watermark {}",
+                    copy.segments, copy.logBytes, copy.batches, offsetWords(copy.logStart), offsetWords(copy.logEnd),
+                    offsetWords(copy.highWatermark)));
     lines.push_back(fmt::format("   leader epochs: in batches {}; in leader-epoch-checkpoint {}",
                                 epochWords(epochsAround(copy.epochs, comparison)),
                                 epochWords(epochsAround(copy.fileEpochs, comparison))));
@@ -343,7 +344,7 @@ std::vector<std::string> comparisonLines(const Comparison& comparison, const std
         addDifferenceLines(lines, "first difference", *comparison.first);
         const std::optional<CompareDifference>& parted = comparison.divergence;
         if (parted && (parted->offset != comparison.first->offset || parted->state != comparison.first->state)) {
-            addDifferenceLines(lines, "they part", *parted);
+            addDifferenceLines(lines, "divergence", *parted);
         }
     }
     return lines;

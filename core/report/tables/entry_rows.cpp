@@ -107,8 +107,8 @@ EntryList indexList(const FileContent& content, Offset base, std::span<const Col
         numberFact("base", "base offset", base.value),
         numberFact("slots", "slots", static_cast<std::int64_t>(view.slots())),
         numberFact("entries", "entries", static_cast<std::int64_t>(table->rows())),
-        numberFact("zeroTail", "zero slots at the end", static_cast<std::int64_t>(view.slots() - table->rows())),
-        numberFact("surplusBytes", "bytes behind the last slot", static_cast<std::int64_t>(view.surplusBytes()),
+        numberFact("zeroTail", "trailing empty entries", static_cast<std::int64_t>(view.slots() - table->rows())),
+        numberFact("surplusBytes", "bytes after the last entry", static_cast<std::int64_t>(view.surplusBytes()),
                    view.surplusBytes() != 0)};
     list.table = std::move(table);
     return list;
@@ -154,7 +154,7 @@ void addFault(std::vector<FileFact>& facts, const std::optional<TextFileFault>& 
     json.member("pos", fault->pos);
     json.member("sentence", sentence);
     json.endObject();
-    fact.shown = "line " + std::to_string(fault->line) + ", byte " + std::to_string(fault->pos) + ": " + sentence;
+    fact.shown = "line " + std::to_string(fault->line) + ", position " + std::to_string(fault->pos) + ": " + sentence;
     facts.push_back(std::move(fact));
 }
 
@@ -330,12 +330,12 @@ Result<EntryList> entriesOf(const FileContent& content, const FileName& name, co
         return markerList(content);
     case FileKind::Log:
     case FileKind::KraftSnapshot:
-        return Error{Errc::Unsupported, shownName + " holds batches, not entries: see batches and records"};
+        return Error{Errc::Unsupported, shownName + " contains record batches: use the batches or records command"};
     case FileKind::Lock:
     case FileKind::Foreign:
         break;
     }
-    return Error{Errc::Unsupported, shownName + " is no file with entries that Kafka writes"};
+    return Error{Errc::Unsupported, shownName + " is not a Kafka index, snapshot, checkpoint or metadata file"};
 }
 
 } // namespace core

@@ -116,7 +116,7 @@ Status streamFields(const FileContent& file, const FileName& name, const std::st
     case FileKind::Foreign:
         break;
     }
-    return Error{Errc::Unsupported, shownName + " is no file whose format is known"};
+    return Error{Errc::Unsupported, shownName + " has an unknown file format"};
 }
 
 Result<std::optional<BatchHeader>> batchAround(const FileContent& log, std::uint64_t pos, const RunContext& context)

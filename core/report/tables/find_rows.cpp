@@ -151,7 +151,7 @@ std::vector<std::string> stepLines(const std::vector<LookupStep>& steps)
         for (std::size_t k = 0; k < step.slots.size() && k < kMostShownSlots; ++k) {
             const LookupStep::Slot& slot = step.slots[k];
             lines.push_back(fmt::format("     slot {}: {} -> {}{}", slot.slot, slot.key, slot.value,
-                                        step.taken == slot.slot ? "  taken" : ""));
+                                        step.taken == slot.slot ? "  selected" : ""));
         }
     }
     return lines;

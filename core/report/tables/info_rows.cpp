@@ -251,51 +251,51 @@ std::string contentLine(const ContentVerdict& verdict)
         return {};
     }
     if (verdict.fits) {
-        return "its content is what the name says";
+        return "the content matches the file name";
     }
-    return fmt::format("its content is another: {}; such a file is called {}", kindMeaning(*verdict.kind),
-                       verdict.rightName);
+    return fmt::format("the content does not match the file name; found: {}; expected name: {}",
+                       kindMeaning(*verdict.kind), verdict.rightName);
 }
 
 std::string_view kindMeaning(FileKind kind)
 {
     switch (kind) {
     case FileKind::Log:
-        return "batches of records";
+        return "record batches";
     case FileKind::OffsetIndex:
-        return "offsets and where they lie in the log";
+        return "index from offsets to log positions";
     case FileKind::TimeIndex:
-        return "times and the offsets that reach them";
+        return "index from timestamps to offsets";
     case FileKind::TxnIndex:
         return "aborted transactions";
     case FileKind::ProducerSnapshot:
         return "producers and their open transactions, up to an offset";
     case FileKind::KraftSnapshot:
-        return "snapshot of the cluster's metadata, in batches";
+        return "cluster metadata snapshot";
     case FileKind::LeaderEpochCheckpoint:
-        return "where each leader epoch begins";
+        return "start offset of each leader epoch";
     case FileKind::PartitionMetadata:
         return "topic id";
     case FileKind::QuorumState:
         return "vote and leader of the metadata quorum";
     case FileKind::RecoveryPointCheckpoint:
-        return "up to where each log is flushed";
+        return "recovery points";
     case FileKind::LogStartCheckpoint:
-        return "log starts that were moved";
+        return "log start offsets";
     case FileKind::ReplicationCheckpoint:
         return "high watermarks";
     case FileKind::CleanerCheckpoint:
-        return "up to where each log is compacted";
+        return "log compaction progress";
     case FileKind::MetaProperties:
-        return "ids of cluster, node and log dir";
+        return "cluster, node and directory ids";
     case FileKind::CleanShutdown:
-        return "marker of an orderly stop";
+        return "clean shutdown file";
     case FileKind::Lock:
-        return "held while a broker runs";
+        return "locked while a broker runs";
     case FileKind::Foreign:
         break;
     }
-    return "not a file of Kafka's";
+    return "not a Kafka file";
 }
 
 std::string_view fileStateName(FileState state)
@@ -395,8 +395,8 @@ std::vector<std::string> partitionLines(const PartitionInfo& info)
         lines.push_back(
             fmt::format("topic and partition unknown, topic id {}", topicIdOf(partition).value_or("unknown")));
     }
-    lines.push_back(fmt::format("{}, {}, {}, {}", offsetWords("log start", partition.logStart()),
-                                offsetWords("log end", info.logEnd),
+    lines.push_back(fmt::format("{}, {}, {}, {}", offsetWords("log start offset", partition.logStart()),
+                                offsetWords("log end offset", info.logEnd),
                                 offsetWords("recovery point", partition.recoveryPoint),
                                 offsetWords("high watermark", partition.highWatermark)));
     lines.push_back(fmt::format("segments {}, bytes in logs {}, in indexes {} ({} on disk)", partition.segments.size(),
@@ -405,7 +405,7 @@ std::vector<std::string> partitionLines(const PartitionInfo& info)
         return segment.nextBase && *segment.nextBase <= partition.logStart().value_or(Offset{0});
     });
     if (below > 0) {
-        lines.push_back(fmt::format("segments that lie below the log start: {}", below));
+        lines.push_back(fmt::format("segments below the log start offset: {}", below));
     }
     if (partition.leaderEpochs && !partition.leaderEpochs->entries.empty()) {
         const EpochEntry& last = partition.leaderEpochs->entries.back();
@@ -418,7 +418,7 @@ std::vector<std::string> partitionLines(const PartitionInfo& info)
 std::vector<std::string> rootLines(const RootState& root)
 {
     if (!root.known) {
-        return {"no root files: checkpoints, clean shutdown and lock are unknown"};
+        return {"no log directory files: checkpoints, clean shutdown and lock state are unknown"};
     }
     std::string ids;
     for (const char* const name : {"cluster.id", "node.id", "broker.id", "directory.id"}) {
@@ -430,7 +430,7 @@ std::vector<std::string> rootLines(const RootState& root)
     if (!ids.empty()) {
         lines.push_back(ids);
     }
-    lines.push_back(fmt::format("clean shutdown marker {}, lock {}", root.cleanMarker ? "present" : "absent",
+    lines.push_back(fmt::format("clean shutdown file {}, lock {}", root.cleanMarker ? "present" : "absent",
                                 lockStateName(root.lock)));
     return lines;
 }

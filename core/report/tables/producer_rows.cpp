@@ -19,8 +19,8 @@ constexpr Column kProducerListColumns[] = {
     {"lastOffset", "LAST"},
     {"batches", "BATCHES"},
     {"records", "RECORDS"},
-    {"recordsPerBatch", "A BATCH"},
-    {"mostRecords", "MOST"},
+    {"recordsPerBatch", "PER BATCH"},
+    {"mostRecords", "MAX"},
     {"bytes", "BYTES"},
     {"markers", ""},
     {"firstTime", ""},
@@ -149,7 +149,7 @@ std::vector<std::string> producerLines(const ProducerTable& table)
         line += fmt::format("{} {} {}", i == 0 ? "" : ",", dayName(days[i].first), days[i].second);
     }
     if (!line.empty()) {
-        lines.push_back(fmt::format("new ids by day{}:{}", days.size() > shown ? ", most first" : "", line));
+        lines.push_back(fmt::format("new ids by day{}:{}", days.size() > shown ? ", highest first" : "", line));
     }
     return lines;
 }

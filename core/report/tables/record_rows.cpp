@@ -202,7 +202,7 @@ void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& ba
     row.number(static_cast<std::int64_t>(batch.size)).text("undecodable").text(outcome.detail);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        row.text("cannot be read on").tone(Tone::Bad).text(outcome.detail).tone(Tone::Bad);
+        row.text("the rest is unreadable").tone(Tone::Bad).text(outcome.detail).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
 }

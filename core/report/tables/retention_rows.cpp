@@ -83,14 +83,13 @@ std::vector<std::string> retentionLines(const RetentionForecast& forecast, const
     };
     std::vector<std::string> lines;
     lines.push_back(english(forecast.sentence));
-    lines.push_back(
-        fmt::format("retention.ms {} ({}), retention.bytes {} ({}), cleanup.policy {} ({}), log start {}, high "
-                    "watermark {}",
-                    forecast.policy.retentionMs, source("retention.ms", forecast.policy.builtInRetention),
-                    forecast.retentionBytes, source("retention.bytes"), policyOf(forecast),
-                    forecast.policy.known ? source("cleanup.policy", forecast.policy.builtInPolicy) : "not known",
-                    forecast.logStart ? std::to_string(forecast.logStart->value) : "-",
-                    forecast.highWatermark ? std::to_string(forecast.highWatermark->value) : "-"));
+    lines.push_back(fmt::format(
+        "retention.ms {} ({}), retention.bytes {} ({}), cleanup.policy {} ({}), log start offset {}, high watermark {}",
+        forecast.policy.retentionMs, source("retention.ms", forecast.policy.builtInRetention), forecast.retentionBytes,
+        source("retention.bytes"), policyOf(forecast),
+        forecast.policy.known ? source("cleanup.policy", forecast.policy.builtInPolicy) : "not known",
+        forecast.logStart ? std::to_string(forecast.logStart->value) : "-",
+        forecast.highWatermark ? std::to_string(forecast.highWatermark->value) : "-"));
     return lines;
 }
 
@@ -122,7 +121,7 @@ std::vector<std::string> rollLines(const std::vector<SegmentRoll>& rolls, const 
     }
     constexpr std::array kReasons = {RollReason::Size, RollReason::Time, RollReason::IndexFull, RollReason::Offsets,
                                      RollReason::Unknown};
-    std::string line = "segments closed by:";
+    std::string line = "segments rolled by:";
     const SegmentRoll* unknown = nullptr;
     for (const RollReason reason : kReasons) {
         const auto count = std::ranges::count(rolls, reason, &SegmentRoll::reason);

@@ -246,14 +246,13 @@ void addBody(std::vector<StartLine>& lines, const PartitionStart& partition, con
         lines.push_back({fmt::format("{}not loaded: {}", indent, english(partition.failure->reason)), Tone::Bad});
     }
     if (partition.result) {
-        lines.push_back({fmt::format("{}then: log start {}, log end {}, recovery point {}, segments {}", indent,
-                                     partition.result->logStart.value, partition.result->logEnd.value,
+        lines.push_back({fmt::format("{}then: log start offset {}, log end offset {}, recovery point {}, segments {}",
+                                     indent, partition.result->logStart.value, partition.result->logEnd.value,
                                      partition.result->recoveryPoint.value, partition.result->segments.size()),
                          Tone::Plain});
     }
     if (const Recovered recovered = recoveredBy(partition); recovered.segments > 0) {
-        lines.push_back({fmt::format("{}reads {} bytes of logs before it serves the partition, to rebuild indexes of "
-                                     "segments: {}",
+        lines.push_back({fmt::format("{}reads {} bytes of logs before it serves the partition; segments to reindex: {}",
                                      indent, recovered.bytes, recovered.segments),
                          Tone::Plain});
     }
@@ -261,7 +260,7 @@ void addBody(std::vector<StartLine>& lines, const PartitionStart& partition, con
         lines.push_back({lost.to > lost.from
                              ? fmt::format("{}lost: offsets {} to {}, {} bytes", indent, lost.from.value,
                                            lost.to.value - 1, lost.bytes)
-                             : fmt::format("{}cut: {} bytes that hold no whole batch", indent, lost.bytes),
+                             : fmt::format("{}truncated: {} bytes containing no complete batch", indent, lost.bytes),
                          lost.to > lost.from ? Tone::Bad : Tone::Warning});
     }
 }
@@ -270,16 +269,16 @@ StartLine outcomeLine(const StartPrediction& prediction, std::string_view which)
 {
     switch (prediction.outcome) {
     case StartPrediction::Outcome::StartAborted:
-        return {fmt::format("{} is {} and fails: {}", which, startKind(prediction), sentenceOf(prediction.failure)),
+        return {fmt::format("{} ({} shutdown) fails: {}", which, startKind(prediction), sentenceOf(prediction.failure)),
                 Tone::Bad};
     case StartPrediction::Outcome::DirOffline:
-        return {fmt::format("{} is {} and takes the log dir offline: {}", which, startKind(prediction),
+        return {fmt::format("{} ({} shutdown) takes the log directory offline: {}", which, startKind(prediction),
                             sentenceOf(prediction.failure)),
                 Tone::Bad};
     case StartPrediction::Outcome::Started:
         break;
     }
-    return {fmt::format("{} is {} and succeeds.", which, startKind(prediction)), Tone::Strong};
+    return {fmt::format("{} ({} shutdown) succeeds.", which, startKind(prediction)), Tone::Strong};
 }
 
 } // namespace
@@ -333,11 +332,11 @@ void writePartitionStart(JsonWriter& json, const StartPrediction& prediction, co
 std::vector<StartLine> startLines(const StartPrediction& prediction)
 {
     std::vector<StartLine> lines;
-    lines.push_back(outcomeLine(
-        prediction, fmt::format("The next start of a broker of release {}", releaseText(prediction.release))));
+    lines.push_back(
+        outcomeLine(prediction, fmt::format("The next startup of Kafka {}", releaseText(prediction.release))));
     addActions(lines, prediction.rootActions, "  ");
     if (prediction.next != nullptr) {
-        lines.push_back(outcomeLine(*prediction.next, "The start after it"));
+        lines.push_back(outcomeLine(*prediction.next, "The following startup"));
     }
     return lines;
 }
@@ -351,7 +350,7 @@ std::vector<StartLine> partitionStartLines(const StartPrediction& prediction, co
     }
     addBody(lines, partition, "  ");
     if (const PartitionStart* const next = nextOf(prediction, partition)) {
-        lines.push_back({"  at the start after it:", Tone::Plain});
+        lines.push_back({"  at the following startup:", Tone::Plain});
         addBody(lines, *next, "    ");
     }
     return lines;

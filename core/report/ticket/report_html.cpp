@@ -108,7 +108,7 @@ public:
         writeVerdict();
         const bool several = report_.partitions.size() > 1;
         if (!report_.rootFindings.empty()) {
-            heading(2, CORE_TEXT("core", "Root files of the log dir"));
+            heading(2, CORE_TEXT("core", "Top-level files of the log directory"));
             writeFindings(report_.rootFindings);
         }
         writeRootActions();
@@ -254,7 +254,7 @@ private:
     {
         if (report_.start != nullptr && !report_.start->rootActions.empty()) {
             writeTable(actionTable(report_.start->rootActions),
-                       CORE_TEXT("core", "What the next start does to root files"), "actions");
+                       CORE_TEXT("core", "Changes to top-level files at the next startup"), "actions");
         }
     }
 
@@ -264,7 +264,7 @@ private:
         ReportTable table = {{{{CORE_TEXT("core", "Partition"), ""}, {}, {}},
                               {{CORE_TEXT("core", "Worst finding"), ""}, {}, {}},
                               {{CORE_TEXT("core", "Findings"), ""}, {}, {}},
-                              {{CORE_TEXT("core", "Size of the logs"), ""}, {}, {}}},
+                              {{CORE_TEXT("core", "Log size"), ""}, {}, {}}},
                              {}};
         for (const ReportPartition& partition : report_.partitions) {
             const std::vector<const ReportFinding*> worth = troubles(partition.findings);
@@ -276,8 +276,8 @@ private:
                                   valueText(arg::size(static_cast<std::int64_t>(partition.partition->logBytes())))});
         }
         writeTable(table,
-                   report_.chosen ? CORE_TEXT("core", "The chosen partitions")
-                                  : CORE_TEXT("core", "Every partition of the log dir"),
+                   report_.chosen ? CORE_TEXT("core", "Selected partitions")
+                                  : CORE_TEXT("core", "All partitions in the log directory"),
                    "overview");
     }
 
@@ -300,15 +300,14 @@ private:
             if (partition.start->actions.empty()) {
                 out_ += "<p>" + said(CORE_TEXT("core", "No file is changed.")) + "</p>\n";
             } else {
-                writeTable(actionTable(partition.start->actions), CORE_TEXT("core", "Actions in their order"),
-                           "actions");
+                writeTable(actionTable(partition.start->actions), CORE_TEXT("core", "Actions in order"), "actions");
             }
             for (const Text& line : startResult(*partition.start, language_)) {
                 paragraph(line);
             }
         }
         heading(several ? 3 : 2, CORE_TEXT("core", "Segments"));
-        writeTable(segmentTable(partition), CORE_TEXT("core", "Sizes of the files of each segment"));
+        writeTable(segmentTable(partition), CORE_TEXT("core", "File sizes per segment"));
         out_ += "</section>\n";
     }
 
@@ -322,11 +321,11 @@ private:
             }
             out_ += "</ul>\n";
         }
-        heading(2, CORE_TEXT("core", "How this report was made"));
+        heading(2, CORE_TEXT("core", "About this report"));
         writeLines(makingOf(report_));
         const Settings& settings =
             report_.partitions.size() == 1 ? report_.partitions.front().settings : report_.settings;
-        writeTable(settingTable(settings), CORE_TEXT("core", "Settings that were used"));
+        writeTable(settingTable(settings), CORE_TEXT("core", "Settings used"));
     }
 
     const Report& report_;

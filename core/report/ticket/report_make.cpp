@@ -82,7 +82,8 @@ private:
                 });
             }
         } else if (opened_.partitionDir.empty()) {
-            return Error{Errc::Unsupported, "a report is about a partition or a log dir, not about " + report_.path};
+            return Error{Errc::Unsupported,
+                         "a report requires a partition directory or a log directory, not " + report_.path};
         }
         report_.title = opened_.what == Opened::What::LogDir
                             ? report_.path.substr(report_.path.rfind('/', report_.path.size() - 2) + 1)
@@ -211,7 +212,7 @@ private:
     {
         if (options_.onlyDirs && report_.partitions.size() < inLogDir_) {
             report_.verdict.notChecked.push_back(
-                sentence(CORE_TEXT("core", "%1 of the %2 partitions of this log dir are in this report."),
+                sentence(CORE_TEXT("core", "This report covers %1 of the %2 partitions in the log directory."),
                          {arg::count(static_cast<std::int64_t>(report_.partitions.size())),
                           arg::count(static_cast<std::int64_t>(inLogDir_))}));
         }

@@ -24,7 +24,7 @@ public:
             line("- " + said(sentence));
         }
         if (!report_.rootFindings.empty()) {
-            heading("## ", CORE_TEXT("core", "Root files of the log dir"));
+            heading("## ", CORE_TEXT("core", "Top-level files of the log directory"));
             writeFindings(report_.rootFindings);
         }
         const bool several = report_.partitions.size() > 1;
@@ -157,7 +157,7 @@ private:
                 line("- " + said(text));
             }
         }
-        heading("## ", CORE_TEXT("core", "How this report was made"));
+        heading("## ", CORE_TEXT("core", "About this report"));
         writeLines(makingOf(report_), "");
         writeTable(
             settingTable(report_.partitions.size() == 1 ? report_.partitions.front().settings : report_.settings));

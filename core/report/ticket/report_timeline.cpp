@@ -72,7 +72,7 @@ public:
     {
         const std::string title = said(CORE_TEXT("core", "Timeline of %1"), {arg::name(escapeName(files_.dir))});
         const std::string description =
-            said(CORE_TEXT("core", "%1 segments, offsets %2 to %3, findings above information: %4."),
+            said(CORE_TEXT("core", "Segments: %1, offsets %2 to %3, problems: %4."),
                  {arg::count(static_cast<std::int64_t>(files_.segments.size())), arg::offset(from_), arg::offset(to_),
                   arg::count(std::ranges::count_if(
                       partition_.findings, [](const auto& f) { return f.finding.severity < Severity::Info; }))});
@@ -140,10 +140,10 @@ private:
             const char* name;
             const char* dash;
         };
-        const Marker markers[] = {{files_.logStart(), CORE_TEXT("core", "log start"), ""},
+        const Marker markers[] = {{files_.logStart(), CORE_TEXT("core", "log start offset"), ""},
                                   {files_.recoveryPoint, CORE_TEXT("core", "recovery point"), "6 3"},
                                   {files_.highWatermark, CORE_TEXT("core", "high watermark"), "6 3 1 3"},
-                                  {files_.cleanerPoint, CORE_TEXT("core", "cleaner point"), "2 3"},
+                                  {files_.cleanerPoint, CORE_TEXT("core", "cleaner checkpoint"), "2 3"},
                                   {partition_.logEnd, CORE_TEXT("core", "end"), ""}};
         int line = 0;
         for (const Marker& marker : markers) {
@@ -251,7 +251,7 @@ private:
             out_ += fmt::format(R"(<path stroke="{}" stroke-width="2" opacity="0.6" d="{}"/>)",
                                 colourOf(Severity::Loss), hatching(left, right, lane));
             rectangle(left, right, lane, fmt::format(R"(fill="{}" fill-opacity="0.08")", colourOf(Severity::Loss)),
-                      said(CORE_TEXT("core", "The next start discards offsets %1 to %2."),
+                      said(CORE_TEXT("core", "The next startup discards offsets %1 to %2."),
                            {arg::offset(lost.from.value), arg::offset(lost.to.value - 1)}));
         }
     }

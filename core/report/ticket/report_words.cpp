@@ -71,7 +71,7 @@ const char* deedOf(const StartAction& action)
     case StartOp::SnapshotUnlink:
         return CORE_TEXT("core", "Delete snapshot");
     case StartOp::EpochDrop:
-        return CORE_TEXT("core", "Drop epochs");
+        return CORE_TEXT("core", "Remove epochs");
     case StartOp::EpochAdd:
         return CORE_TEXT("core", "Add epochs");
     case StartOp::EpochClamp:
@@ -82,13 +82,13 @@ const char* deedOf(const StartAction& action)
     case StartOp::Split:
         return CORE_TEXT("core", "Split");
     case StartOp::MarkStray:
-        return CORE_TEXT("core", "Set aside");
+        return CORE_TEXT("core", "Mark as stray");
     case StartOp::DirOffline:
-        return CORE_TEXT("core", "Give the dir up");
+        return CORE_TEXT("core", "Take directory offline");
     case StartOp::AbortStart:
-        return CORE_TEXT("core", "Stop the start");
+        return CORE_TEXT("core", "Abort startup");
     case StartOp::StartEmpty:
-        return CORE_TEXT("core", "Begin empty");
+        return CORE_TEXT("core", "Start an empty log");
     }
     return "";
 }
@@ -167,13 +167,13 @@ Text severityTitle(Severity severity)
     case Severity::Fatal:
         return sentence(CORE_TEXT("core", "Broker will not start"));
     case Severity::Offline:
-        return sentence(CORE_TEXT("core", "Log dir goes offline"));
+        return sentence(CORE_TEXT("core", "Log directory offline"));
     case Severity::Loss:
-        return sentence(CORE_TEXT("core", "Loses data"));
+        return sentence(CORE_TEXT("core", "Data loss"));
     case Severity::Wrong:
-        return sentence(CORE_TEXT("core", "Gives wrong answers"));
+        return sentence(CORE_TEXT("core", "Wrong results"));
     case Severity::Degraded:
-        return sentence(CORE_TEXT("core", "Holds up"));
+        return sentence(CORE_TEXT("core", "Degraded"));
     case Severity::Info:
         break;
     }
@@ -190,7 +190,8 @@ std::vector<Text> placeOf(const Finding& finding)
     }
     if (!finding.places.empty()) {
         const FindingPlace& place = finding.places.front();
-        parts.push_back(sentence(CORE_TEXT("core", "byte %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
+        parts.push_back(
+            sentence(CORE_TEXT("core", "position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
         if (place.offset) {
             parts.push_back(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)}));
         }
@@ -221,16 +222,16 @@ std::vector<ReportLine> consequencesOf(const Finding& finding)
         }
     };
     add(CORE_TEXT("core", "Likely cause"), finding.cause);
-    add(CORE_TEXT("core", "The broker"), finding.broker);
+    add(CORE_TEXT("core", "Broker behaviour"), finding.broker);
     add(CORE_TEXT("core", "Repair"), finding.repair.how);
-    add(CORE_TEXT("core", "It costs"), finding.repair.loses);
+    add(CORE_TEXT("core", "Cost"), finding.repair.loses);
     return lines;
 }
 
 ReportTable actionTable(const std::vector<StartAction>& actions)
 {
-    ReportTable table = {{sentence(CORE_TEXT("core", "Broker does")), sentence(CORE_TEXT("core", "File or segment")),
-                          sentence(CORE_TEXT("core", "Size or offset")), sentence(CORE_TEXT("core", "Why")),
+    ReportTable table = {{sentence(CORE_TEXT("core", "Broker action")), sentence(CORE_TEXT("core", "File or segment")),
+                          sentence(CORE_TEXT("core", "Size or offset")), sentence(CORE_TEXT("core", "Reason")),
                           sentence(CORE_TEXT("core", "Rule"))},
                          {}};
     for (const StartAction& action : actions) {
@@ -245,20 +246,21 @@ std::vector<Text> startResult(const PartitionStart& start, const ReportLanguage&
     std::vector<Text> lines;
     if (start.failure) {
         lines.push_back(
-            sentence(CORE_TEXT("core", "It is not loaded: %1"), {arg::words(language.text(start.failure->reason))}));
+            sentence(CORE_TEXT("core", "Not loaded: %1"), {arg::words(language.text(start.failure->reason))}));
     }
     if (start.result) {
-        lines.push_back(sentence(CORE_TEXT("core", "Then: log start %1, log end %2, recovery point %3, segments %4."),
-                                 {arg::offset(start.result->logStart.value), arg::offset(start.result->logEnd.value),
-                                  arg::offset(start.result->recoveryPoint.value),
-                                  arg::count(static_cast<std::int64_t>(start.result->segments.size()))}));
+        lines.push_back(
+            sentence(CORE_TEXT("core", "Then: log start offset %1, log end offset %2, recovery point %3, segments %4."),
+                     {arg::offset(start.result->logStart.value), arg::offset(start.result->logEnd.value),
+                      arg::offset(start.result->recoveryPoint.value),
+                      arg::count(static_cast<std::int64_t>(start.result->segments.size()))}));
     }
     for (const LostRange& lost : joined(start.lost)) {
         const TextArg bytes = arg::size(static_cast<std::int64_t>(lost.bytes));
         lines.push_back(lost.to > lost.from
                             ? sentence(CORE_TEXT("core", "Lost: offsets %1 to %2, %3."),
                                        {arg::offset(lost.from.value), arg::offset(lost.to.value - 1), bytes})
-                            : sentence(CORE_TEXT("core", "Cut: %1 that hold no whole batch."), {bytes}));
+                            : sentence(CORE_TEXT("core", "Truncated: %1 containing no complete batch."), {bytes}));
     }
     return lines;
 }
@@ -266,7 +268,8 @@ std::vector<Text> startResult(const PartitionStart& start, const ReportLanguage&
 ReportTable segmentTable(const ReportPartition& partition)
 {
     ReportTable table = {{sentence(CORE_TEXT("core", "Segment")), sentence(CORE_TEXT("core", "Size")),
-                          sentence(CORE_TEXT("core", "First time")), sentence(CORE_TEXT("core", "Last time known")),
+                          sentence(CORE_TEXT("core", "First timestamp")),
+                          sentence(CORE_TEXT("core", "Last known timestamp")),
                           sentence(CORE_TEXT("core", "Offset index")), sentence(CORE_TEXT("core", "Time index")),
                           sentence(CORE_TEXT("core", "Transaction index")), sentence(CORE_TEXT("core", "Snapshot"))},
                          {}};
@@ -293,24 +296,24 @@ std::vector<ReportLine> factsOf(const ReportPartition& partition)
     if (files.metadata && !files.metadata->topicId.empty()) {
         lines.push_back({sentence(CORE_TEXT("core", "Topic id")), nameText(files.metadata->topicId)});
     }
-    lines.push_back({sentence(CORE_TEXT("core", "Log start")), offsetText(files.logStart())});
-    lines.push_back({sentence(CORE_TEXT("core", "Log end")), offsetText(partition.logEnd)});
+    lines.push_back({sentence(CORE_TEXT("core", "Log start offset")), offsetText(files.logStart())});
+    lines.push_back({sentence(CORE_TEXT("core", "Log end offset")), offsetText(partition.logEnd)});
     lines.push_back({sentence(CORE_TEXT("core", "Recovery point")), offsetText(files.recoveryPoint)});
     lines.push_back({sentence(CORE_TEXT("core", "High watermark")), offsetText(files.highWatermark)});
     if (files.root->known) {
         lines.push_back(
-            {sentence(CORE_TEXT("core", "Clean-shutdown marker")),
+            {sentence(CORE_TEXT("core", "Clean shutdown file")),
              files.root->cleanMarker ? sentence(CORE_TEXT("core", "present")) : sentence(CORE_TEXT("core", "absent"))});
     }
-    lines.push_back({sentence(CORE_TEXT("core", "Size of the logs")),
-                     valueText(arg::size(static_cast<std::int64_t>(files.logBytes())))});
+    lines.push_back(
+        {sentence(CORE_TEXT("core", "Log size")), valueText(arg::size(static_cast<std::int64_t>(files.logBytes())))});
     return lines;
 }
 
 ReportTable settingTable(const Settings& settings)
 {
     ReportTable table = {{sentence(CORE_TEXT("core", "Setting")), sentence(CORE_TEXT("core", "Value")),
-                          sentence(CORE_TEXT("core", "From"))},
+                          sentence(CORE_TEXT("core", "Source"))},
                          {}};
     for (const SettingValue& setting : settingValues(settings)) {
         table.rows.push_back({valueText(arg::name(setting.name)),
@@ -323,10 +326,10 @@ ReportTable settingTable(const Settings& settings)
 
 std::vector<ReportLine> makingOf(const Report& report)
 {
-    return {{sentence(CORE_TEXT("core", "Made by")), valueText(arg::name("Seglens " SEGLENS_VERSION))},
-            {sentence(CORE_TEXT("core", "Made at")), valueText(arg::time(report.madeMs))},
+    return {{sentence(CORE_TEXT("core", "Generated by")), valueText(arg::name("Seglens " SEGLENS_VERSION))},
+            {sentence(CORE_TEXT("core", "Generated at")), valueText(arg::time(report.madeMs))},
             {sentence(CORE_TEXT("core", "Path")), valueText(arg::name(report.path))},
-            {sentence(CORE_TEXT("core", "Broker release")), valueText(arg::name(releaseText(report.settings.release)))},
+            {sentence(CORE_TEXT("core", "Kafka version")), valueText(arg::name(releaseText(report.settings.release)))},
             {sentence(CORE_TEXT("core", "Depth")), depthText(report.depth)},
             {sentence(CORE_TEXT("core", "Read")),
              sentence(CORE_TEXT("core", "%1, batches %2, records %3"),
@@ -335,7 +338,7 @@ std::vector<ReportLine> makingOf(const Report& report)
                        arg::count(static_cast<std::int64_t>(report.scanned.records))})},
             {sentence(CORE_TEXT("core", "Keys, values and headers")),
              report.payload == PayloadForm::Hidden ? sentence(CORE_TEXT("core", "not shown"))
-                                                   : sentence(CORE_TEXT("core", "shown, as was asked for"))}};
+                                                   : sentence(CORE_TEXT("core", "shown on request"))}};
 }
 
 std::string excerptText(const ReportExcerpt& excerpt, PayloadForm form)

@@ -438,17 +438,17 @@ void TestIoArchive::limitsAreNamed()
     QCOMPARE(refusal("ustar", "", limits), std::string());
     limits.members = 50;
     QCOMPARE(refusal("ustar", "", limits),
-             std::string("2 case is not opened: it holds too many files and directories (the limit is 50)"));
+             std::string("2 cannot open case: it contains too many files and directories (the limit is 50)"));
     limits = {};
     limits.nameBytes = 100;
     QCOMPARE(refusal("zip", "", limits),
-             std::string("2 case is not opened: it holds too long names (the limit is 100)"));
+             std::string("2 cannot open case: it contains names that are too long (the limit is 100)"));
     limits = {};
     limits.unpackedBytes = 49;
     QCOMPARE(refusal("ustar", "gzip", limits),
-             std::string("2 case is not opened: it unpacks to too many bytes (the limit is 49)"));
+             std::string("2 cannot open case: it expands to too many bytes (the limit is 49)"));
     QCOMPARE(refusal("zip", "", limits),
-             std::string("2 case is not opened: it unpacks to too many bytes (the limit is 49)"));
+             std::string("2 cannot open case: it expands to too many bytes (the limit is 49)"));
     QCOMPARE(refusal("ustar", "", limits), std::string()); // nothing is unpacked
     limits = {};
     limits.ratio = 10;
@@ -457,10 +457,9 @@ void TestIoArchive::limitsAreNamed()
     members[0].bytes.assign(1'000'000, std::byte{'a'});
     for (const char* const filter : {"gzip", "zstd", "bzip2"}) {
         QCOMPARE(refusal("ustar", filter, limits),
-                 std::string("2 case is not opened: it unpacks to more than 10 times its size"));
+                 std::string("2 cannot open case: it expands to more than 10 times its size"));
     }
-    QCOMPARE(refusal("zip", "", limits),
-             std::string("2 case is not opened: it unpacks to more than 10 times its size"));
+    QCOMPARE(refusal("zip", "", limits), std::string("2 cannot open case: it expands to more than 10 times its size"));
     // One hole of eight exabytes, as a PAX header can state it.
     limits = {};
     members[0].bytes.assign(512, std::byte{'a'});
@@ -535,7 +534,7 @@ void TestIoArchive::aDamagedMemberDoesNotHideTheNext()
     QCOMPARE(contentIn(tree.value(), "c"), std::string("third"));
     QVERIFY(!tree.value().open("b"));
     QVERIFY(tree.value().damage().has_value());
-    QVERIFY(tree.value().damage()->detail.starts_with("case is damaged: "));
+    QVERIFY(tree.value().damage()->detail.starts_with("case is corrupt: "));
     QVERIFY(tree.value().damage()->filePos >= 1024 && tree.value().damage()->filePos <= 1536);
 }
 
@@ -549,7 +548,7 @@ void TestIoArchive::aWrongSumInAZipIsTold()
     QVERIFY(tree);
     QCOMPARE(contentIn(tree.value(), "b"), std::string("second"));
     QVERIFY(tree.value().damage().has_value());
-    QVERIFY2(tree.value().damage()->detail.starts_with("case: a cannot be unpacked: "),
+    QVERIFY2(tree.value().damage()->detail.starts_with("case: a cannot be extracted: "),
              tree.value().damage()->detail.c_str());
 }
 
@@ -560,7 +559,7 @@ void TestIoArchive::whatIsNoArchiveIsRefused()
         const auto tree = readBytes(bytes);
         QVERIFY(!tree);
         QCOMPARE(tree.error().code, core::Errc::Unsupported);
-        QVERIFY(tree.error().detail.starts_with("case is no archive"));
+        QVERIFY(tree.error().detail.starts_with("case is not a supported archive"));
     }
     for (const char* const head : {"\x1f\x8b\x08 nonsense", "BZh9 nonsense", "PK\x03\x04 nonsense"}) {
         const auto tree = readBytes(test::ofText(head));

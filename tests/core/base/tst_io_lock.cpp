@@ -109,7 +109,7 @@ private Q_SLOTS:
             const auto refused = core::HeldLock::take(file_, false);
             QVERIFY(!refused);
             QCOMPARE(refused.error().code, core::Errc::Refused);
-            QCOMPARE(refused.error().detail, "another process holds " + file_);
+            QCOMPARE(refused.error().detail, "another process has locked " + file_);
         }
         QCOMPARE(core::probeLock(dir_), LockState::Free);
         QVERIFY(core::HeldLock::take(file_, false));

@@ -251,18 +251,18 @@ void TestClusterState::damageIsPassedOver()
     QVERIFY(damaged.topicNamed("test-topic") != nullptr && damaged.topicConfigs.empty());
     QCOMPARE(damaged.skippedCount, std::uint64_t{3});
     QCOMPARE(damaged.skipped[0].pos.value, static_cast<std::int64_t>(second));
-    QCOMPARE(english(damaged.skipped[0].why), std::string("The checksum of a batch is wrong."));
+    QCOMPARE(english(damaged.skipped[0].why), std::string("A batch has a checksum mismatch."));
 
     log.resize(log.size() - 3);
     const ClusterState torn = stateOf({{kLog, log}});
     QVERIFY(torn.asOf == Offset{3});
-    QVERIFY(english(torn.skipped.back().why).ends_with("bytes hold no whole batch."));
+    QVERIFY(english(torn.skipped.back().why).ends_with("bytes contain no complete batch."));
 
     // A change of what is not there.
     const ClusterState unknown =
         stateOf({{kLog, logOf({"010502000000003983664637134761810aeb134d8d842b010104ffffffff"})}});
     QCOMPARE(english(unknown.skipped[0].why),
-             std::string("A record changes partition 0 of topic OYNmRjcTR2GBCusTTY2EKw, which the log does not name."));
+             std::string("A record changes unknown partition 0 of topic OYNmRjcTR2GBCusTTY2EKw."));
 }
 
 void TestClusterState::aSnapshotWithoutItsEndIsNotTaken()
@@ -289,7 +289,7 @@ void TestClusterState::missingRecordsAreTold()
     files.erase(kDir + "00000000000000000037.log");
     const ClusterState state = stateOf(files);
     QVERIFY(state.asOf == Offset{217} && state.skippedCount > 0);
-    QCOMPARE(english(state.skipped[0].why), std::string("The records from offset 37 to 73 are in no file."));
+    QCOMPARE(english(state.skipped[0].why), std::string("The records from offset 37 to 73 are missing."));
 }
 
 void TestClusterState::aLogDirWithoutMetadata()

@@ -140,7 +140,7 @@ void TestFormatFields::recordBatch()
     COMPARE(valueAt(root, "partitionLeaderEpoch"), "7");
     COMPARE(valueAt(root, "magic"), "2");
     COMPARE(valueAt(root, "crc"), "3803120066");
-    COMPARE(noteAt(root, "crc"), "E2AF01C2, as computed");
+    COMPARE(noteAt(root, "crc"), "E2AF01C2, matches the computed value");
     COMPARE(noteAt(root, "attributes"), "none, CreateTime");
     COMPARE(noteAt(root, "lastOffsetDelta"), "last offset 44");
     COMPARE(valueAt(root, "baseTimestamp"), "1700000000000");
@@ -218,7 +218,7 @@ void TestFormatFields::messages()
     COMPARE(v0.name(), "message");
     COMPARE(valueAt(v0, "offset"), "5");
     COMPARE(valueAt(v0, "size"), "16");
-    COMPARE(noteAt(v0, "crc"), "A4AD2011, as computed");
+    COMPARE(noteAt(v0, "crc"), "A4AD2011, matches the computed value");
     COMPARE(noteAt(v0, "attributes"), "none");
     COMPARE(valueAt(v0, "timestamp"), "(absent)");
     COMPARE(valueAt(v0, "keyLength"), "1");
@@ -294,7 +294,7 @@ void TestFormatFields::notesOnHeader()
     const Field root = treeOf(batch);
     QVERIFY(fieldAt(root, "magic")->damaged);
     QVERIFY(fieldAt(root, "attributes")->damaged);
-    COMPARE(noteAt(root, "attributes"), "7 is no codec of this format.");
+    COMPARE(noteAt(root, "attributes"), "7 is not a valid compression codec for this message format.");
     COMPARE(noteAt(root, "baseTimestamp"), "delete horizon 2023-11-14 22:13:20.000 UTC");
     batch[22] = std::byte{0x48};
     COMPARE(noteAt(treeOf(batch), "attributes"), "none, LogAppendTime, delete horizon");
@@ -305,7 +305,7 @@ void TestFormatFields::notesOnHeader()
     QVERIFY(fieldAt(treeOf(batch), "recordsCount")->damaged);
     Blob message = test::messageV1();
     message[17] = std::byte{4}; // zstd came after these formats
-    COMPARE(noteAt(treeOf(message), "attributes"), "4 is no codec of this format.");
+    COMPARE(noteAt(treeOf(message), "attributes"), "4 is not a valid compression codec for this message format.");
     message[16] = std::byte{0x80};
     QVERIFY(fieldAt(treeOf(message), "magic")->damaged);
 }
@@ -328,7 +328,7 @@ void TestFormatFields::tornBatch()
     const Blob whole = test::threeRecords();
     const Field header = batchFields(Bytes(whole).first(40), 0, kAllRecords);
     COMPARE(treeFault(header, 0, 40), "");
-    COMPARE(noteAt(header, "batchLength"), "The entry reaches 57 bytes past the end.");
+    COMPARE(noteAt(header, "batchLength"), "The entry extends 57 bytes past the end.");
     COMPARE(valueAt(header, "baseTimestamp"), "1700000000000");
     QCOMPARE(fieldAt(header, "damaged")->pos, std::uint64_t{35});
     COMPARE(noteAt(header, "crc"), "");
@@ -337,7 +337,7 @@ void TestFormatFields::tornBatch()
     COMPARE(treeFault(records, 0, 80), "");
     COMPARE(valueAt(records, "records/record 0/value"), "v1");
     QCOMPARE(fieldAt(records, "records/damaged")->pos, std::uint64_t{72});
-    COMPARE(noteAt(records, "records/damaged"), "A record reaches past the end of the records.");
+    COMPARE(noteAt(records, "records/damaged"), "A record extends past the end of the record data.");
 
     const Field message = batchFields(Bytes(test::messageV1()).first(31), 0, kAllRecords);
     COMPARE(treeFault(message, 0, 31), "");
@@ -374,13 +374,13 @@ void TestFormatFields::brokenRecords()
     QCOMPARE(fieldAt(root, "records/record 1/damaged")->pos, std::uint64_t{77});
     QCOMPARE(fieldAt(root, "records/record 1/damaged")->end(), std::uint64_t{97});
     QVERIFY(fieldAt(root, "records")->damaged);
-    COMPARE(noteAt(root, "records"), "The fields of a record do not fill its length exactly.");
+    COMPARE(noteAt(root, "records"), "A record's length does not match its fields.");
 
     batch = test::threeRecords();
     batch[83] = std::byte{0x01}; // -1 headers
     COMPARE(valueAt(treeOf(batch), "records/record 1/value"), "hello");
     COMPARE(noteAt(treeOf(batch), "records/record 1/damaged"),
-            "The number of headers is negative, or larger than the bytes that are left.");
+            "The header count is negative or exceeds the remaining bytes.");
 }
 
 void TestFormatFields::countsThatDoNotFit()
@@ -389,14 +389,14 @@ void TestFormatFields::countsThatDoNotFit()
     storeBe(batch.data() + 57, std::int32_t{2});
     Field root = treeOf(batch);
     COMPARE(treeFault(root, 0, 97), "");
-    COMPARE(noteAt(root, "records/damaged"), "Bytes follow the last record.");
+    COMPARE(noteAt(root, "records/damaged"), "There are extra bytes after the last record.");
     storeBe(batch.data() + 57, std::int32_t{4});
     root = treeOf(batch);
     COMPARE(treeFault(root, 0, 97), "");
-    COMPARE(noteAt(root, "records"), "The batch holds another number of records than its header says.");
+    COMPARE(noteAt(root, "records"), "The number of records does not match the count in the batch header.");
     storeBe(batch.data() + 57, std::int32_t{0});
     root = treeOf(batch);
-    COMPARE(noteAt(root, "records/unparsed"), "The header says that there are no records.");
+    COMPARE(noteAt(root, "records/unparsed"), "The record count in the batch header is 0.");
     Blob empty = test::emptyBatch();
     storeBe(empty.data() + 57, std::int32_t{1});
     QVERIFY(fieldAt(treeOf(empty), "recordsCount")->damaged);

@@ -263,7 +263,7 @@ void TestFormatIndex::snapshotFields()
     const Field root = producerSnapshotFields(exampleSnapshot());
     COMPARE(treeFault(root, 0, 56), "");
     QCOMPARE(test::damagedNodes(root), 0);
-    COMPARE(noteAt(root, "crc"), "45B5D406, as computed");
+    COMPARE(noteAt(root, "crc"), "45B5D406, matches the computed value");
     COMPARE(valueAt(root, "entryCount"), "1");
     COMPARE(valueAt(root, "entry 0/producerId"), "4000");
     COMPARE(valueAt(root, "entry 0/lastSequence"), "17");
@@ -273,7 +273,7 @@ void TestFormatIndex::snapshotFields()
     Blob file = exampleSnapshot();
     test::patch32(file, 6, 5);
     const Field lying = producerSnapshotFields(file);
-    COMPARE(noteAt(lying, "entryCount"), "The file has room for 1.");
+    COMPARE(noteAt(lying, "entryCount"), "The file size allows for 1.");
     QVERIFY(fieldAt(lying, "crc")->damaged);
     COMPARE(valueAt(lying, "entry 0/producerId"), "4000");
 }

@@ -431,9 +431,9 @@ void TestFormatTextFiles::checkpointTrees()
     COMPARE(valueAt(epochs, "line 4/startOffset"), "1042");
     const Field wrong = checkpointFields(ofText("0\n2\na 0 1\nb 0\n"));
     COMPARE(treeFault(wrong, 0, 14), "");
-    COMPARE(noteAt(wrong, "damaged"), "An entry has 3 fields, the line is: b 0");
+    COMPARE(noteAt(wrong, "damaged"), "Expected 3 fields, found: b 0");
     const Field number = checkpointFields(ofText("0\n1\na 0 x\n"));
-    COMPARE(noteAt(number, "line 3/offset"), "No number in range: x");
+    COMPARE(noteAt(number, "line 3/offset"), "Not a number, or out of range: x");
     COMPARE(treeFault(checkpointFields({}), 0, 0), "");
     std::string many = "0\n100000\n";
     for (int i = 0; i < 100'000; ++i) {

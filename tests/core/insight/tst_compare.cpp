@@ -104,8 +104,10 @@ void TestCompare::replicasOfARealCluster()
     if (result.outcome == Outcome::Diverged) {
         QCOMPARE(result.divergence->offset.value, 726);
         const std::string words = wordsOf(result);
-        QVERIFY2(words.find("part at offset 726") != std::string::npos, words.c_str());
-        QVERIFY2(words.find("is 721, so nothing that goes was committed there") != std::string::npos, words.c_str());
+        QVERIFY2(words.find("diverge at offset 726") != std::string::npos, words.c_str());
+        QVERIFY2(words.find("is 721, so none of the truncated records were committed on that replica") !=
+                     std::string::npos,
+                 words.c_str());
     }
 }
 
@@ -133,9 +135,8 @@ void TestCompare::oneIsBehind()
     QCOMPARE(*result.keep, CopySide::B);
     QCOMPARE(rangesOf(result),
              stateOf(RangeState::Equal) + " 0-34 7/7, " + stateOf(RangeState::OnlyInB) + " 35-49 0/3");
-    QCOMPARE(
-        english(result.sentence),
-        std::string("Where A and B both have records they agree; B goes on to offset 49, A ends before offset 35."));
+    QCOMPARE(english(result.sentence),
+             std::string("A and B match where they overlap; B continues to offset 49, A ends before offset 35."));
 }
 
 void TestCompare::oneBeginsLater()
@@ -155,7 +156,7 @@ void TestCompare::oneBeginsLater()
     firstLog(shorter).resize(batchAt(whole, 8));
     result = compared(later, shorter);
     QCOMPARE(*result.keep, CopySide::A);
-    QVERIFY(wordsOf(result).find("What B has before offset 20") != std::string::npos);
+    QVERIFY(wordsOf(result).find("The records of B before offset 20") != std::string::npos);
 }
 
 PartitionBuilder parted(std::int32_t epoch, std::size_t valueBytes, int batches)
@@ -181,11 +182,9 @@ void TestCompare::theNewerEpochWins()
     QCOMPARE(*result.divergence->byte, std::uint64_t{11}); // 5 records of 20 and of 30 bytes: another batchLength
     QCOMPARE(result.divergence->field, std::string("batchLength"));
     QCOMPARE(wordsOf(result),
-             std::string("A and B part at offset 10: from there on A holds records of leader epoch 2, B "
-                         "of epoch 1.\n"
-                         "Keep A: its leader epoch is newer, and a broker that follows it cuts what B "
-                         "has from offset 10 on.\n"
-                         "The high watermark of B is 10, so nothing that goes was committed there."));
+             std::string("A and B diverge at offset 10: A continues in leader epoch 2, B in epoch 1.\nKeep A: its "
+                         "leader epoch is newer. As its follower, B would be truncated to offset 10.\nThe high "
+                         "watermark of B is 10, so none of the truncated records were committed on that replica."));
 }
 
 // A producer sent the same records again to the new leader: only the epoch of that batch differs.
@@ -200,7 +199,7 @@ void TestCompare::theNewerEpochBeginsBeforeTheRecordsDiffer()
     QCOMPARE(rangesOf(result), stateOf(RangeState::Equal) + " 0-4 1/1, " + stateOf(RangeState::Epoch) + " 5-9 1/1, " +
                                    stateOf(RangeState::Records) + " 10-14 1/1");
     QCOMPARE(*result.keep, CopySide::B);
-    QVERIFY(wordsOf(result).find("cuts what A has from offset 5 on") != std::string::npos);
+    QVERIFY(wordsOf(result).find("A would be truncated to offset 5") != std::string::npos);
     QCOMPARE(result.divergence->field, std::string("partitionLeaderEpoch"));
 }
 
@@ -214,9 +213,8 @@ void TestCompare::aNewerEpochWithoutBatchesWins()
     const Comparison result = compared(files, longer.files());
     QCOMPARE(result.outcome, Outcome::Diverged);
     QCOMPARE(*result.keep, CopySide::A);
-    QCOMPARE(english(result.sentence),
-             std::string("A and B part at offset 35: B goes on in leader epoch 0; A ends there, "
-                         "and was led in epoch 1 from there on."));
+    QCOMPARE(english(result.sentence), std::string("A and B diverge at offset 35: B continues in leader epoch 0; A "
+                                                   "ends there, at the start of its leader epoch 1."));
 }
 
 void TestCompare::whatWasCommittedIsTold()
@@ -224,9 +222,11 @@ void TestCompare::whatWasCommittedIsTold()
     PartitionBuilder old = parted(1, 30, 4);
     old.highWatermark(25);
     const std::string words = wordsOf(compared(parted(2, 20, 2), old));
-    QVERIFY2(words.find("The high watermark of B is 25: offsets 10 to 24 were committed there and go all the same") !=
-                 std::string::npos,
-             words.c_str());
+    QVERIFY2(
+        words.find(
+            "The high watermark of B is 25: offsets 10 to 24 were committed on that replica but would be truncated") !=
+            std::string::npos,
+        words.c_str());
 }
 
 void TestCompare::theSameEpochDecidesNothing()
@@ -234,7 +234,7 @@ void TestCompare::theSameEpochDecidesNothing()
     const Comparison result = compared(parted(1, 20, 2), parted(1, 30, 2));
     QCOMPARE(result.outcome, Outcome::Diverged);
     QVERIFY(!result.keep);
-    QVERIFY(wordsOf(result).find("cannot be decided from the files: an epoch has one leader") != std::string::npos);
+    QVERIFY(wordsOf(result).find("do not show which one to keep: an epoch has one leader") != std::string::npos);
 }
 
 void TestCompare::theNewestEpochElsewhereDecidesNothing()
@@ -244,7 +244,7 @@ void TestCompare::theNewestEpochElsewhereDecidesNothing()
     files["orders-0/leader-epoch-checkpoint"] = test::ofText("0\n3\n0 0\n1 10\n5 20\n");
     const Comparison result = compared(parted(2, 20, 2).files(), files);
     QVERIFY(!result.keep);
-    QVERIFY2(wordsOf(result).find("A has the newer epoch, but the newest of all, 5, is known to B") !=
+    QVERIFY2(wordsOf(result).find("A has the newer epoch where they diverge, but B has the latest epoch overall, 5") !=
                  std::string::npos,
              wordsOf(result).c_str());
 }

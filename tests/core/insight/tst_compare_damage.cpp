@@ -86,7 +86,7 @@ void TestCompareDamage::damageBehindTheEndOfTheOther()
     QVERIFY(!result.keep);
     QCOMPARE(rangesOf(result), stateOf(RangeState::Equal) + " 0-29 6/6, " + stateOf(RangeState::DamagedInA) +
                                    " 30-34 1/0, " + stateOf(RangeState::OnlyInA) + " 35-49 3/0");
-    QVERIFY(core::english(result.reasons.at(0)).find("A salvage of A keeps those") != std::string::npos);
+    QVERIFY(core::english(result.reasons.at(0)).find("Run salvage on A to recover them") != std::string::npos);
     // The last batch alone is damaged: nothing whole is missing in the other copy.
     damaged = sound.files();
     test::flipBit(firstLog(damaged), batchAt(sound, 9) + 70);
@@ -96,7 +96,7 @@ void TestCompareDamage::damageBehindTheEndOfTheOther()
     QCOMPARE(result.outcome, Outcome::Damaged);
     QCOMPARE(*result.keep, CopySide::A);
     QCOMPARE(QString::fromStdString(core::english(result.reasons.at(0))),
-             QStringLiteral("Keep A: it has all that B has whole."));
+             QStringLiteral("Keep A: it has everything that is intact in B."));
 }
 
 void TestCompareDamage::aTornTail()

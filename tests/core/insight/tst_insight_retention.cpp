@@ -143,8 +143,8 @@ void TestInsightRetention::byTimeToTheMillisecond()
     QCOMPARE(rulesOf(result), std::string("young young young"));
     QCOMPARE(result.segments[0].goesAt->value, due + 1);
     QCOMPARE(result.segments[2].goesAt->value, due + 1 + 2 * kHour);
-    QCOMPARE(english(result.sentence), std::string("Retention deletes nothing at 2023-11-14 22:23:29.000 UTC: all 3 "
-                                                   "segments stay."));
+    QCOMPARE(english(result.sentence),
+             std::string("Retention deletes nothing at 2023-11-14 22:23:29.000 UTC: all 3 segments are retained."));
     result = forecast(partition, settings, due + 1);
     QCOMPARE(rulesOf(result), std::string("-time young young"));
     result = forecast(partition, settings, due + 1 + 2 * kHour);
@@ -162,8 +162,8 @@ void TestInsightRetention::oneFutureRecordHoldsTheRestBack()
     QCOMPARE(rulesOf(result), std::string("-time young held-back"));
     QCOMPARE(result.segments[1].goesAt->value, kStart + 100'000 * kHour + 1001);
     QCOMPARE(result.segments[2].goesAt->value, kStart + 100'000 * kHour + 1001);
-    QVERIFY(english(result.segments[1].sentence).find("of the future") != std::string::npos);
-    QVERIFY(english(result.segments[2].sentence).find("segment 10 before it stays") != std::string::npos);
+    QVERIFY(english(result.segments[1].sentence).find("is in the future") != std::string::npos);
+    QVERIFY(english(result.segments[2].sentence).find("the earlier segment 10 is retained") != std::string::npos);
 }
 
 void TestInsightRetention::belowTheLogStart()
@@ -208,7 +208,7 @@ void TestInsightRetention::withoutLimits()
     const RetentionForecast result =
         forecast(hourly(2), settingsOf({{"retention.ms", "-1"}}), kStart + 100'000 * kHour);
     QCOMPARE(rulesOf(result), std::string("policy policy"));
-    QCOMPARE(english(result.segments[0].sentence), std::string("Stays: neither time nor size is limited."));
+    QCOMPARE(english(result.segments[0].sentence), std::string("Retained: there is no time or size limit."));
 }
 
 void TestInsightRetention::theMetadataLogHasItsOwnRules()
@@ -291,7 +291,7 @@ void TestInsightRetention::rollsOfBuiltSegments()
     QCOMPARE(segmentRolls(partition, {}).size(), std::size_t{2});
     const Settings settings;
     QCOMPARE(english(rollText(segmentRolls(partition, settings).front(), settings)),
-             "No rule explains the roll with these settings; segment.bytes below " + std::to_string(2 * size) +
+             "These settings do not explain the roll; segment.bytes below " + std::to_string(2 * size) +
                  " or segment.ms below 1 h would.");
     // A compacted topic rolls by max.compaction.lag.ms as well.
     const std::string lag = std::to_string(kHour - 1);

@@ -101,7 +101,7 @@ void TestReportPages::theStartIsPredicted()
     const Json json = jsonOf(report);
     QCOMPARE(json["partitions"][0]["start"]["result"]["logEndOffset"], 49);
     QVERIFY(html(report).contains(QStringLiteral("<svg")));
-    QVERIFY(html(report).contains(QStringLiteral("The next start discards offsets 49 to")));
+    QVERIFY(html(report).contains(QStringLiteral("The next startup discards offsets 49 to")));
 }
 
 void TestReportPages::payloadsStayOut()

@@ -125,7 +125,7 @@ private Q_SLOTS:
         const auto plan = core::planChanges(outcome, "clean", "", {});
         QVERIFY(!plan);
         QCOMPARE(plan.error().code, Errc::Refused);
-        QCOMPARE(plan.error().detail, bench_->dir + "/00000000000000000072.log has appeared while the plan was made");
+        QCOMPARE(plan.error().detail, bench_->dir + "/00000000000000000072.log was created during planning");
     }
 
     // A directory of which nothing changes may change as it likes.
@@ -227,7 +227,7 @@ private Q_SLOTS:
                  std::optional(Offset{24}));
         QCOMPARE(
             core::english(plan.steps[1].why),
-            std::string("The next start checks the log from the recovery point on, and has to begin with segment 24."));
+            std::string("Log recovery at the next startup begins at the recovery point and must include segment 24."));
         QCOMPARE(plan.partitionPath, bench_->dir);
         thereAndBack(outcome);
         outcome.logChanged = false;
@@ -377,7 +377,8 @@ private Q_SLOTS:
         const auto refused = core::undo(done.value().journal, bench_->backups, {});
         QVERIFY(!refused);
         QCOMPARE(refused.error().code, Errc::Refused);
-        QCOMPARE(refused.error().detail, path + " was changed again since, and undo would lose that");
+        QCOMPARE(refused.error().detail,
+                 path + " was modified after this change; undo would overwrite those modifications");
         const auto outlook = core::outlookOf(done.value().journal, {}); // it is known beforehand
         QVERIFY(outlook && outlook.value().undo);
         QCOMPARE(core::english(*outlook.value().undo), refused.error().detail + ".");

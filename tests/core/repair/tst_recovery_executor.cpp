@@ -82,7 +82,7 @@ private Q_SLOTS:
         const auto nothing = core::undo(bench_->dir, bench_->backups, {});
         QVERIFY(!nothing);
         QCOMPARE(nothing.error().code, Errc::Refused);
-        QCOMPARE(nothing.error().detail, "there is no change of " + bench_->dir + " that could be undone");
+        QCOMPARE(nothing.error().detail, "there is no change to " + bench_->dir + " that can be undone");
     }
 
     void ownerModeAndTimeStay()
@@ -139,7 +139,7 @@ private Q_SLOTS:
             return ::fcntl(fd, F_SETLK, &held) != 0
                        ? 1
                        : test::inChild([&] { // the grandchild does not inherit the lock
-                             refuses(three, "A broker holds " + lock + ". Stop it first");
+                             refuses(three, "A broker has locked " + lock + ". Stop the broker first");
                              return QTest::currentTestFailed() || core::preflight(three, bench_->backups)[0].ok ? 2 : 0;
                          });
         });
@@ -187,7 +187,7 @@ private Q_SLOTS:
                                             {elsewhere + "/link/x", bench_->dir},
                                             {bench_->root + "/../logs/b", bench_->root}}) {
             bench_->backups = place;
-            refuses(three, "The backup would lie in " + inside +
+            refuses(three, "The backup would be inside " + inside +
                                ", where the broker may read or delete it. Choose another folder");
         }
         bench_->backups = bench_->root + "-beside"; // only its name begins the same
@@ -200,8 +200,9 @@ private Q_SLOTS:
         huge.steps[0].backupBytes = std::uint64_t{1} << 60;
         const core::PreflightLine line = core::preflight(huge, bench_->backups)[3];
         QVERIFY(!line.ok);
-        QVERIFY(core::english(line.text).starts_with("The backup needs 1152921504607895552 bytes, and " +
-                                                     bench_->backups + " has room for "));
+        QVERIFY(core::english(line.text).starts_with("The backup needs 1152921504607895552 bytes, but " +
+                                                     bench_->backups + " has "));
+        QVERIFY(core::english(line.text).ends_with(" free. Choose another folder with --backup."));
     }
 
     void aReadOnlyPlace()
@@ -238,7 +239,8 @@ private Q_SLOTS:
         const auto refused = core::undo(bench_->dir, bench_->backups, {});
         QVERIFY(!refused);
         QCOMPARE(refused.error().code, Errc::Refused);
-        QCOMPARE(refused.error().detail, index + " was changed again since, and undo would lose that");
+        QCOMPARE(refused.error().detail,
+                 index + " was modified after this change; undo would overwrite those modifications");
         QCOMPARE(test::differences(before, test::treeOf(bench_->dir)), std::string());
         QVERIFY(core::lastChange(bench_->dir, bench_->backups));
         fs::remove(index); // as it was before the change
@@ -304,12 +306,14 @@ private Q_SLOTS:
         const std::string target = bench_->temporary->path().toStdString() + "/elsewhere.index";
         fs::rename(index, target);
         fs::create_symlink(target, index);
-        refuses(bench_->plan(), index + " is a link. A change would break it, or change a file elsewhere. Replace it "
-                                        "by the file first");
+        refuses(bench_->plan(), index + " is a symbolic link. A change would break the link or modify a file "
+                                        "elsewhere. Replace it with its target first");
         fs::remove(index);
         fs::create_hard_link(target, index);
-        refuses(bench_->plan(),
-                index + " has 2 names (hard links). Its other names would see the change, or lose it. Copy it first");
+        refuses(
+            bench_->plan(),
+            index +
+                " has 2 hard links. A change would also modify the other links, or detach them. Copy the file first");
         fs::remove(target);
         QVERIFY(core::execute(bench_->plan(), bench_->backups, {}));
     }

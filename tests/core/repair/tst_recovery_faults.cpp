@@ -190,10 +190,10 @@ private Q_SLOTS:
         const auto second = core::execute(three, bench_->backups, {});
         QVERIFY(!second);
         QCOMPARE(second.error().code, Errc::Refused);
-        QCOMPARE(second.error().detail, "another Seglens is changing " + bench_->dir);
+        QCOMPARE(second.error().detail, "another Seglens process is modifying " + bench_->dir);
         const auto undone = core::undo(bench_->dir, bench_->backups, {});
         QVERIFY(!undone);
-        QCOMPARE(undone.error().detail, "another Seglens is changing " + bench_->dir);
+        QCOMPARE(undone.error().detail, "another Seglens process is modifying " + bench_->dir);
         QCOMPARE(::write(goOn[1], &byte, 1), ssize_t{1});
         int status = 0;
         QCOMPARE(::waitpid(first, &status, 0), first);

@@ -116,7 +116,8 @@ private Q_SLOTS:
         const auto undone = core::undo(bench_->dir, bench_->backups, {});
         QVERIFY(!undone);
         QCOMPARE(undone.error().code, Errc::Refused);
-        QCOMPARE(undone.error().detail, bench_->dir + " was changed again since, and undo would lose that");
+        QCOMPARE(undone.error().detail,
+                 bench_->dir + " was modified after this change; undo would overwrite those modifications");
     }
 
     void everyKill()
@@ -155,20 +156,20 @@ private Q_SLOTS:
 
     void refusals()
     {
-        refused(bench_->root, bench_->dir, "lie in each other");
-        refused(bench_->dir, bench_->root, "lie in each other");
+        refused(bench_->root, bench_->dir, "overlap: one contains the other");
+        refused(bench_->dir, bench_->root, "overlap: one contains the other");
         QVERIFY(core::copyTree(bench_->root, copy_, {}));
-        refused(copy_, bench_->dir, "is a log dir, the other a partition dir");
-        refused(copy_ + "/orders-0/left", bench_->dir, "is no directory");
+        refused(copy_, bench_->dir, "is a log directory, the other a partition directory");
+        refused(copy_ + "/orders-0/left", bench_->dir, "is not a directory");
         test::writeFile(copy_ + "/orders-0/0.log.seglens-tmp", {});
-        refused(copy_ + "/orders-0", bench_->dir, "is left of a copy that was not finished");
+        refused(copy_ + "/orders-0", bench_->dir, "is left over from an incomplete copy");
         fs::remove(copy_ + "/orders-0/0.log.seglens-tmp");
         test::writeFile(copy_ + "/.lock", {});
         const int fd = ::open((copy_ + "/.lock").c_str(), O_RDWR | O_CLOEXEC);
         struct flock held = {};
         held.l_type = F_WRLCK;
         QCOMPARE(::fcntl(fd, F_OFD_SETLK, &held), 0);
-        refused(copy_ + "/orders-0", bench_->dir, "a broker holds");
+        refused(copy_ + "/orders-0", bench_->dir, "a broker has locked");
         ::close(fd);
         QVERIFY(core::planPlace(copy_ + "/orders-0", bench_->dir, "", {}));
     }
@@ -187,7 +188,7 @@ private Q_SLOTS:
         const auto done = core::execute(plan.value(), elsewhere.path().toStdString(), {});
         QVERIFY(!done);
         QCOMPARE(done.error().code, Errc::Refused);
-        QVERIFY(done.error().detail.find("Choose a folder on the same one with --backup") != std::string::npos);
+        QVERIFY(done.error().detail.find("Use --backup to choose a folder on the same one") != std::string::npos);
     }
 };
 

@@ -128,7 +128,7 @@ private Q_SLOTS:
             QVERIFY(!step.entriesBefore);
         }
         QCOMPARE(made.steps[0].entriesAfter, std::optional<std::size_t>(made.steps[0].content.size() / 8));
-        QCOMPARE(core::english(made.steps[0].what), std::string("Write the offset index anew from the log"));
+        QCOMPARE(core::english(made.steps[0].what), std::string("Rebuild the offset index from the log"));
         QCOMPARE(made.steps[0].segment, std::optional(Offset{0}));
         const auto log =
             std::ranges::find(made.watched, "orders-0/" + k0 + ".log", &std::pair<std::string, core::FileStamp>::first);
@@ -141,12 +141,12 @@ private Q_SLOTS:
         QTest::addColumn<QString>("damage");
         QTest::addColumn<QString>("why");
         QTest::newRow("flipped") << QStringLiteral("flip")
-                                 << QStringLiteral("Its entries are not those that the log gives.");
+                                 << QStringLiteral("Its entries differ from those rebuilt from the log.");
         QTest::newRow("emptied") << QStringLiteral("empty")
-                                 << QStringLiteral("Its entries are not those that the log gives.");
+                                 << QStringLiteral("Its entries differ from those rebuilt from the log.");
         QTest::newRow("cut") << QStringLiteral("cut") << QStringLiteral("Its size is not a multiple of 8 bytes.");
-        QTest::newRow("one slot") << QStringLiteral("pad1") << QStringLiteral("1 empty slot stands at its end.");
-        QTest::newRow("slots") << QStringLiteral("pad5") << QStringLiteral("5 empty slots stand at its end.");
+        QTest::newRow("one slot") << QStringLiteral("pad1") << QStringLiteral("It ends with 1 empty entry.");
+        QTest::newRow("slots") << QStringLiteral("pad5") << QStringLiteral("It ends with 5 empty entries.");
     }
     void whatIsWrongIsSaid()
     {
@@ -233,7 +233,7 @@ private Q_SLOTS:
         QCOMPARE(filesOf(made), Names{k0 + ".index"});
         QCOMPARE(made.omissions.size(), std::size_t{1});
         QCOMPARE(made.omissions[0].segment, std::optional(Offset{24}));
-        QVERIFY(omissions(made).starts_with(k24 + ".log: The log is damaged at byte "));
+        QVERIFY(omissions(made).starts_with(k24 + ".log: The log is corrupt at position "));
     }
 
     void theTailOfTheLastSegmentIsNoObstacle_data()
@@ -263,7 +263,7 @@ private Q_SLOTS:
         const core::RepairPlan made = plan({.kinds = {IndexKind::OffsetIndex}});
         QCOMPARE(filesOf(made), Names{k48 + ".index"});
         QCOMPARE(made.omissions.size(), std::size_t{1});
-        QVERIFY(omissions(made).starts_with(k24 + ".log: The log is damaged at byte "));
+        QVERIFY(omissions(made).starts_with(k24 + ".log: The log is corrupt at position "));
     }
 
     void goodBatchesBehindAHugeLengthAreNoTornTail()
@@ -275,8 +275,8 @@ private Q_SLOTS:
         writeAgain();
         const core::RepairPlan made = plan({.kinds = {IndexKind::OffsetIndex}});
         QVERIFY(made.steps.empty());
-        QCOMPARE(omissions(made), k48 + ".log: The log is damaged at byte " + std::to_string(2 * batch) +
-                                      ". Its indexes would not reach what stands behind the damage.\n");
+        QCOMPARE(omissions(made), k48 + ".log: The log is corrupt at position " + std::to_string(2 * batch) +
+                                      ". Rebuilt indexes would not cover the data after it.\n");
         log.resize(2 * batch + 100'000, std::byte{1}); // garbage that is no batch either
         test::patch32(log, 2 * batch + 8, -1);
         writeAgain();
@@ -288,18 +288,19 @@ private Q_SLOTS:
         test::ByteVector& log = file(k24 + ".log");
         test::patch64(log, 0, 5); // not under the checksum: an offset below the segment's base
         writeAgain();
-        QCOMPARE(omissions(plan()), k24 + ".log: The batch at byte 0 has an offset that does not fit this segment.\n");
+        QCOMPARE(omissions(plan()),
+                 k24 + ".log: The batch at position 0 has an offset outside the range of this segment.\n");
         const std::size_t batch = log.size() / 8;
         test::patch64(log, 0, 24);
         test::patch64(log, 6 * batch, 25); // behind an entry for offset 38
         writeAgain();
-        QCOMPARE(omissions(plan()), k24 + ".log: Offsets go backwards at byte " + std::to_string(6 * batch) +
-                                        ", which no index can tell.\n");
+        QCOMPARE(omissions(plan()), k24 + ".log: Offsets go backwards at position " + std::to_string(6 * batch) +
+                                        ", which an index cannot represent.\n");
         write();
         core::RebuildRequest tiny;
         tiny.settings.segmentIndexBytes = 8;
         QVERIFY(
-            omissions(plan(tiny)).find("the index is full: segment.index.bytes is 8 bytes, too little for this log") !=
+            omissions(plan(tiny)).find("the index is full: segment.index.bytes is 8 bytes, too small for this log") !=
             std::string::npos);
     }
 
@@ -313,8 +314,8 @@ private Q_SLOTS:
         QVERIFY(made.steps.empty());
         QCOMPARE(made.omissions.size(), std::size_t{2});
         QVERIFY(omissions(made).starts_with(k0 + ".timeindex.cleaned: "));
-        QVERIFY(omissions(made).find(k24 + ".log.swap is left of an interrupted compaction or split, which a broker "
-                                           "has to finish or undo first.") != std::string::npos);
+        QVERIFY(omissions(made).find(k24 + ".log.swap is left over from an interrupted compaction or split, which the "
+                                           "broker must complete or roll back first.") != std::string::npos);
     }
 
     void otherLeftoversAreNotTouched()
@@ -333,7 +334,7 @@ private Q_SLOTS:
         files_.erase("orders-0/" + k24 + ".index");
         writeAgain();
         std::filesystem::create_directory(root_ + "/orders-0/" + k24 + ".index");
-        QCOMPARE(omissions(plan()), k24 + ".index: " + k24 + ".index is no regular file.\n");
+        QCOMPARE(omissions(plan()), k24 + ".index: " + k24 + ".index is not a regular file.\n");
         QVERIFY(plan().steps.empty());
     }
 

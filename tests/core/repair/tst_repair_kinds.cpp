@@ -237,7 +237,7 @@ private Q_SLOTS:
         const auto outcome = fine(core::repairFindings(logDirAt(bench_->root), kDir, found, request, {}));
         QVERIFY(bench_->plan(outcome).steps.empty());
         QCOMPARE(outcome.omissions.size(), std::size_t{1});
-        QVERIFY(core::english(outcome.omissions[0].why).find("no longer as it was") != std::string::npos);
+        QVERIFY(core::english(outcome.omissions[0].why).find("has changed since it was checked") != std::string::npos);
     }
 
     void filesOfAnotherUser()
@@ -301,10 +301,10 @@ private Q_SLOTS:
             return outcome.omissions.empty() ? std::string() : core::english(outcome.omissions.front().why);
         };
         if (::geteuid() == 0) {
-            QVERIFY(refusal(logDirAt(bench_->root)).find("belongs to root") != std::string::npos);
+            QVERIFY(refusal(logDirAt(bench_->root)).find("is owned by root") != std::string::npos);
         }
         const auto alone = core::diskDirectory(bench_->root, false, kDir);
-        QVERIFY(refusal(alone).find("not known which user") != std::string::npos);
+        QVERIFY(refusal(alone).find("missing, so the user that runs the broker is unknown") != std::string::npos);
     }
 
     void timesOfOldFormats()
@@ -384,7 +384,7 @@ private Q_SLOTS:
         test::writeFile(path(k24 + ".log"), log);
         const core::RepairOutcome outcome = repair("seg-name-not-canonical");
         QVERIFY(bench_->plan(outcome).steps.empty());
-        QVERIFY(core::english(outcome.omissions.at(0).why).find("holds data already") != std::string::npos);
+        QVERIFY(core::english(outcome.omissions.at(0).why).find("already contains data") != std::string::npos);
     }
 
     void aDirectoryThatIsNoPartition()

@@ -222,24 +222,24 @@ void TestBatchFilter::faults_data()
         QTest::newRow(text) << QByteArray(text) << at << QByteArray(says);
     };
     row("kind =", 6, "A value is missing.");
-    row("kind = blue", 7, "“blue” is no value of this field.");
+    row("kind = blue", 7, "“blue” is not a valid value for this field.");
     row("colour = blue", 0, "Batches have no field “colour”.");
-    row("blue", 0, "“blue” is no kind, state, codec or offset.");
-    row("size = ten", 7, "“ten” is no value of this field.");
-    row("size = 99999999999999999999", 7, "“99999999999999999999” is no value of this field.");
-    row("size = 5..", 7, "“5..” is no value of this field.");
-    row("size < 5..6", 7, "“5..6” is no value of this field.");
-    row("kind < data", 5, "“<” cannot be asked of this field.");
-    row("size ! 5", 5, "“!” cannot be asked of this field.");
+    row("blue", 0, "“blue” is not a kind, state, codec or offset.");
+    row("size = ten", 7, "“ten” is not a valid value for this field.");
+    row("size = 99999999999999999999", 7, "“99999999999999999999” is not a valid value for this field.");
+    row("size = 5..", 7, "“5..” is not a valid value for this field.");
+    row("size < 5..6", 7, "“5..6” is not a valid value for this field.");
+    row("kind < data", 5, "“<” cannot be used with this field.");
+    row("size ! 5", 5, "“!” cannot be used with this field.");
     row("(lz4", 4, "A closing parenthesis is missing.");
-    row("lz4)", 3, "“)” has no meaning here.");
-    row("lz4 or", 6, "Something is missing at the end.");
-    row("not", 3, "Something is missing at the end.");
-    row("= 5", 0, "“=” has no meaning here.");
-    row("time = 2025-13-01", 7, "“2025-13-01” is no value of this field.");
-    row("time = 2025-11-28T9", 7, "“2025-11-28T9” is no value of this field.");
-    row("time = 2025-11-28T09:00:00.000Z", 7, "“2025-11-28T09:00:00.000Z” is no value of this field.");
-    row("a\x01\xFF", 0, "“a\\x01\\xff” is no kind, state, codec or offset.");
+    row("lz4)", 3, "Unexpected “)”.");
+    row("lz4 or", 6, "The expression is incomplete.");
+    row("not", 3, "The expression is incomplete.");
+    row("= 5", 0, "Unexpected “=”.");
+    row("time = 2025-13-01", 7, "“2025-13-01” is not a valid value for this field.");
+    row("time = 2025-11-28T9", 7, "“2025-11-28T9” is not a valid value for this field.");
+    row("time = 2025-11-28T09:00:00.000Z", 7, "“2025-11-28T09:00:00.000Z” is not a valid value for this field.");
+    row("a\x01\xFF", 0, "“a\\x01\\xff” is not a kind, state, codec or offset.");
 }
 
 void TestBatchFilter::faults()

@@ -299,12 +299,11 @@ void TestFieldTree::tornTail()
     const FieldsOf of = ofBytes(log, "00000000000000000000.log");
     const Field tree = treeAt(of, last.pos + 61);
     QVERIFY(tree.damaged);
-    QCOMPARE(english(tree.note), std::string("torn tail"));
+    QCOMPARE(english(tree.note), std::string("incomplete last batch"));
     QCOMPARE(tree.pos, std::uint64_t{last.pos});
     QCOMPARE(tree.end(), std::uint64_t{log.size()});
     const Field& broken = tree.children.at(0);
-    QCOMPARE(english(broken.note),
-             std::to_string(log.size() - last.pos) + " bytes of a batch that was not written whole");
+    QCOMPARE(english(broken.note), std::to_string(log.size() - last.pos) + " bytes of an incomplete batch");
     QCOMPARE(leafOf(broken, last.pos + 17).spec, &specOf(kBatchV2, "crc"));
     QVERIFY(leafOf(broken, last.pos + 8).damaged); // its length reaches past the end
     checkRange(of, 0, log.size(), "torn");

@@ -252,8 +252,8 @@ void TestSegmentArchive::severalLogDirsAreToldOf()
     QCOMPARE(opened.archive->logDirs, std::size_t{2});
     QCOMPARE(opened.archive->notes.size(), std::size_t{1});
     QCOMPARE(core::english(opened.archive->notes[0]),
-             std::string("two.tgz holds 2 log dirs: their partitions are shown together, without what root files say "
-                         "of them."));
+             std::string("two.tgz contains 2 log directories. Their partitions are shown together, ignoring each "
+                         "directory's top-level files."));
     // Each is known by its own name.
     const auto glance =
         core::glancePartition(opened.directory, "b2/orders-0", core::readRoot(*opened.directory).value());
@@ -270,7 +270,7 @@ void TestSegmentArchive::whatIsNotThereIsSaid()
         const auto opened = core::openPath(write("photos.zip", files, "zip", ""));
         return opened ? said(opened.value()) : opened.error().detail;
     };
-    const std::string none = at("photos.zip") + " holds nothing of a partition or a log dir";
+    const std::string none = at("photos.zip") + " contains no Kafka partition or log directory files";
     QCOMPARE(refusal({{"a.jpg", test::ofText("x")}, {"logs/server.log", test::ofText("y")}}), none);
     QCOMPARE(refusal({{"a.zip", test::packed(test::membersOf({{"b.jpg", {}}}), "zip")}}), none);
 }
@@ -284,7 +284,7 @@ void TestSegmentArchive::nestingHasALimit()
             QVERIFY2(opened, opened ? "" : opened.error().detail.c_str());
             QCOMPARE(said(opened.value()), std::string("partition dir orders-0"));
         } else {
-            QCOMPARE(opened.error().detail, at("nest.tar") + " holds archives in archives, deeper than 3");
+            QCOMPARE(opened.error().detail, at("nest.tar") + " contains archives nested deeper than 3");
         }
         files = {{"box/inner", test::packed(test::membersOf(files), "ustar", "gzip")}};
     }

@@ -232,8 +232,7 @@ void TestSegmentLookup::stepsTellTheWay()
     const std::vector<LookupStep>& steps = result.value().steps;
     QCOMPARE(steps.size(), std::size_t{4});
     QCOMPARE(steps[0].kind, LookupStep::Kind::Segment);
-    QCOMPARE(english(steps[0].text),
-             std::string("Segment 900 holds offset 1000: its base is the greatest that is not above it."));
+    QCOMPARE(english(steps[0].text), std::string("Segment 900 has the largest base offset at or below offset 1000."));
     QCOMPARE(steps[1].kind, LookupStep::Kind::OffsetIndex);
     const LookupStep::Slot& last = steps[1].slots.back();
     QVERIFY(steps[1].taken && !steps[1].slots.empty());
@@ -244,7 +243,7 @@ void TestSegmentLookup::stepsTellTheWay()
     QCOMPARE(steps[3].kind, LookupStep::Kind::Record);
     const RecordPlace& place = *result.value().broker;
     QCOMPARE(english(steps[3].text),
-             fmt::format("The record with offset 1000 is in the batch at byte {}.", place.batch.pos.value));
+             fmt::format("The record with offset 1000 is in the batch at position {}.", place.batch.pos.value));
     // Of an uncompressed batch the place of the record is one in the file.
     const Result<FileContent> log = openFile(partition, "00000000000000000900.log");
     const Bytes bytes = log.value().bytes(place.recordPos, place.recordLength);
@@ -263,7 +262,7 @@ void TestSegmentLookup::anOffsetBelowTheLogStartIsOutOfRange()
     QCOMPARE(result.value().truth->offset.value, 99);
     QVERIFY(!result.value().indexWrong);
     QCOMPARE(english(result.value().steps.front().text),
-             std::string("Offset 99 lies below the log start 100: the broker says that it is out of range."));
+             std::string("Offset 99 is below the log start offset 100, so the broker reports it as out of range."));
     const Result<LookupResult> byTime = findTimestamp(partition, {0}, test::withThreads(1));
     QCOMPARE(byTime.value().broker->offset.value, 100);
 }
@@ -348,7 +347,8 @@ void TestSegmentLookup::damageThatStopsTheBrokerIsNoWrongIndex()
     QVERIFY(!result.value().broker);
     QVERIFY(result.value().truth.has_value());
     QVERIFY(!result.value().indexWrong);
-    QVERIFY(english(result.value().steps.back().text).starts_with("Reading past what stops the broker finds offset"));
+    QVERIFY(english(result.value().steps.back().text)
+                .starts_with("Scanning past the point where the broker fails finds offset"));
 }
 
 void TestSegmentLookup::anUnreadableBatchIsNamed()
@@ -384,7 +384,7 @@ void TestSegmentLookup::aMissingTimeIndexMakesTheFileTimeCount()
     partition.segments[0].log.mtimeMs = 1'800'000'000'000;
     const Result<LookupResult> again = findTimestamp(partition, {1'700'000'000'500}, test::withThreads(1));
     QCOMPARE(again.value().broker->offset.value, 50);
-    QVERIFY(english(again.value().steps.front().text).starts_with("The time index of segment 0 knows no timestamp"));
+    QVERIFY(english(again.value().steps.front().text).starts_with("The time index of segment 0 has no timestamp"));
 }
 
 void TestSegmentLookup::theBrokersWayAloneReadsNoMore()

@@ -79,7 +79,7 @@ void TestSegmentSettings::refuseWhatKafkaRefuses()
     }
     Settings settings;
     QCOMPARE(setSetting(settings, "segment.index.bytes", "3\n").error().detail,
-             std::string("segment.index.bytes takes a whole number from 4 to 2147483647, not \"3\\x0a\""));
+             std::string("segment.index.bytes expects an integer from 4 to 2147483647, not \"3\\x0a\""));
 }
 
 void TestSegmentSettings::coarseRetentionYieldsToTheFiner()
