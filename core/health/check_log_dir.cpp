@@ -283,8 +283,8 @@ private:
 
 } // namespace
 
-LogDirsChecked checkLogDirs(std::span<const LogDirToCheck> logDirs, const CheckOptions& options,
-                            const RunContext& context, const LogDirEvents& events)
+LogDirsChecked checkBroker(std::span<const LogDirToCheck> logDirs, const CheckOptions& options,
+                           const RunContext& context, const LogDirEvents& events)
 {
     return LogDirCheck(logDirs, options, context, events).run();
 }

@@ -54,9 +54,15 @@ struct LogDirsChecked {
     Coverage coverage;
     /// Cancelled, or the first that could not be read; everything else was checked all the same.
     std::optional<Error> error = {};
+    Text takenAs = {}; // how several inputs were grouped into brokers
 };
 
 /// Findings of a partition come when they agree with the predicted start (broker_agreement.h).
+LogDirsChecked checkBroker(std::span<const LogDirToCheck> logDirs, const CheckOptions& options,
+                           const RunContext& context, const LogDirEvents& events);
+
+/// Checks whatever openInput() returns: runs checkBroker() for each broker among the log dirs, and compares their
+/// replicas. Events refer to the given directories, so paths in a LogDirSet start with that of the member.
 LogDirsChecked checkLogDirs(std::span<const LogDirToCheck> logDirs, const CheckOptions& options,
                             const RunContext& context, const LogDirEvents& events);
 

@@ -95,6 +95,11 @@ private:
         archive_read_support_filter_lz4(a);
         if (source_.kind() == ArchiveKind::Compressed) {
             archive_read_support_format_raw(a);
+        } else if (source_.kind() == ArchiveKind::SevenZip) {
+            archive_read_support_format_7zip(a);
+        } else if (source_.kind() == ArchiveKind::Rar) {
+            archive_read_support_format_rar(a);
+            archive_read_support_format_rar5(a);
         }
         if (inPlacePass_) {
             archive_read_set_format_option(a, "zip", "ignorecrc32", "1");
@@ -152,6 +157,9 @@ private:
     {
         if (!inPlacePass_ && !deferred_.empty()) {
             return takeDeferred(entry);
+        }
+        if (pathOf(entry).starts_with("__MACOSX/")) {
+            return Done{}; // file attributes that Finder stores; never part of the packed directory
         }
         ArchiveTree::Member member = describe(entry);
         if (const char* const target = archive_entry_hardlink(entry); target != nullptr) {
@@ -444,9 +452,9 @@ Result<ArchiveTree> readFrom(ArchiveSource& source, FileContent content, const s
                              const RunContext& context, const ArchiveLimits& limits)
 {
     if (source.kind() == ArchiveKind::None) {
-        return Error{Errc::Unsupported,
-                     escapeName(name) +
-                         " is not a supported archive (tar, zip, or a tar in gzip, zstd, xz, bzip2 or lz4)"};
+        return Error{Errc::Unsupported, escapeName(name) +
+                                            " is not a supported archive (tar, zip, 7z, rar, or a tar in "
+                                            "gzip, zstd, xz, bzip2 or lz4)"};
     }
     ArchiveTree tree(name, limits);
     const std::size_t own = tree.addSource(std::move(content));
@@ -475,6 +483,9 @@ Result<ArchiveTree> readArchiveStream(int fd, const std::string& name, const Run
     if (const int problem = source.begin(); problem != 0) {
         return problem == ECANCELED ? Error{Errc::Cancelled, "reading of " + escapeName(name) + " was cancelled"}
                                     : ioError("read", name, problem);
+    }
+    if (source.kind() == ArchiveKind::SevenZip) {
+        return Error{Errc::Unsupported, "a 7z archive cannot be read from a pipe; pass its path instead"};
     }
     return readFrom(source, {}, name, context, limits);
 }

@@ -56,6 +56,12 @@ ArchiveKind archiveKind(Bytes head)
     if (std::ranges::any_of(kZip, starts)) {
         return ArchiveKind::Zip;
     }
+    if (starts("7z\xbc\xaf\x27\x1c"sv)) {
+        return ArchiveKind::SevenZip;
+    }
+    if (starts("Rar!\x1a\x07"sv)) {
+        return ArchiveKind::Rar;
+    }
     if (std::ranges::any_of(kCompressed, starts)) {
         return ArchiveKind::Compressed;
     }

@@ -14,6 +14,8 @@ enum class ArchiveKind : std::uint8_t {
     None,
     Tar,       // its first header has the right checksum
     Zip,       //
+    SevenZip,  //
+    Rar,       //
     Compressed // gzip, zstd, xz, bzip2 or lz4: only unpacking tells what is in it
 };
 

@@ -40,7 +40,7 @@ la_ssize_t ContentSource::read(archive*, void* self, const void** block)
     const bool whole = source.kind_ == ArchiveKind::Tar || source.kind_ == ArchiveKind::Zip;
     const std::uint64_t left = source.content_.size() - std::min(source.pos_, source.content_.size());
     const std::uint64_t length = whole ? left : std::min<std::uint64_t>(left, kBlock);
-    if (!whole) {
+    if (!whole && source.given_ < source.pos_) {
         source.content_.giveBack(source.given_, source.pos_);
     }
     *block = length == 0 ? nullptr : source.content_.bytes().data() + source.pos_;

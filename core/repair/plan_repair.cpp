@@ -352,7 +352,7 @@ Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& reque
 {
     const std::optional<std::string> root = target.logDir->diskPath();
     if (!root) {
-        return Error{Errc::Unsupported, "the files are not on disk and cannot be modified"};
+        return Error{Errc::Unsupported, "a repair needs one log dir or partition directory on disk"};
     }
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);

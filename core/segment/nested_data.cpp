@@ -1,15 +1,103 @@
 #include "core/segment/nested_data.h"
 
+#include <algorithm>
+
 #include "core/base/escape.h"
-#include "core/segment/open.h"
+#include "core/format/file_name.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::size_t kMaxSearchedDirs = 2000; // links are followed, and may form cycles
+constexpr std::size_t kMaxSearchedDirs = 2000;    // links are followed, and may form cycles
+constexpr std::size_t kMaxUnrelatedDirs = 50'000; // enough for the file systems of a few containers
+
+/// Returns whether the directory has root files. Many programs have a .lock, so that alone does not count.
+bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, FoundData& found)
+{
+    bool rootFiles = false;
+    for (const DirEntry& entry : entries) {
+        if (entry.kind != EntryKind::File) {
+            continue;
+        }
+        const FileName name = parseFileName(entry.name);
+        rootFiles |= isRootFile(name.kind) && name.kind != FileKind::Lock && name.state == FileState::Live;
+        if (const ForeignLayout layout = foreignLayoutOf(entry.name); layout > found.layout) {
+            found.layout = layout;
+            found.layoutExample = joinPath(dir, entry.name);
+        }
+    }
+    return rootFiles;
+}
+
+/// Root files without partitions are an empty disk if they are as deep as another log dir. Elsewhere they are a saved
+/// copy, or remain from a broker that was once started on the mount point.
+void addEmptyLogDirs(const std::vector<std::string>& roots, FoundData& found)
+{
+    const auto depthOf = [](const std::string& dir) { return dir.empty() ? -1 : std::ranges::count(dir, '/'); };
+    std::set<std::ptrdiff_t> depths;
+    for (const auto& [dir, rootFiles] : found.logDirs) {
+        if (rootFiles) {
+            depths.insert(depthOf(dir));
+        }
+    }
+    for (const std::string& root : roots) {
+        if (found.partitions.empty() || depths.contains(depthOf(root)) || (depths.empty() && root.empty())) {
+            found.logDirs[root] = true;
+        }
+    }
+}
 
 } // namespace
+
+bool isPartitionEvidence(const DirEvidence& evidence)
+{
+    return evidence.segmentFiles || (evidence.partitionFiles && !evidence.rootFiles);
+}
+
+FoundData findKafkaData(const ListOnce& list, const RunContext& context)
+{
+    struct Pending {
+        std::string dir;
+        std::size_t parent = 0;
+        bool rootFiles = false;
+    };
+    FoundData found;
+    std::vector<std::string> roots;
+    std::vector<Pending> queue(1);
+    for (std::size_t i = 0; i < queue.size() && !context.stopRequested(); ++i) {
+        if (i - found.partitions.size() > kMaxUnrelatedDirs) {
+            found.unsearched = Error{Errc::Unsupported, "too many subdirectories to search"};
+            break;
+        }
+        const std::string dir = queue[i].dir;
+        const Pending parent = queue[queue[i].parent];
+        const Result<std::vector<DirEntry>> entries = list(dir);
+        if (!entries) {
+            if (!parent.rootFiles) { // the check of a log dir reports its own unreadable partitions
+                found.unsearched = entries.error();
+            }
+            continue;
+        }
+        const DirEvidence evidence = evidenceOf(entries.value());
+        queue[i].rootFiles = evidence.rootFiles;
+        if (isPartitionEvidence(evidence)) {
+            found.partitions.insert(dir);
+            if (i > 0) {
+                found.logDirs[parent.dir] = parent.rootFiles;
+            }
+        } else if (inspectFiles(dir, entries.value(), found)) {
+            roots.push_back(dir);
+        }
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.kind == EntryKind::Directory && !isSystemDir(entry.name)) {
+                queue.push_back({joinPath(dir, entry.name), i});
+            }
+        }
+    }
+    addEmptyLogDirs(roots, found);
+    return found;
+}
 
 Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, const std::string& dir)
 {

@@ -2,11 +2,28 @@
 // Directories that contain partitions instead of being one: a volume, a log dir called kafka-logs-1, a backup.
 
 #include <optional>
+#include <set>
 #include <string>
 
-#include "core/io/directory.h"
+#include "core/input/foreign_layout.h"
+#include "core/segment/open.h"
 
 namespace core {
+
+/// The Kafka data in a folder or an archive. Paths are relative to its top, which is "".
+struct FoundData {
+    std::set<std::string> partitions;
+    std::map<std::string, bool> logDirs; // path -> has root files; includes the parent of every partition
+    ForeignLayout layout = ForeignLayout::None;
+    std::string layoutExample;
+    std::optional<Error> unsearched; // why there may be more
+};
+
+/// Must list a directory that links lead to only once, and as empty otherwise.
+using ListOnce = std::function<Result<std::vector<DirEntry>>(const std::string& dir)>;
+FoundData findKafkaData(const ListOnce& list, const RunContext& context);
+
+bool isPartitionEvidence(const DirEvidence& evidence);
 
 /// The first directory at or below `dir` that has a log dir's root files or contains a partition. An error means
 /// that none was found, but not everything could be searched.

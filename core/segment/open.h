@@ -19,8 +19,9 @@ struct OpenedArchive {
     std::string name = {};            // without its directories
     std::vector<Text> notes = {};     // what is not shown of it, and why
     std::optional<Error> damage = {}; // why not all of it could be read
-    std::size_t logDirs = 1;          // more: their partitions are shown as of one, under their paths
 };
+
+class LogDirSet;
 
 struct Opened {
     enum class What : std::uint8_t { LogDir, PartitionDir, File };
@@ -29,6 +30,12 @@ struct Opened {
     std::string partitionDir = {}; // PartitionDir, and File inside one: its name in the directory
     std::string file = {};         // File: its name in partitionDir, or in the root when partitionDir is empty
     std::shared_ptr<const OpenedArchive> archive = {}; // null: on disk
+
+    /// Where the data is, relative to the given path (open_input.h). With Nothing, `directory` is empty.
+    enum class Match : std::uint8_t { Exact, Renamed, Below, Nothing };
+    Match match = Match::Exact;
+    Text takenAs = {};                             // one line for the user; empty if the path speaks for itself
+    std::shared_ptr<const LogDirSet> logDirs = {}; // of an input with several; `directory` is this or a member
 };
 
 /// Opens a log dir, a partition dir or one file of it, on disk or in an archive (open_archive.h). A directory that

@@ -9,6 +9,7 @@
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "core/io/archive_reader.h"
+#include "core/segment/open_input.h"
 
 namespace core {
 
@@ -30,9 +31,9 @@ std::string lastPart(const std::string& path)
 /// The archive's name without its endings: what a partition dir was called whose files alone were packed.
 std::string stemOf(const std::string& name)
 {
-    static constexpr std::array<std::string_view, 15> kEndings = {".gz",  ".zst", ".xz",   ".bz2", ".lz4",
-                                                                  ".tar", ".tgz", ".tzst", ".txz", ".tbz2",
-                                                                  ".tbz", ".zip", ".tlz4", ".GZ",  ".ZIP"};
+    static constexpr std::array<std::string_view, 17> kEndings = {".gz",   ".zst",  ".xz",  ".bz2",  ".lz4", ".tar",
+                                                                  ".tgz",  ".tzst", ".txz", ".tbz2", ".tbz", ".zip",
+                                                                  ".tlz4", ".GZ",   ".ZIP", ".7z",   ".rar"};
     std::string stem = lastPart(name);
     for (bool cut = true; cut;) {
         cut = std::ranges::any_of(kEndings, [&](std::string_view ending) {
@@ -56,66 +57,49 @@ std::string commonOf(const std::set<std::string>& paths)
     return common;
 }
 
-class TreeLook {
-public:
-    explicit TreeLook(const ArchiveTree& tree)
-    {
-        std::vector<std::string> named;
-        for (const std::string& dir : tree.directories()) {
-            const Result<std::vector<DirEntry>> entries = tree.list(dir);
-            if (!entries) {
-                continue;
+FoundData searchTree(const ArchiveTree& tree)
+{
+    const std::vector<std::string> dirs = tree.directories(); // sorted, and without links
+    FoundData found = findKafkaData(
+        [&](const std::string& dir) {
+            return std::ranges::binary_search(dirs, dir) ? tree.list(dir) : std::vector<DirEntry>();
+        },
+        {});
+    if (found.partitions.empty() && found.logDirs.empty()) {
+        for (const std::string& dir : dirs) {
+            if (const auto entries = tree.list(dir); entries && entries.value().empty() && parsePartitionDirName(dir)) {
+                found.partitions.insert(dir);
+                found.logDirs[parentOf(dir)] = false;
             }
-            const DirEvidence evidence = evidenceOf(entries.value());
-            if (evidence.segmentFiles || (evidence.partitionFiles && !evidence.rootFiles)) {
-                partitions.push_back(dir);
-            } else if (evidence.rootFiles) {
-                roots.push_back(dir);
-            } else if (!dir.empty() && parsePartitionDirName(lastPart(dir))) {
-                named.push_back(dir);
-            }
-        }
-        if (partitions.empty() && roots.empty()) {
-            partitions = std::move(named); // empty ones
         }
     }
-
-    bool isRoot(const std::string& dir) const { return std::ranges::find(roots, dir) != roots.end(); }
-    bool empty() const { return partitions.empty() && roots.empty(); }
-
-    std::vector<std::string> partitions; // paths of partition dirs
-    std::vector<std::string> roots;      // of directories with root files
-};
+    return found;
+}
 
 class TreeChoice {
 public:
-    explicit TreeChoice(std::shared_ptr<const ArchiveTree> tree)
+    TreeChoice(std::shared_ptr<const ArchiveTree> tree, FoundData found)
         : tree_(std::move(tree))
-        , look_(*tree_)
+        , found_(std::move(found))
         , stem_(stemOf(tree_->name()))
     {
     }
 
-    Opened choose()
+    Result<Opened> choose() const
     {
-        if (const std::vector<std::string> files = tree_->files(); files.size() == 1) {
+        const std::vector<std::string> files = tree_->files();
+        if (found_.partitions.empty() && found_.logDirs.empty()) {
+            return otherContent(files);
+        }
+        if (files.size() == 1) {
             return oneFile(files.front());
         }
-        if (look_.partitions.empty()) {
-            return logDir(look_.roots.front(), true);
+        const bool top = found_.partitions.contains("");
+        if (found_.partitions.size() == 1 && (top || !isRoot(parentOf(*found_.partitions.begin())))) {
+            return partitionDir(*found_.partitions.begin());
         }
-        std::set<std::string> logDirs;
-        for (const std::string& partition : look_.partitions) {
-            if (!partition.empty()) {
-                logDirs.insert(parentOf(partition));
-            }
-        }
-        const bool top = look_.partitions.front().empty();
-        if (look_.partitions.size() == 1 && (top || !look_.isRoot(*logDirs.begin()))) {
-            return partitionDir(look_.partitions.front());
-        }
-        return !top && logDirs.size() == 1 ? logDir(*logDirs.begin(), look_.isRoot(*logDirs.begin()))
-                                           : several(logDirs);
+        const auto& [first, rootFiles] = *found_.logDirs.begin();
+        return !top && found_.logDirs.size() == 1 && !found_.unsearched ? logDir(first, rootFiles) : several();
     }
 
     std::shared_ptr<const OpenedArchive> facts() const
@@ -123,15 +107,6 @@ public:
         auto facts = std::make_shared<OpenedArchive>();
         facts->name = lastPart(tree_->name());
         facts->damage = tree_->damage();
-        facts->logDirs = logDirs_;
-        if (logDirs_ > 1) {
-            facts->notes.push_back(
-                {Sentence{CORE_TEXT_N("core", "%1 contains %n log directories. Their partitions are shown together, "
-                                              "ignoring each directory's top-level files."),
-                          "%1 contains %n log directory."},
-                 {arg::name(escapeName(facts->name))},
-                 static_cast<std::int64_t>(logDirs_)});
-        }
         if (tree_->leftOut() > 0) {
             facts->notes.push_back(
                 {Sentence{CORE_TEXT_N("core", "Skipped %n entries of %1 whose paths are invalid or point outside the "
@@ -144,6 +119,28 @@ public:
     }
 
 private:
+    bool isRoot(const std::string& dir) const { return found_.logDirs.contains(dir) && found_.logDirs.at(dir); }
+
+    Result<Opened> otherContent(const std::vector<std::string>& files) const
+    {
+        if (files.size() == 1) {
+            if (const auto renamed =
+                    openRenamedFile(archiveDirectory(tree_, parentOf(files[0]), false), lastPart(files[0]))) {
+                return *renamed;
+            }
+        }
+        if (const std::optional<Error>& error = tree_->damage() ? tree_->damage() : found_.unsearched) {
+            return *error;
+        }
+        if (found_.layout == ForeignLayout::None || found_.layout == ForeignLayout::Archive) {
+            return Error{Errc::Unsupported,
+                         escapeName(tree_->name()) + " contains no Kafka partition or log directory files"};
+        }
+        return Opened{.directory = archiveDirectory(tree_, "", false, Names()),
+                      .match = Opened::Match::Nothing,
+                      .takenAs = describeForeignLayout(found_.layout, tree_->name(), found_.layoutExample)};
+    }
+
     Opened logDir(const std::string& dir, bool hasRootFiles) const
     {
         return {Opened::What::LogDir, archiveDirectory(tree_, dir, hasRootFiles)};
@@ -158,37 +155,33 @@ private:
     Opened oneFile(const std::string& path) const
     {
         const std::string dir = parentOf(path);
-        Opened opened = look_.isRoot(dir) ? logDir(dir, true) : partitionDir(dir);
+        Opened opened = isRoot(dir) ? logDir(dir, true) : partitionDir(dir);
         opened.what = Opened::What::File;
         opened.file = lastPart(path);
         return opened;
     }
 
-    Opened several(const std::set<std::string>& logDirs)
+    Opened several() const
     {
-        logDirs_ = std::max<std::size_t>(1, logDirs.size());
-        const std::string common = commonOf(logDirs);
-        Names names;
-        const auto add = [&](const std::string& dir) {
-            const std::size_t cut = common.empty() ? 0 : common.size() + 1;
-            names.emplace(dir.empty() ? stem_ : dir.substr(std::min(cut, dir.size())), dir);
-        };
-        std::ranges::for_each(look_.partitions, add);
-        for (const std::string& logDir : logDirs) {
-            const Result<std::vector<DirEntry>> entries = tree_->list(logDir);
-            for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
-                if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
-                    add(joinPath(logDir, entry.name)); // without files, or a link
-                }
-            }
+        std::set<std::string> paths;
+        for (const auto& each : found_.logDirs) {
+            paths.insert(each.first);
         }
-        return {Opened::What::LogDir, archiveDirectory(tree_, common, false, std::move(names))};
+        const std::string common = commonOf(paths);
+        const std::size_t cut = common.empty() ? 0 : common.size() + 1;
+        std::vector<LogDirSet::Member> members;
+        if (found_.partitions.contains("")) {
+            members.push_back({"", partitionDir("").directory});
+        }
+        for (const auto& [dir, rootFiles] : found_.logDirs) {
+            members.push_back({dir.substr(std::min(cut, dir.size())), archiveDirectory(tree_, dir, rootFiles)});
+        }
+        return openLogDirs(archiveDirectory(tree_, common, false), std::move(members), found_.unsearched);
     }
 
     std::shared_ptr<const ArchiveTree> tree_;
-    TreeLook look_;
+    FoundData found_;
     std::string stem_;
-    std::size_t logDirs_ = 1;
 };
 
 } // namespace
@@ -196,7 +189,8 @@ private:
 Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
 {
     const int depth = tree.limits().depth;
-    for (int level = 0; TreeLook(tree).empty(); ++level) {
+    FoundData found = searchTree(tree);
+    for (int level = 0; found.partitions.empty() && found.logDirs.empty(); ++level) {
         if (level == depth && !innerArchives(tree).empty()) {
             return Error{Errc::Unsupported,
                          escapeName(tree.name()) + " contains archives nested deeper than " + std::to_string(depth)};
@@ -206,14 +200,15 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
             return opened.error();
         }
         if (opened.value() == 0) {
-            return tree.damage() ? *tree.damage()
-                                 : Error{Errc::Unsupported, escapeName(tree.name()) +
-                                                                " contains no Kafka partition or log directory files"};
+            break;
         }
+        found = searchTree(tree);
     }
-    TreeChoice choice(std::make_shared<const ArchiveTree>(std::move(tree)));
-    Opened opened = choice.choose();
-    opened.archive = choice.facts();
+    const TreeChoice choice(std::make_shared<const ArchiveTree>(std::move(tree)), std::move(found));
+    Result<Opened> opened = choice.choose();
+    if (opened) {
+        opened.value().archive = choice.facts();
+    }
     return opened;
 }
 

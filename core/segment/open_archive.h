@@ -4,7 +4,7 @@
 //
 //   one directory with segment files        -> that partition dir, unless root files lie beside it
 //   all of them beside each other           -> the log dir around them, with its root files
-//   in several places                       -> a log dir without root files that shows all of them under their paths
+//   in several places                       -> a LogDirSet that shows all of them under their paths
 //                                              ("broker1/orders-0") from where those paths part
 //   segment files at the top                -> a partition dir that is called as the archive without its endings
 //   nothing but one file of Kafka's         -> that file

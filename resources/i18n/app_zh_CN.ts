@@ -7858,12 +7858,6 @@
         <translation>偏移量 %1 是生产者 %3（Epoch %4）的 %2 标记，在物理位置 %5 处的批次中；它占用一个偏移量，但消费者永远不会收到它。</translation>
     </message>
     <message numerus="yes">
-        <source>%1 contains %n log directories. Their partitions are shown together, ignoring each directory&apos;s top-level files.</source>
-        <translation>
-            <numerusform>%1 含有 %n 个日志目录：其分区一起显示，不含顶层文件中关于它们的信息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Skipped %n entries of %1 whose paths are invalid or point outside the archive. The first is %2.</source>
         <translation>
             <numerusform>已跳过 %1 的 %n 个条目：其路径无效或指向归档之外。第一个是 %2。</numerusform>
@@ -7900,6 +7894,174 @@
     <message>
         <source>Version %1 of a %2 is not known; the newest known is %3.</source>
         <translation>未知的 %2 版本 %1；已知的最新版本是 %3。</translation>
+    </message>
+    <message>
+        <source>Other replica</source>
+        <translation>另一副本</translation>
+    </message>
+    <message>
+        <source>Replica lags behind</source>
+        <translation>副本落后</translation>
+    </message>
+    <message>
+        <source>Another broker has newer records of this partition. They are lost if this replica becomes leader before it has caught up.</source>
+        <translation>另一个 broker 上有此分区更新的记录。如果此副本在追上之前成为 Leader，这些记录将丢失。</translation>
+    </message>
+    <message>
+        <source>Log end offset of the other replica</source>
+        <translation>另一副本的日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>This replica lags behind {other}: its log end offset is {logEnd} instead of {otherLogEnd}.</source>
+        <translation>此副本落后于 {other}：其日志末端偏移量为 {logEnd}，而不是 {otherLogEnd}。</translation>
+    </message>
+    <message>
+        <source>This broker was out of sync, or was stopped or copied earlier.</source>
+        <translation>此 broker 未保持同步，或停止、复制的时间较早。</translation>
+    </message>
+    <message>
+        <source>As a follower, it fetches the missing records from the leader.</source>
+        <translation>作为 Follower，它会从 Leader 拉取缺少的记录。</translation>
+    </message>
+    <message>
+        <source>Start the broker of {other} first, and avoid unclean leader election until this replica has caught up.</source>
+        <translation>先启动 {other} 所在的 broker，并在此副本追上之前避免 Unclean Leader 选举。</translation>
+    </message>
+    <message>
+        <source>Replicas have diverged</source>
+        <translation>副本已分叉</translation>
+    </message>
+    <message>
+        <source>Two brokers have different data for the same partition. What consumers read depends on which of them is the leader.</source>
+        <translation>两个 broker 上同一分区的数据不同。消费者读到的内容取决于哪一个是 Leader。</translation>
+    </message>
+    <message>
+        <source>First difference</source>
+        <translation>第一处差异</translation>
+    </message>
+    <message>
+        <source>This replica differs from {other} at offset {offset}.</source>
+        <translation>此副本与 {other} 在偏移量 {offset} 处不同。</translation>
+    </message>
+    <message>
+        <source>A leader change before all records were replicated, or an incomplete restore.</source>
+        <translation>记录尚未全部复制时发生了 Leader 切换，或数据还原不完整。</translation>
+    </message>
+    <message>
+        <source>Back up both replicas before starting the brokers. Run seglens compare on them to see which one to keep.</source>
+        <translation>启动 broker 前先备份两个副本。对它们运行 seglens compare 以确定保留哪一个。</translation>
+    </message>
+    <message>
+        <source>This replica and {other} have different topic IDs.</source>
+        <translation>此副本与 {other} 的主题 ID 不同。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted and created again while one of the brokers was down.</source>
+        <translation>其中一个 broker 停机期间，主题被删除并重新创建。</translation>
+    </message>
+    <message>
+        <source>Find the current topic ID with kafka-topics.sh --describe. Back up the other replica if you need its records.</source>
+        <translation>用 kafka-topics.sh --describe 查看当前的主题 ID。如需另一副本的记录，请先备份。</translation>
+    </message>
+    <message>
+        <source>Log dir on NFS</source>
+        <translation>日志目录位于 NFS 上</translation>
+    </message>
+    <message>
+        <source>NFS keeps a deleted file under a .nfs name while it is still open. Kafka deletes open files, and then cannot remove their directory.</source>
+        <translation>已删除但仍处于打开状态的文件会被 NFS 以 .nfs 名称保留。Kafka 会删除打开的文件，随后便无法删除其所在目录。</translation>
+    </message>
+    <message>
+        <source>{file} is a file that was deleted while still open: this log dir is or was on NFS.</source>
+        <translation>{file} 是在打开状态下被删除的文件：此日志目录位于或曾位于 NFS 上。</translation>
+    </message>
+    <message>
+        <source>log.dirs points to an NFS mount.</source>
+        <translation>log.dirs 指向 NFS 挂载点。</translation>
+    </message>
+    <message>
+        <source>Deleting or reassigning a partition can fail on such files. That takes the log dir offline, and stops a broker that has no other.</source>
+        <translation>删除或重新分配分区可能因这类文件而失败。这会使日志目录离线；没有其他日志目录的 broker 将停止运行。</translation>
+    </message>
+    <message>
+        <source>Move the log dir to a local disk or a block volume. Delete the .nfs files while the broker is stopped.</source>
+        <translation>将日志目录迁移到本地磁盘或块存储卷。在 broker 停止时删除 .nfs 文件。</translation>
+    </message>
+    <message>
+        <source>Reading %1 directories with Kafka data. Not all have a meta.properties that identifies their broker.</source>
+        <translation>读取 %1 个含 Kafka 数据的目录。并非每个目录都有可标识其 broker 的 meta.properties。</translation>
+    </message>
+    <message>
+        <source>Reading %1 log dirs as the disks of broker %2. They belong to different clusters.</source>
+        <translation>将 %1 个日志目录作为 broker %2 的磁盘读取。它们属于不同的集群。</translation>
+    </message>
+    <message>
+        <source>Reading %1 log dirs as the disks of broker %2.</source>
+        <translation>将 %1 个日志目录作为 broker %2 的磁盘读取。</translation>
+    </message>
+    <message>
+        <source>Reading %1 log dirs of different clusters as separate brokers. A broker fails to start if its log.dirs mixes clusters.</source>
+        <translation>将不同集群的 %1 个日志目录按不同的 broker 读取。如果 log.dirs 混用多个集群的目录，broker 将无法启动。</translation>
+    </message>
+    <message>
+        <source>Reading %1 log dirs, including copies of the same one, separately. A broker fails to start if its log.dirs lists two copies.</source>
+        <translation>分别读取 %1 个日志目录，其中有同一目录的多份拷贝。如果 log.dirs 列出两份拷贝，broker 将无法启动。</translation>
+    </message>
+    <message>
+        <source>Reading %1 log dirs as %3 brokers of one cluster (node IDs %2).</source>
+        <translation>将 %1 个日志目录作为同一集群的 %3 个 broker 读取（节点 ID：%2）。</translation>
+    </message>
+    <message>
+        <source>%1 contains Redpanda data, whose on-disk format is not Kafka&apos;s. Read its records with tools/offline_log_viewer from the Redpanda repository, or with rpk topic consume from a running cluster.</source>
+        <translation>%1 包含 Redpanda 数据，其磁盘格式与 Kafka 不同。请用 Redpanda 代码仓库中的 tools/offline_log_viewer 读取记录，或用 rpk topic consume 从运行中的集群读取。</translation>
+    </message>
+    <message>
+        <source>%1 contains tiered storage objects, not a log dir. Open a single .log object; it is readable unless the storage plugin compressed or encrypted it.</source>
+        <translation>%1 包含分层存储对象，不是日志目录。请打开单个 .log 对象；只要存储插件未对其压缩或加密即可读取。</translation>
+    </message>
+    <message>
+        <source>%1 contains ZooKeeper data, but no Kafka log dir. Open the directory named by log.dirs in server.properties.</source>
+        <translation>%1 包含 ZooKeeper 数据，但没有 Kafka 日志目录。请打开 server.properties 中 log.dirs 指定的目录。</translation>
+    </message>
+    <message>
+        <source>%1 contains a broker&apos;s application logs, not its data. Open the directory named by log.dirs in server.properties.</source>
+        <translation>%1 包含 broker 的运行日志，而不是数据。请打开 server.properties 中 log.dirs 指定的目录。</translation>
+    </message>
+    <message>
+        <source>%1 contains no log dir or partition. %2 may be a renamed Kafka file: open it directly.</source>
+        <translation>%1 不包含日志目录或分区。%2 可能是被重命名的 Kafka 文件：请直接打开它。</translation>
+    </message>
+    <message>
+        <source>%1 contains no log dir or partition. To look inside an archive such as %2, open it directly.</source>
+        <translation>%1 不包含日志目录或分区。要查看 %2 等归档文件的内容，请直接打开它。</translation>
+    </message>
+    <message>
+        <source>%1 contains no Kafka log dir, partition or segment.</source>
+        <translation>%1 不包含 Kafka 日志目录、分区或日志段。</translation>
+    </message>
+    <message>
+        <source>Reading %1 as %2, on its own. Checks that need absent files are skipped.</source>
+        <translation>将 %1 作为 %2 单独读取。已跳过依赖缺失文件的检查。</translation>
+    </message>
+    <message>
+        <source>Reading %1 on its own. Checks that need absent files are skipped.</source>
+        <translation>单独读取 %1。已跳过依赖缺失文件的检查。</translation>
+    </message>
+    <message>
+        <source>Reading the log dir %1 below %2. The outer directory has log dir files too, but no partitions: log.dirs must point to the inner one.</source>
+        <translation>读取 %2 下的日志目录 %1。外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
+    </message>
+    <message>
+        <source>Reading the log dir %1 below %2.</source>
+        <translation>读取 %2 下的日志目录 %1。</translation>
+    </message>
+    <message>
+        <source>No Kafka data found in %1, but the search is incomplete: %2.</source>
+        <translation>在 %1 中未找到 Kafka 数据，但搜索不完整：%2。</translation>
+    </message>
+    <message>
+        <source>Reading %1 as a copy of a partition.</source>
+        <translation>将 %1 作为分区的拷贝读取。</translation>
     </message>
 </context>
 <context>
@@ -8737,6 +8899,10 @@ Uses Qt %1.</source>
         <source>Listing batches of segment %1</source>
         <translation>正在列出日志段 %1 的批次</translation>
     </message>
+    <message>
+        <source>not a Kafka file</source>
+        <translation>不是 Kafka 文件</translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldText</name>
@@ -9161,6 +9327,10 @@ Uses Qt %1.</source>
     <message>
         <source>Batch headers and checksums were checked; records have not been decoded yet.</source>
         <translation>已检查批次头和校验和；尚未检查记录。</translation>
+    </message>
+    <message>
+        <source>Open the partition directory to repair it.</source>
+        <translation>请打开分区目录进行修复。</translation>
     </message>
 </context>
 <context>

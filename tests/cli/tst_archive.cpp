@@ -259,7 +259,7 @@ void TestArchive::aStartNeedsOneLogDir()
     const std::string replicas = test::dataDir() + "/partitions/replicas.tar.zst";
     const CliRun run = test::runCli({"preview", replicas});
     QCOMPARE(run.exitCode, 3);
-    QVERIFY2(run.err.find("contains 3 log directories, but preview expects one") != std::string::npos, run.err.c_str());
+    QVERIFY2(run.err.find("preview takes one log dir; unpack the archive") != std::string::npos, run.err.c_str());
     const CliRun info = test::runCli({"info", "--json", replicas});
     QCOMPARE(info.exitCode, 0);
     QVERIFY(info.out.find("broker2/orders-0") != std::string::npos);

@@ -200,10 +200,8 @@ private Q_SLOTS:
         if (rootFiles) {
             fs::copy(path("meta.properties"), volume);
         }
-        const Json found = findings(volume);
-        QCOMPARE(found.size(), std::size_t{1});
-        QCOMPARE(found[0]["repair"]["verb"], Json("propose"));
-        QVERIFY(found[0]["repair"].dump().find("Open " + inner + " to check") != std::string::npos);
+        QCOMPARE(findings(volume), findings(inner));
+        QVERIFY(run({"repair", volume}).err.ends_with("pass the one to change: " + inner + "\n"));
         const Files was = filesIn(volume);
         run({"repair", volume, "--yes"});
         QCOMPARE(run({"repair", volume, "--yes", "--finding", "dir-foreign-name"}).exitCode, 4);

@@ -25,7 +25,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/base"},
     {"core/io"},
     {"core/format"},
-    {"core/codec"},
+    {"core/codec", "core/input"},
     {"core/segment"},
     {"core/payload", "core/compare"},
     {"core/start"},

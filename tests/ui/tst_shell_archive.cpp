@@ -119,7 +119,7 @@ void TestShellArchive::severalLogDirsAreToldOf()
     QCOMPARE(document().glance().partitionDirs.size(), std::size_t{4});
     QCOMPARE(
         window().banner()->text(),
-        u"both.tgz contains 2 log directories. Their partitions are shown together, ignoring each directory's top-level files."_s);
+        u"Reading 2 log dirs, including copies of the same one, separately. A broker fails to start if its log.dirs lists two copies."_s);
     document().openPartition(u"broker2/orders-0"_s);
     bench_->settle();
     QCOMPARE(document().partition()->name->topic, std::string("orders"));

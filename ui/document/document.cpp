@@ -8,6 +8,7 @@
 
 #include "core/base/escape.h"
 #include "core/payload/cluster_settings.h"
+#include "core/segment/open_input.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -23,16 +24,19 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::string& path, co
                                                      const std::optional<core::Opened>& known,
                                                      const core::RunContext& context)
 {
-    auto opened = known ? core::Result<core::Opened>(*known) : core::openPath(path, context);
+    auto opened = known ? core::Result<core::Opened>(*known) : core::openInput(path, context);
     if (!opened) {
         return opened.error();
     }
     auto glance = std::make_shared<Glance>();
     glance->opened = std::move(opened).value();
     if (place) {
-        glance->opened.what = place->empty() ? core::Opened::What::LogDir : core::Opened::What::PartitionDir;
-        glance->opened.partitionDir = *place;
-        glance->opened.file.clear();
+        glance->opened = core::selectPartition(glance->opened, *place);
+    }
+    if (const core::Opened& file = glance->opened; file.what == core::Opened::What::File &&
+                                                   !file.directory->hasRootFiles() &&
+                                                   core::parseFileName(file.file).kind == core::FileKind::Foreign) {
+        return core::Error{core::Errc::Unsupported, Document::tr("not a Kafka file").toStdString()};
     }
     const core::Directory& directory = *glance->opened.directory;
     auto root = core::readRoot(directory);

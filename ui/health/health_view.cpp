@@ -259,7 +259,9 @@ QString HealthView::reasonAgainstPlan() const
         return tr("No repair is available for this finding.");
     }
     if (!context_.document.glance().opened.directory->diskPath()) {
-        return tr("These files are in an archive: extract it first.");
+        return context_.document.glance().opened.archive != nullptr
+                   ? tr("These files are in an archive: extract it first.")
+                   : tr("Open the partition directory to repair it.");
     }
     return {};
 }

@@ -326,6 +326,15 @@ VerdictWords PartitionsView::words() const
             tr("Partitions with problems: %1 of %2.")
                 .arg(formatCount(affected), formatCount(std::ranges::count(rows, false, &PartitionRow::foreign)))};
     }
+    if (context_.document.hasGlance()) {
+        const core::Opened& opened = context_.document.glance().opened;
+        if (opened.match == core::Opened::Match::Nothing) {
+            words.details = QStringList{localized(opened.takenAs)};
+        }
+        if (opened.logDirs != nullptr) {
+            return words; // a plan covers one log dir
+        }
+    }
     words.partitionsToPlan = static_cast<int>(dirsToPlan().size());
     words.planFirst =
         loaded_ && words.partitionsToPlan > 0 && !context_.document.isLive() && !context_.document.isPrediction();

@@ -274,6 +274,10 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
                            {}});
         }
         tellOfArchive();
+        if (const core::Opened& input = workspace_->document().glance().opened;
+            !input.takenAs.empty() && input.match != core::Opened::Match::Nothing) {
+            banner_->show({QStringLiteral("input"), localized(input.takenAs), {}, {}});
+        }
         lookForInterrupted();
     });
     connect(&document, &Document::stageChanged, this, [this] {

@@ -12,6 +12,7 @@
 #include <QTreeView>
 #include <QUrl>
 
+#include "core/segment/open_input.h"
 #include "ui/document/demo.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -303,8 +304,8 @@ void MainWindow::connectGoActions()
 void MainWindow::goToPartition(int step)
 {
     Document& document = workspace_->document();
-    const auto directory = document.glance().opened.directory;
-    const std::string here = document.glance().opened.partitionDir;
+    const auto directory = core::selectPartition(document.glance().opened, {}).directory;
+    const std::string here = core::selectedPartition(document.glance().opened);
     document.run<core::LogDirListing>(
         this, QString::fromLatin1("partition step"), QString(),
         [directory](const core::RunContext&) { return core::listLogDir(*directory); },

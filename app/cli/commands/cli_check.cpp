@@ -145,6 +145,9 @@ private:
             }
         }
         checked_ = core::checkLogDirs(logDirs_, wanted_.options, session_.context(), events);
+        if (!checked_.takenAs.empty()) {
+            document_.line(core::english(checked_.takenAs));
+        }
     }
 
     void noteSettings(std::size_t logDir, const core::PartitionDir& partition)

@@ -29,7 +29,7 @@ public:
             if (session_.mustEnd()) {
                 break;
             }
-            if (const std::optional<OpenedPath> opened = openTarget(session_, path)) {
+            if (const std::optional<OpenedPath> opened = openTarget(session_, path, PathUse::Describe)) {
                 show(*opened);
             }
         }

@@ -12,7 +12,7 @@ void runPlace(Session& session)
         session.failUsage("place requires two directories: the copy and the directory that it replaces");
         return;
     }
-    const std::optional<OpenedPath> original = openTarget(session, paths[1]);
+    const std::optional<OpenedPath> original = openTarget(session, paths[1], PathUse::Write);
     if (!original) {
         return;
     }

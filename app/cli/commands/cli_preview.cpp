@@ -70,10 +70,10 @@ void runPreview(Session& session)
                       path->shown + " is a file; preview expects a partition directory or a log directory"});
         return;
     }
-    if (path->opened.archive != nullptr && path->opened.archive->logDirs > 1) {
-        session.fail({core::Errc::Unsupported,
-                      path->shown + " contains " + std::to_string(path->opened.archive->logDirs) +
-                          " log directories, but preview expects one: extract the archive and pass one of them"});
+    if (path->opened.logDirs != nullptr) {
+        session.fail({core::Errc::Unsupported, std::string("preview takes one log dir; ") +
+                                                   (path->opened.archive != nullptr ? "unpack the archive and " : "") +
+                                                   "pass one of: " + logDirPaths(path->opened)});
         return;
     }
     if (path->opened.what == core::Opened::What::PartitionDir) {

@@ -99,7 +99,7 @@ void runRebuild(Session& session)
     if (!request) {
         return;
     }
-    if (const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front())) {
+    if (const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front(), PathUse::Write)) {
         RebuildRun(session, std::move(*request), *path).run();
     }
 }

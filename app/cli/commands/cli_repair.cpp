@@ -18,7 +18,7 @@ using RequestVerb = core::RepairRequest::Verb;
 /// Nothing after a failure, which has been told.
 std::optional<OpenedPath> openDirectory(Session& session)
 {
-    std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
+    std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front(), PathUse::Write);
     if (path && path->opened.what == core::Opened::What::File) {
         session.fail({core::Errc::Unsupported, path->shown + " is a file; " + session.arguments().command +
                                                    " expects a partition directory or a log directory"});

@@ -155,7 +155,7 @@ void runHistory(Session& session)
 {
     const std::string backupRoot = backupRootOf(session.arguments());
     core::DocumentWriter& document = session.document();
-    const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
+    const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front(), PathUse::Exact);
     if (!path) {
         return;
     }

@@ -4,9 +4,9 @@
 #include <map>
 #include <string>
 
-#include "app/cli/frame/cli_streams.h"
 #include "app/cli/frame/cli_arguments.h"
 #include "app/cli/frame/cli_progress.h"
+#include "app/cli/frame/cli_streams.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
 #include "core/report/text/document.h"
@@ -29,8 +29,8 @@ public:
     core::RowFormat rowFormat(std::span<const core::Column> columns) const;
 
     ProgressLine& progress() { return progress_; }
-    /// Archives that were opened, by path as given: unpacking takes time, and a pipe can be read only once.
-    std::map<std::string, core::Opened>& archives() { return archives_; }
+    /// What was opened, by path as given: unpacking takes time, and a pipe can be read only once.
+    std::map<std::string, core::Opened>& openedPaths() { return openedPaths_; }
     /// For work that reads bytes; how far it is goes to the progress line.
     core::RunContext context();
     /// Somebody pressed Ctrl-C, or nobody reads the output any more.
@@ -60,7 +60,7 @@ private:
     const Arguments& arguments_;
     ProgressLine progress_;
     core::DocumentWriter document_;
-    std::map<std::string, core::Opened> archives_;
+    std::map<std::string, core::Opened> openedPaths_;
     std::string failure_; // the first
     int result_ = kExitDone;
     int failed_ = kExitDone;

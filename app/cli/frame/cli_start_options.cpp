@@ -80,7 +80,7 @@ bool addLogDirs(Session& session, const OpenedPath& path, core::StartOptions& op
         options.place = place.value();
     }
     for (const std::string& other : session.arguments().logDirs) {
-        const std::optional<OpenedPath> opened = openTarget(session, other);
+        const std::optional<OpenedPath> opened = openTarget(session, other, PathUse::Exact);
         if (!opened) {
             return false;
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/segment/open_input.h"
 
 namespace app {
 
@@ -43,14 +44,56 @@ std::vector<core::Segment> segmentsOfFile(const core::PartitionDir& partition, c
 /// What people call archives so. Only tells them why a file that is none is not opened.
 bool isArchiveName(const std::string& path)
 {
-    constexpr std::string_view kEndings[] = {".tar", ".gz", ".tgz", ".zst", ".tzst", ".xz", ".bz2", ".lz4", ".zip"};
+    constexpr std::string_view kEndings[] = {".tar", ".gz",  ".tgz", ".zst", ".tzst", ".xz",
+                                             ".bz2", ".lz4", ".zip", ".7z",  ".rar"};
     return std::ranges::any_of(kEndings, [&](std::string_view ending) { return path.ends_with(ending); });
 }
 
-core::Result<Opened> openAny(Session& session, const std::string& path)
+core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathUse use)
+{
+    if (use == PathUse::Exact) {
+        return core::openPath(path, session.context());
+    }
+    core::Result<Opened> input = core::openInput(path, session.context());
+    if (!input || input.value().archive != nullptr || use == PathUse::Read) {
+        return input;
+    }
+    const Opened& opened = input.value();
+    if (opened.match == Opened::Match::Below) {
+        if (use == PathUse::Describe) {
+            return input;
+        }
+        return core::Error{core::Errc::Refused,
+                           core::escapeName(path) +
+                               " is not a log dir itself; pass the one to change: " + logDirPaths(opened)};
+    }
+    if (opened.match == Opened::Match::Nothing) {
+        // A copy may replace an empty directory, but nothing else writes into a folder that is not Kafka's.
+        if (use == PathUse::Write && session.arguments().command != "place") {
+            return input;
+        }
+        session.note(core::english(opened.takenAs));
+    }
+    return core::openPath(path, session.context());
+}
+
+/// Part of the answer of `check`. The output of other commands is data, so there it goes to standard error.
+void tellTakenAs(Session& session, const Opened& opened)
+{
+    if (opened.takenAs.empty()) {
+        return;
+    }
+    if (session.arguments().command == "check" && session.document().isText()) {
+        session.document().line(core::english(opened.takenAs));
+    } else if (opened.match != Opened::Match::Exact) {
+        session.note(core::english(opened.takenAs));
+    }
+}
+
+core::Result<Opened> openAny(Session& session, const std::string& path, PathUse use)
 {
     if (path != "-") {
-        return core::openPath(path, session.context());
+        return openOnDisk(session, path, use);
     }
     if (session.streams().inIsTerminal || session.streams().in < 0) {
         return core::Error{core::Errc::Io,
@@ -97,6 +140,10 @@ private:
     void runPath(const OpenedPath& path)
     {
         const Opened& opened = path.opened;
+        if (opened.logDirs != nullptr) {
+            runMembers(path);
+            return;
+        }
         const core::Result<std::shared_ptr<const core::RootState>> root = core::readRoot(*opened.directory);
         if (!root) {
             session_.fail(root.error());
@@ -122,6 +169,20 @@ private:
         }
     }
 
+    void runMembers(const OpenedPath& path)
+    {
+        if (const std::optional<core::Error>& error = path.opened.logDirs->unsearched()) {
+            session_.fail(*error);
+        }
+        for (const core::LogDirSet::Member& member : path.opened.logDirs->members()) {
+            memberPath_ = member.path;
+            if (!member.partitions.empty()) {
+                runPath({path.shown, Opened{.directory = member.directory}});
+            }
+        }
+        memberPath_.clear();
+    }
+
     void runPartition(const OpenedPath& path, const std::string& dir,
                       const std::shared_ptr<const core::RootState>& root)
     {
@@ -138,7 +199,7 @@ private:
             target.path = path.shown;
         }
         if (opened.what == Opened::What::LogDir) {
-            target.dir = core::escapeName(dir);
+            target.dir = core::escapeName(core::joinPath(memberPath_, dir));
         }
         if (opened.what == Opened::What::File) {
             target.file = opened.file;
@@ -161,31 +222,46 @@ private:
     Session& session_;
     bool batchesWanted_;
     const std::function<bool(const Target&)>& action_;
+    std::string memberPath_;
     bool ended_ = false;
 };
 
 } // namespace
 
-std::optional<OpenedPath> openTarget(Session& session, const std::string& path)
+std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use)
 {
-    if (const auto known = session.archives().find(path); known != session.archives().end()) {
+    if (const auto known = session.openedPaths().find(path); known != session.openedPaths().end()) {
         return OpenedPath{core::escapeName(path), known->second};
     }
-    core::Result<core::Opened> opened = openAny(session, path);
+    core::Result<core::Opened> opened = openAny(session, path, use);
     if (!opened) {
         session.fail(opened.error());
         return std::nullopt;
     }
+    if (opened.value().match == Opened::Match::Nothing) {
+        session.fail({core::Errc::Unsupported, core::english(opened.value().takenAs)});
+        return std::nullopt;
+    }
     if (opened.value().archive != nullptr) {
         session.progress().clear();
-        session.archives().emplace(path, opened.value());
         tell(session, *opened.value().archive);
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
         session.fail(
             {core::Errc::Unsupported, core::escapeName(path) + " has an archive extension but is not an archive"});
         return std::nullopt;
     }
+    tellTakenAs(session, opened.value());
+    session.openedPaths().emplace(path, opened.value());
     return OpenedPath{core::escapeName(path), std::move(opened).value()};
+}
+
+std::string logDirPaths(const core::Opened& opened)
+{
+    std::string paths;
+    for (const core::LogDirSet::Member& member : core::logDirsIn(opened.directory)) {
+        paths += (paths.empty() ? "" : ", ") + core::escapeName(member.directory->displayPath(""));
+    }
+    return paths;
 }
 
 std::string manyFilesWords(const OpenedPath& path)

@@ -18,9 +18,19 @@ struct OpenedPath {
     core::Opened opened;
 };
 
+enum class PathUse : std::uint8_t {
+    Read,     // the Kafka data in or below the path; fails if there is none
+    Describe, // the same, but a file keeps its name, and a folder may be empty
+    Write,    // exactly this path; refused if the data is further down
+    Exact
+};
+
 /// Opens a path, "-" being an archive on standard input; a failure is told and gives nothing. An archive that can only
 /// be read in part is told as a failure too, and opened.
-std::optional<OpenedPath> openTarget(Session& session, const std::string& path);
+std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use = PathUse::Read);
+
+/// The paths of the log dirs that were found, for a message.
+std::string logDirPaths(const core::Opened& opened);
 
 /// For commands that take one file: "PATH is a directory".
 std::string manyFilesWords(const OpenedPath& path);

@@ -66,6 +66,7 @@ std::span<const CheckRow> logRows();
 std::span<const CheckRow> recordRows();
 std::span<const CheckRow> partitionMetadataRows();
 std::span<const CheckRow> rootRows();
+std::span<const CheckRow> deploymentRows();
 std::span<const CheckRow> leftoverRows();
 std::span<const CheckRow> offsetRows();
 std::span<const CheckRow> batchShapeRows();

@@ -67,6 +67,25 @@ void reportLeftovers(CheckContext& context, const char* id, FileState state)
     }
 }
 
+void reportNfsFiles(CheckContext& context)
+{
+    const auto isSillyRenamed = [](const NamedFile& file) {
+        const std::string& name = file.entry.name;
+        return name.starts_with(".nfs") && name.size() >= 8 &&
+               name.find_first_not_of("0123456789abcdefABCDEF.", 4) == std::string::npos;
+    };
+    const PartitionDir& partition = context.partition();
+    const auto first = std::ranges::find_if(partition.files, isSillyRenamed);
+    if (first == partition.files.end()) {
+        return;
+    }
+    const bool blocksDeletion = partition.name && partition.name->state == PartitionDirState::Delete;
+    FindingDraft finding = context.draft("fs-nfs-leftover", blocksDeletion ? Severity::Offline : Severity::Degraded,
+                                         nullptr, first->entry.name);
+    finding.count = static_cast<std::uint64_t>(std::ranges::count_if(partition.files, isSillyRenamed));
+    context.report(std::move(finding));
+}
+
 void reportLinks(CheckContext& context)
 {
     for (const DirEntry& entry : context.partition().oddEntries) {
@@ -220,6 +239,7 @@ void glanceLeftovers(CheckContext& context)
         reportLeftovers(context, "tmp-swap", FileState::Swap);
     }
     reportLinks(context);
+    reportNfsFiles(context);
     reportMissingIndexes(context);
 }
 

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "core/base/escape.h"
+#include "core/input/log_dir_set.h"
 #include "core/io/atomic_file.h"
 
 namespace core {
@@ -15,6 +16,11 @@ namespace fs = std::filesystem;
 
 bool liesIn(const std::string& file, const Opened& opened)
 {
+    if (opened.logDirs != nullptr) {
+        return std::ranges::any_of(opened.logDirs->members(), [&](const LogDirSet::Member& member) {
+            return liesIn(file, Opened{.directory = member.directory});
+        });
+    }
     const std::optional<std::string> logDir = opened.directory->diskPath();
     if (!logDir) {
         return false;

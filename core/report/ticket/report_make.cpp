@@ -166,6 +166,9 @@ private:
 
     Status predict()
     {
+        if (opened_.logDirs != nullptr && opened_.what == Opened::What::LogDir) {
+            return Done{}; // the steps of a startup belong to one log dir; the verdict covers all
+        }
         Result<StartPrediction> prediction = combinedStart();
         if (!prediction) {
             if (prediction.error().code == Errc::Cancelled) {

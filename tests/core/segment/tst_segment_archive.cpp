@@ -249,11 +249,9 @@ void TestSegmentArchive::severalLogDirsAreToldOf()
 {
     const FileMap files = together({under("b1/", partition("orders", true)), under("b2/", partition("orders", true))});
     const Opened opened = core::openPath(write("two.tgz", files)).value();
-    QCOMPARE(opened.archive->logDirs, std::size_t{2});
-    QCOMPARE(opened.archive->notes.size(), std::size_t{1});
-    QCOMPARE(core::english(opened.archive->notes[0]),
-             std::string("two.tgz contains 2 log directories. Their partitions are shown together, ignoring each "
-                         "directory's top-level files."));
+    QCOMPARE(core::english(opened.takenAs),
+             std::string("Reading 2 log dirs, including copies of the same one, separately. A broker fails to start if "
+                         "its log.dirs lists two copies."));
     // Each is known by its own name.
     const auto glance =
         core::glancePartition(opened.directory, "b2/orders-0", core::readRoot(*opened.directory).value());

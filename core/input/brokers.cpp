@@ -1,0 +1,165 @@
+#include "core/input/brokers.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/format/file_name.h"
+#include "core/format/text_files.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kMaxMetaPropertiesBytes = 65'536;
+
+BrokerDirs identify(const Directory& logDir, std::size_t index)
+{
+    BrokerDirs broker{.logDirs = {index}, .rootFiles = logDir.hasRootFiles()};
+    if (const auto entries = logDir.list("")) {
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
+                broker.partitions.insert(entry.name);
+            }
+        }
+    }
+    const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
+    if (!content || content.value().size() > kMaxMetaPropertiesBytes) {
+        return broker;
+    }
+    const MetaProperties meta = readMetaProperties(content.value().bytes());
+    const auto property = [&meta](const char* key) {
+        const std::string* const value = meta.find(key);
+        return value != nullptr ? *value : std::string();
+    };
+    broker.kraft = !property("node.id").empty();
+    broker.nodeId = property(broker.kraft ? "node.id" : "broker.id");
+    broker.clusterId = property("cluster.id");
+    if (const std::string id = property("directory.id"); !id.empty()) {
+        broker.directoryIds.insert(id);
+    }
+    return broker;
+}
+
+bool intersect(const std::set<std::string>& a, const std::set<std::string>& b)
+{
+    return std::ranges::any_of(a, [&b](const std::string& each) { return b.contains(each); });
+}
+
+bool clustersDiffer(const BrokerDirs& a, const BrokerDirs& b)
+{
+    return !a.clusterId.empty() && !b.clusterId.empty() && a.clusterId != b.clusterId;
+}
+
+bool sameNode(const BrokerDirs& a, const BrokerDirs& b)
+{
+    return !a.nodeId.empty() && a.nodeId == b.nodeId;
+}
+
+/// The same disk at two moments. Before Kafka 3.7 there is no directory.id to prove it.
+bool areCopies(const BrokerDirs& a, const BrokerDirs& b)
+{
+    if (a.directoryIds.empty() || b.directoryIds.empty()) {
+        return a.partitions.size() > 1 && a.partitions == b.partitions;
+    }
+    return intersect(a.directoryIds, b.directoryIds) && intersect(a.partitions, b.partitions);
+}
+
+void mergeBrokers(std::vector<BrokerDirs>& brokers,
+                  const std::function<bool(const BrokerDirs&, const BrokerDirs&)>& belongTogether)
+{
+    std::vector<BrokerDirs> merged;
+    for (BrokerDirs& next : brokers) {
+        const auto into =
+            std::ranges::find_if(merged, [&](const BrokerDirs& each) { return belongTogether(each, next); });
+        if (into == merged.end()) {
+            merged.push_back(std::move(next));
+            continue;
+        }
+        into->mixedClusters = into->mixedClusters || clustersDiffer(*into, next);
+        if (into->nodeId.empty()) {
+            into->nodeId = next.nodeId;
+            into->clusterId = next.clusterId;
+        }
+        into->logDirs.insert(into->logDirs.end(), next.logDirs.begin(), next.logDirs.end());
+        std::ranges::sort(into->logDirs);
+        into->directoryIds.merge(next.directoryIds);
+        into->partitions.merge(next.partitions);
+    }
+    brokers = std::move(merged);
+}
+
+const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
+{
+    std::set<std::string> clusters;
+    std::set<std::string> nodes;
+    for (const BrokerDirs& broker : brokers) {
+        clusters.insert(broker.clusterId);
+        nodes.insert(broker.nodeId);
+    }
+    clusters.erase("");
+    if (nodes.contains("")) {
+        return CORE_TEXT(
+            "core",
+            "Reading %1 directories with Kafka data. Not all have a meta.properties that identifies their broker.");
+    }
+    if (brokers.size() == 1) {
+        return brokers.front().mixedClusters
+                   ? CORE_TEXT("core",
+                               "Reading %1 log dirs as the disks of broker %2. They belong to different clusters.")
+                   : CORE_TEXT("core", "Reading %1 log dirs as the disks of broker %2.");
+    }
+    if (clusters.size() > 1) {
+        return CORE_TEXT("core", "Reading %1 log dirs of different clusters as separate brokers. A broker fails to "
+                                 "start if its log.dirs mixes clusters.");
+    }
+    if (nodes.size() < brokers.size()) {
+        return CORE_TEXT("core", "Reading %1 log dirs, including copies of the same one, separately. A broker fails to "
+                                 "start if its log.dirs lists two copies.");
+    }
+    return CORE_TEXT("core", "Reading %1 log dirs as %3 brokers of one cluster (node IDs %2).");
+}
+
+} // namespace
+
+std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Directory>>& logDirs, LogDirOrigin origin)
+{
+    const bool listed = origin == LogDirOrigin::Listed;
+    std::vector<BrokerDirs> brokers;
+    brokers.reserve(logDirs.size());
+    for (const auto& logDir : logDirs) {
+        brokers.push_back(identify(*logDir, brokers.size()));
+    }
+    mergeBrokers(brokers, [listed](const BrokerDirs& a, const BrokerDirs& b) {
+        return sameNode(a, b) && !clustersDiffer(a, b) && (listed || !areCopies(a, b));
+    });
+    // A volume left over from another cluster, unless each side looks like a whole broker.
+    mergeBrokers(brokers, [listed](const BrokerDirs& a, const BrokerDirs& b) {
+        const std::string metadataLog = std::string(kMetadataTopic) + "-0";
+        const bool separate = listed ? a.partitions.contains(metadataLog) && b.partitions.contains(metadataLog)
+                                     : intersect(a.partitions, b.partitions);
+        return sameNode(a, b) && clustersDiffer(a, b) && !separate;
+    });
+    const auto identified = std::ranges::count_if(brokers, [](const BrokerDirs& each) { return !each.nodeId.empty(); });
+    mergeBrokers(brokers, [listed, identified](const BrokerDirs& a, const BrokerDirs& b) {
+        const bool disjoint = !intersect(a.partitions, b.partitions);
+        if (a.nodeId.empty() || b.nodeId.empty()) {
+            return identified <= 1 && (disjoint || (listed && a.rootFiles && b.rootFiles));
+        }
+        // A swapped volume: two whole KRaft nodes would have at least the metadata log in common.
+        return listed && identified == 2 && a.kraft && b.kraft && disjoint;
+    });
+    return brokers;
+}
+
+Text describeBrokers(const std::vector<BrokerDirs>& brokers)
+{
+    std::int64_t logDirs = 0;
+    std::string nodes;
+    for (const BrokerDirs& broker : brokers) {
+        logDirs += std::ssize(broker.logDirs);
+        nodes += (nodes.empty() ? "" : ", ") + broker.nodeId;
+    }
+    return sentence(brokersSentence(brokers), {arg::count(logDirs), arg::path(nodes), arg::count(std::ssize(brokers))});
+}
+
+} // namespace core

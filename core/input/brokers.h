@@ -1,0 +1,32 @@
+#pragma once
+// Which log dirs are disks of the same broker, by the IDs in their meta.properties.
+
+#include <set>
+
+#include "core/base/text.h"
+#include "core/io/directory.h"
+
+namespace core {
+
+struct BrokerDirs {
+    std::vector<std::size_t> logDirs; // indexes into the grouped list, ascending
+    std::string clusterId = {};       // empty: unknown
+    std::string nodeId = {};
+    std::set<std::string> directoryIds = {};
+    std::set<std::string> partitions = {};
+    bool kraft = false;
+    bool rootFiles = false;
+    bool mixedClusters = false;
+};
+
+/// Listing log dirs suggests that they belong together, so a contradiction is more likely a wrong disk than it is
+/// among those found in a folder.
+enum class LogDirOrigin : std::uint8_t { Listed, Found };
+
+std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Directory>>& logDirs,
+                                      LogDirOrigin origin);
+
+/// One line that says what two or more log dirs were taken for.
+Text describeBrokers(const std::vector<BrokerDirs>& brokers);
+
+} // namespace core

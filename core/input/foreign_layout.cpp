@@ -1,0 +1,89 @@
+#include "core/input/foreign_layout.h"
+
+#include <algorithm>
+#include <array>
+#include <fnmatch.h>
+
+#include "core/input/lone_file.h"
+
+namespace core {
+
+namespace {
+
+struct LayoutPattern {
+    const char* glob;
+    ForeignLayout layout;
+};
+
+constexpr auto kLayoutPatterns = std::to_array<LayoutPattern>({
+    {".redpanda_data_dir", ForeignLayout::Redpanda},
+    {"[0-9]*-[0-9]*-v1.log", ForeignLayout::Redpanda}, // OFFSET-TERM-v1.log
+    {"[0-9]*-[0-9]*-v1.base_index", ForeignLayout::Redpanda},
+    {"*.rsm-manifest", ForeignLayout::TieredStorage},
+    {"[0-9]*-??????????????????????.log", ForeignLayout::TieredStorage}, // OFFSET-SEGMENTID.log
+    {"acceptedEpoch", ForeignLayout::ZooKeeper},
+    {"myid", ForeignLayout::ZooKeeper},
+    {"state-change.log", ForeignLayout::ApplicationLogs},
+    {"kafkaServer-gc.log", ForeignLayout::ApplicationLogs},
+    {"*.tar", ForeignLayout::Archive},
+    {"*.tar.*", ForeignLayout::Archive},
+    {"*.tgz", ForeignLayout::Archive},
+    {"*.zip", ForeignLayout::Archive},
+    {"*.7z", ForeignLayout::Archive},
+    {"*.rar", ForeignLayout::Archive},
+});
+
+const char* layoutSentence(ForeignLayout layout)
+{
+    switch (layout) {
+    case ForeignLayout::Redpanda:
+        return CORE_TEXT(
+            "core",
+            "%1 contains Redpanda data, whose on-disk format is not Kafka's. Read its records with "
+            "tools/offline_log_viewer from the Redpanda repository, or with rpk topic consume from a running cluster.");
+    case ForeignLayout::TieredStorage:
+        return CORE_TEXT("core", "%1 contains tiered storage objects, not a log dir. Open a single .log object; it is "
+                                 "readable unless the storage plugin compressed or encrypted it.");
+    case ForeignLayout::ZooKeeper:
+        return CORE_TEXT("core", "%1 contains ZooKeeper data, but no Kafka log dir. Open the directory named by "
+                                 "log.dirs in server.properties.");
+    case ForeignLayout::ApplicationLogs:
+        return CORE_TEXT("core", "%1 contains a broker's application logs, not its data. Open the directory named by "
+                                 "log.dirs in server.properties.");
+    case ForeignLayout::RenamedFile:
+        return CORE_TEXT("core",
+                         "%1 contains no log dir or partition. %2 may be a renamed Kafka file: open it directly.");
+    case ForeignLayout::Archive:
+        return CORE_TEXT(
+            "core", "%1 contains no log dir or partition. To look inside an archive such as %2, open it directly.");
+    case ForeignLayout::None:
+        break;
+    }
+    return CORE_TEXT("core", "%1 contains no Kafka log dir, partition or segment.");
+}
+
+} // namespace
+
+ForeignLayout foreignLayoutOf(const std::string& fileName)
+{
+    for (const LayoutPattern& pattern : kLayoutPatterns) {
+        if (::fnmatch(pattern.glob, fileName.c_str(), 0) == 0) {
+            return pattern.layout;
+        }
+    }
+    return embeddedKafkaName(fileName).empty() ? ForeignLayout::None : ForeignLayout::RenamedFile;
+}
+
+Text describeForeignLayout(ForeignLayout layout, const std::string& path, const std::string& example)
+{
+    return sentence(layoutSentence(layout), {arg::path(path), arg::path(example)});
+}
+
+bool isSystemDir(std::string_view name)
+{
+    constexpr auto kNames = std::to_array<std::string_view>(
+        {"__MACOSX", "lost+found", "System Volume Information", "$RECYCLE.BIN", ".snapshot", ".zfs", ".git"});
+    return std::ranges::count(kNames, name) > 0 || name.starts_with(".Trash");
+}
+
+} // namespace core

@@ -1,0 +1,61 @@
+#include "core/input/log_dir_set.h"
+
+namespace core {
+
+LogDirSet::LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::optional<Error> unsearched)
+    : top_(std::move(top))
+    , members_(std::move(members))
+    , unsearched_(std::move(unsearched))
+{
+    for (const Member& member : members_) {
+        for (const std::string& dir : member.partitions) {
+            partitions_[joinPath(member.path, dir)] = {member.directory, dir};
+        }
+    }
+}
+
+LogDirSet::Location LogDirSet::locate(const std::string& path) const
+{
+    for (const std::string& dir : {path, parentPath(path)}) {
+        if (const auto found = partitions_.find(dir); found != partitions_.end()) {
+            return {found->second.directory, found->second.path + path.substr(dir.size())};
+        }
+    }
+    return {top_, path};
+}
+
+Result<std::vector<DirEntry>> LogDirSet::list(const std::string& dir) const
+{
+    if (!dir.empty()) {
+        const Location location = locate(dir);
+        return location.directory->list(location.path);
+    }
+    std::vector<DirEntry> entries;
+    entries.reserve(partitions_.size());
+    for (const auto& partition : partitions_) {
+        entries.push_back({.name = partition.first, .kind = EntryKind::Directory, .mode = 0755});
+    }
+    return entries;
+}
+
+Result<FileContent> LogDirSet::open(const std::string& path) const
+{
+    const Location location = locate(path);
+    return location.directory->open(location.path);
+}
+
+std::string LogDirSet::displayPath(const std::string& path) const
+{
+    const Location location = locate(path);
+    return location.directory->displayPath(location.path);
+}
+
+std::vector<LogDirSet::Member> logDirsIn(const std::shared_ptr<const Directory>& directory)
+{
+    if (const auto* const set = dynamic_cast<const LogDirSet*>(directory.get())) {
+        return set->members();
+    }
+    return {LogDirSet::Member{"", directory}};
+}
+
+} // namespace core

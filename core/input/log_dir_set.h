@@ -1,0 +1,46 @@
+#pragma once
+// Several log dirs below one folder or in one archive, presented as one read-only directory.
+
+#include "core/io/directory.h"
+
+namespace core {
+
+/// Lists each partition under its relative path ("broker-1/orders-0"). It has no root files and no disk path, so
+/// nothing can be written through it; use a member for that.
+class LogDirSet : public Directory {
+public:
+    struct Member {
+        std::string path; // relative to the top; may be empty
+        std::shared_ptr<const Directory> directory;
+        std::vector<std::string> partitions = {};
+    };
+    struct Location {
+        std::shared_ptr<const Directory> directory;
+        std::string path;
+    };
+
+    /// `unsearched`: why there may be further log dirs.
+    LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::optional<Error> unsearched = {});
+
+    const std::vector<Member>& members() const { return members_; }
+    const std::optional<Error>& unsearched() const { return unsearched_; }
+    /// A partition or one of its files, within its own log dir. Other paths stay relative to the top.
+    Location locate(const std::string& path) const;
+
+    Result<std::vector<DirEntry>> list(const std::string& dir) const override;
+    Result<FileContent> open(const std::string& path) const override;
+    std::string displayPath(const std::string& path) const override;
+    std::optional<std::string> diskPath() const override { return std::nullopt; }
+    bool hasRootFiles() const override { return false; }
+
+private:
+    std::shared_ptr<const Directory> top_;
+    std::vector<Member> members_;
+    std::optional<Error> unsearched_;
+    std::map<std::string, Location> partitions_;
+};
+
+/// The members of a LogDirSet; any other directory is its own only member, without a list of partitions.
+std::vector<LogDirSet::Member> logDirsIn(const std::shared_ptr<const Directory>& directory);
+
+} // namespace core

@@ -1,0 +1,165 @@
+#include "core/input/lone_file.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+
+#include "core/base/kafka_names.h"
+#include "core/format/content_kind.h"
+#include "core/format/text_files.h"
+#include "core/io/syscalls.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kBaseOffsetDigits = 20;
+constexpr std::size_t kSnapshotIdLength = 31; // OFFSET-EPOCH
+constexpr std::size_t kTextProbeBytes = 64;
+constexpr std::array kSegmentSuffixes{".log", ".index", ".timeindex", ".txnindex", ".snapshot"};
+
+std::size_t findBaseOffset(const std::string& name)
+{
+    for (std::size_t at = 0; at < name.size();) {
+        const std::size_t end = std::min(name.find_first_not_of("0123456789", at), name.size());
+        if (end - at == kBaseOffsetDigits) {
+            return at;
+        }
+        at = end + 1;
+    }
+    return std::string::npos;
+}
+
+/// The partition in front of the base offset ("orders-0_0000..."), or else the folder's name.
+std::string partitionNameOf(const Directory& folder, const std::string& name)
+{
+    const std::size_t at = findBaseOffset(name);
+    if (at != std::string::npos && at > 0 && parsePartitionDirName(name.substr(0, at - 1))) {
+        return name.substr(0, at - 1);
+    }
+    const std::string path = folder.displayPath("");
+    const std::string last = path.substr(path.rfind('/') + 1);
+    return last.empty() ? name : last;
+}
+
+std::string nameByContent(FileKind kind, Bytes content)
+{
+    switch (kind) {
+    case FileKind::ProducerSnapshot:
+        return segmentFileName({}, ".snapshot");
+    case FileKind::KraftSnapshot:
+        return segmentFileName({}, "-0000000000.checkpoint");
+    case FileKind::RecoveryPointCheckpoint:
+        return kRecoveryPointFile;
+    case FileKind::MetaProperties: // server.properties has a node.id too
+        return readMetaProperties(content).find("version") != nullptr ? kMetaPropertiesFile : "";
+    default:
+        return nameForContent(kind, content);
+    }
+}
+
+} // namespace
+
+std::string embeddedKafkaName(const std::string& name)
+{
+    for (const char* const fixed : std::initializer_list<const char*>{
+             kLeaderEpochFile, kPartitionMetadataFile, kQuorumStateFile, kRecoveryPointFile, kLogStartFile,
+             kHighWatermarkFile, kCleanerPointFile, kMetaPropertiesFile}) {
+        if (name.find(fixed) != std::string::npos) {
+            return fixed;
+        }
+    }
+    const std::size_t at = findBaseOffset(name);
+    if (at == std::string::npos) {
+        return {};
+    }
+    const auto candidate = [&](std::size_t length, const char* suffix) {
+        const std::string whole = name.substr(at, length) + suffix;
+        const bool fits = name.find(suffix, at) != std::string::npos && parseFileName(whole).kind != FileKind::Foreign;
+        return fits ? whole : std::string();
+    };
+    for (const char* const suffix : kSegmentSuffixes) {
+        if (std::string found = candidate(kBaseOffsetDigits, suffix); !found.empty()) {
+            return found;
+        }
+    }
+    return candidate(kSnapshotIdLength, ".checkpoint");
+}
+
+std::string kafkaNameOf(const std::string& name, Bytes content)
+{
+    const std::string embedded = embeddedKafkaName(name);
+    const FileName parsed = parseFileName(embedded);
+    if (const std::optional<FileKind> kind = kindOfContent(content)) {
+        return fitsContent(parsed.kind, *kind) ? embedded : nameByContent(*kind, content);
+    }
+    // BASE.log.txt is just as often the output of kafka-dump-log.sh.
+    const Bytes head = content.first(std::min(content.size(), kTextProbeBytes));
+    const bool text = !head.empty() && std::ranges::count(head, std::byte{0}) == 0;
+    return (parsed.base && text) || name.starts_with("._") ? std::string() : embedded;
+}
+
+LoneFile::LoneFile(std::shared_ptr<const Directory> folder, const std::string& name, const std::string& kafkaName)
+    : folder_(std::move(folder))
+{
+    const FileName parsed = parseFileName(kafkaName);
+    if (!isRootFile(parsed.kind)) {
+        partitionDir_ = partitionNameOf(*folder_, name);
+    }
+    savedNames_[joinPath(partitionDir_, kafkaName)] = name;
+    const std::string_view ownSuffix = kindName(parsed.kind);
+    const std::size_t at = name.rfind(ownSuffix);
+    const auto entries = folder_->list("");
+    if (!parsed.base || at == std::string::npos || !entries) {
+        return;
+    }
+    for (const char* const suffix : kSegmentSuffixes) {
+        const std::string sibling = std::string(name).replace(at, ownSuffix.size(), suffix);
+        if (std::ranges::count(entries.value(), sibling, &DirEntry::name) > 0) {
+            savedNames_[joinPath(partitionDir_, segmentFileName(*parsed.base, suffix))] = sibling;
+        }
+    }
+}
+
+Result<std::vector<DirEntry>> LoneFile::list(const std::string& dir) const
+{
+    std::vector<DirEntry> shown;
+    if (dir != partitionDir_) {
+        if (!dir.empty()) {
+            return ioError("list", dir, ENOENT);
+        }
+        shown.push_back({.name = partitionDir_, .kind = EntryKind::Directory, .mode = 0755});
+        return shown;
+    }
+    const auto entries = folder_->list("");
+    if (!entries) {
+        return entries.error();
+    }
+    for (const auto& [path, saved] : savedNames_) {
+        if (const auto entry = std::ranges::find(entries.value(), saved, &DirEntry::name);
+            entry != entries.value().end()) {
+            shown.push_back(*entry);
+            shown.back().name = path.substr(path.rfind('/') + 1);
+        }
+    }
+    return shown;
+}
+
+Result<FileContent> LoneFile::open(const std::string& path) const
+{
+    const auto saved = savedNames_.find(path);
+    if (saved == savedNames_.end()) {
+        return ioError("open", displayPath(path), ENOENT);
+    }
+    return folder_->open(saved->second);
+}
+
+std::string LoneFile::displayPath(const std::string& path) const
+{
+    if (const auto saved = savedNames_.find(path); saved != savedNames_.end()) {
+        return folder_->displayPath(saved->second);
+    }
+    return folder_->displayPath(path == partitionDir_ ? "" : path.substr(path.rfind('/') + 1));
+}
+
+} // namespace core

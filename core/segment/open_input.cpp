@@ -1,0 +1,218 @@
+#include "core/segment/open_input.h"
+
+#include <algorithm>
+
+#include "core/format/content_kind.h"
+#include "core/input/brokers.h"
+#include "core/input/lone_file.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+namespace {
+
+Opened withoutData(const std::string& path, Text why)
+{
+    return {.directory = std::make_shared<LogDirSet>(diskDirectory(path, false), std::vector<LogDirSet::Member>()),
+            .match = Opened::Match::Nothing,
+            .takenAs = std::move(why)};
+}
+
+Opened openLoneFile(const std::shared_ptr<const Directory>& folder, const std::string& name,
+                    const std::string& kafkaName)
+{
+    const auto view = std::make_shared<const LoneFile>(folder, name, kafkaName);
+    const bool renamed = name != kafkaName;
+    const char* const note =
+        renamed ? CORE_TEXT("core", "Reading %1 as %2, on its own. Checks that need absent files are skipped.")
+                : CORE_TEXT("core", "Reading %1 on its own. Checks that need absent files are skipped.");
+    return {.what = Opened::What::File,
+            .directory = view,
+            .partitionDir = view->partitionDir(),
+            .file = kafkaName,
+            .match = renamed ? Opened::Match::Renamed : Opened::Match::Exact,
+            .takenAs = sentence(note, {arg::path(name), arg::path(kafkaName)})};
+}
+
+/// Whether the folder around a segment file is a partition, as opposed to a place where the file was saved.
+bool isInPartition(const Opened& file)
+{
+    const auto entries = file.directory->list(file.partitionDir);
+    if (!entries || file.directory->hasRootFiles() || evidenceOf(entries.value()).partitionFiles) {
+        return true;
+    }
+    const auto count = [&entries](FileKind kind) {
+        return std::ranges::count(entries.value(), kind,
+                                  [](const DirEntry& entry) { return parseFileName(entry.name).kind; });
+    };
+    const bool named = parsePartitionDirName(file.partitionDir).has_value(); // so is "ticket-4711"
+    const bool severalSegments = count(FileKind::Log) > 1;
+    return count(FileKind::Foreign) == 0 ? named || severalSegments : named && severalSegments;
+}
+
+Opened recogniseFile(const Opened& literal, const std::string& path)
+{
+    const auto folder = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
+    const FileName name = parseFileName(literal.file);
+    if (name.kind == FileKind::Foreign) {
+        if (std::optional<Opened> renamed = openRenamedFile(folder, literal.file)) {
+            return *renamed;
+        }
+        const ForeignLayout layout = foreignLayoutOf(literal.file);
+        return layout >= ForeignLayout::TieredStorage ? withoutData(path, describeForeignLayout(layout, path, {}))
+                                                      : literal;
+    }
+    if (!name.base || name.epoch || name.state != FileState::Live || isInPartition(literal)) {
+        return literal;
+    }
+    return openLoneFile(folder, literal.file, segmentFileName(*name.base, kindName(name.kind)));
+}
+
+bool hasPartitionData(const Directory& directory, const std::string& dir)
+{
+    const auto entries = directory.list(dir);
+    return entries && isPartitionEvidence(evidenceOf(entries.value()));
+}
+
+/// The common cases, which need no search.
+bool isDataItself(const Opened& literal)
+{
+    const Directory& directory = *literal.directory;
+    if (literal.what == Opened::What::PartitionDir) {
+        return directory.hasRootFiles() || hasPartitionData(directory, literal.partitionDir);
+    }
+    const auto entries = directory.list("");
+    return directory.hasRootFiles() && entries && std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
+               return entry.kind == EntryKind::Directory && hasPartitionData(directory, entry.name);
+           });
+}
+
+Opened openFound(const Opened& literal, const std::string& path, const FoundData& found)
+{
+    const std::string top = literal.directory->displayPath(literal.partitionDir);
+    std::vector<LogDirSet::Member> members;
+    for (const auto& [dir, rootFiles] : found.logDirs) {
+        members.push_back({dir, diskDirectory(joinPath(top, dir), rootFiles)});
+    }
+    Opened opened;
+    if (members.size() > 1 || found.unsearched) {
+        opened = openLogDirs(diskDirectory(top, false), members, found.unsearched);
+    } else {
+        opened.directory = members.front().directory;
+    }
+    opened.match = Opened::Match::Below;
+    if (members.size() == 1) {
+        opened.takenAs =
+            sentence(literal.directory->hasRootFiles()
+                         ? CORE_TEXT("core", "Reading the log dir %1 below %2. The outer directory has log dir files "
+                                             "too, but no partitions: log.dirs must point to the inner one.")
+                         : CORE_TEXT("core", "Reading the log dir %1 below %2."),
+                     {arg::path(members.front().path), arg::path(path)});
+    }
+    return opened;
+}
+
+Result<Opened> searchFolder(const Opened& literal, const std::string& path, const RunContext& context)
+{
+    const auto top = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
+    std::set<std::string> visited;
+    const FoundData found = findKafkaData(
+        [&](const std::string& dir) {
+            const bool isNew = visited.insert(realPath(top->displayPath(dir)).value_or(dir)).second;
+            return isNew ? top->list(dir) : std::vector<DirEntry>();
+        },
+        context);
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "cancelled while opening"};
+    }
+    const bool onlyTop = found.logDirs.size() == 1 && found.logDirs.contains("");
+    if (onlyTop || (literal.directory->hasRootFiles() && (found.logDirs.empty() || found.logDirs.contains("")))) {
+        return literal;
+    }
+    if (!found.logDirs.empty()) {
+        return openFound(literal, path, found);
+    }
+    if (found.unsearched && found.layout < ForeignLayout::TieredStorage) {
+        return withoutData(path,
+                           sentence(CORE_TEXT("core", "No Kafka data found in %1, but the search is incomplete: %2."),
+                                    {arg::path(path), arg::words(found.unsearched->detail)}));
+    }
+    return withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
+}
+
+} // namespace
+
+Result<Opened> openInput(const std::string& path, const RunContext& context)
+{
+    Result<Opened> opened = openPath(path, context);
+    if (!opened || opened.value().archive != nullptr) {
+        return opened;
+    }
+    Opened literal = std::move(opened).value();
+    if (literal.what == Opened::What::File) {
+        return recogniseFile(literal, path);
+    }
+    if (!isDataItself(literal)) {
+        return searchFolder(literal, path, context);
+    }
+    if (!literal.directory->hasRootFiles() && !parsePartitionDirName(literal.partitionDir)) {
+        literal.takenAs = sentence(CORE_TEXT("core", "Reading %1 as a copy of a partition."), {arg::path(path)});
+    }
+    return literal;
+}
+
+Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::Member> members,
+                   std::optional<Error> unsearched)
+{
+    std::vector<std::shared_ptr<const Directory>> directories;
+    for (LogDirSet::Member& member : members) {
+        directories.push_back(member.directory);
+        if (const Result<LogDirListing> listing = listLogDir(*member.directory)) {
+            member.partitions = listing.value().partitionDirs;
+        }
+    }
+    const auto set = std::make_shared<const LogDirSet>(std::move(top), std::move(members), std::move(unsearched));
+    return {.directory = set,
+            .match = Opened::Match::Below,
+            .takenAs = describeBrokers(groupByBroker(directories, LogDirOrigin::Found)),
+            .logDirs = set};
+}
+
+std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name)
+{
+    const Result<FileContent> content = folder->open(name);
+    // A compressed or encrypted remote segment must not be reported as corrupt.
+    if (!content ||
+        (foreignLayoutOf(name) >= ForeignLayout::TieredStorage && !kindOfContent(content.value().bytes()))) {
+        return std::nullopt;
+    }
+    const std::string kafkaName = kafkaNameOf(name, content.value().bytes());
+    return kafkaName.empty() ? std::nullopt : std::optional(openLoneFile(folder, name, kafkaName));
+}
+
+std::string selectedPartition(const Opened& opened)
+{
+    for (const LogDirSet::Member& member : logDirsIn(opened.logDirs)) {
+        if (member.directory == opened.directory) {
+            return joinPath(member.path, opened.partitionDir);
+        }
+    }
+    return opened.partitionDir;
+}
+
+Opened selectPartition(Opened opened, const std::string& dir)
+{
+    opened.what = dir.empty() ? Opened::What::LogDir : Opened::What::PartitionDir;
+    opened.partitionDir = dir;
+    opened.file.clear();
+    if (opened.logDirs != nullptr && dir.empty()) {
+        opened.directory = opened.logDirs;
+    } else if (opened.logDirs != nullptr) {
+        const LogDirSet::Location location = opened.logDirs->locate(dir);
+        opened.directory = location.directory;
+        opened.partitionDir = location.path;
+    }
+    return opened;
+}
+
+} // namespace core

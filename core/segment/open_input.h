@@ -1,0 +1,26 @@
+#pragma once
+// Recognises what a user opened. openPath() takes a path on disk literally, as writing requires; openInput() also
+// finds the log dirs below it and identifies single files by content.
+
+#include "core/input/log_dir_set.h"
+#include "core/segment/nested_data.h"
+#include "core/segment/open.h"
+
+namespace core {
+
+/// Errors as for openPath(). Finding no Kafka data is not an error: see Opened::Match.
+Result<Opened> openInput(const std::string& path, const RunContext& context = {});
+
+/// Opens log dirs as one LogDirSet, and fills in their partitions.
+Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::Member> members,
+                   std::optional<Error> unsearched = {});
+
+/// Opens a file in the root of `folder` whose name is not Kafka's; nothing if its content is not either.
+std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name);
+
+/// The same input, narrowed to one of its partitions, or widened to all of it if `dir` is empty.
+Opened selectPartition(Opened opened, const std::string& dir);
+/// The inverse: the name of the open partition within the whole input.
+std::string selectedPartition(const Opened& opened);
+
+} // namespace core
