@@ -3020,7 +3020,7 @@
         <translation>批次过大，无法检查</translation>
     </message>
     <message>
-        <source>The decompressed batch is larger than Seglens reads at once, so its records were not checked.</source>
+        <source>The decompressed batch is larger than Seglens reads at once. Its records were not checked.</source>
         <translation>该批次解压后超出 Seglens 一次可读取的大小，因此未检查其中的记录。</translation>
     </message>
     <message numerus="yes">

@@ -185,9 +185,8 @@ const CheckRow kRecordRows[] = {
               .inService = CORE_TEXT("core", "A tombstone survives its first compaction. A later compaction removes it "
                                              "once delete.retention.ms has passed.")}},
     {.info = {"batch-over-read-limit", Depth::Decode, CORE_TEXT("core", "Batch too large to check"),
-              CORE_TEXT(
-                  "core",
-                  "The decompressed batch is larger than Seglens reads at once, so its records were not checked."),
+              CORE_TEXT("core",
+                        "The decompressed batch is larger than Seglens reads at once. Its records were not checked."),
               "health checks 5"},
      .facts = {kLogPosition, kBatchDecoded, kBatchDeclared, {"limit", FactKind::Size}},
      .text = {.message = {CORE_TEXT_N("core", "Records were not checked in %n batches of segment {segment}, the first "

@@ -140,7 +140,7 @@ void TestRecoveryStartCluster::straysByRelease_data()
     rows("2.8.2", "", "");
     rows("3.3.2", "-delete", "");
     rows("3.6.2", "-delete", "");
-    rows("3.7.0", "-delete", "orders-0 has no topic id, over which this release stops.");
+    rows("3.7.0", "-delete", "orders-0 has no topic id, which this Kafka version requires.");
     rows("3.7.1", "-stray", "-stray");
     rows("4.4.0", "-stray", "-stray");
 }
