@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/dirs/root_check.h"
+#include "core/health/topics/topic_checks.h"
 #include "core/payload/cluster_settings.h"
 #include "core/payload/transaction_log.h"
 
@@ -54,6 +55,7 @@ public:
         for (const LogDirToCheck& target : targets_) {
             directories.push_back(target.directory);
         }
+        topics_ = TopicChecks(directories);
         options_.transactionLog =
             std::make_shared<TransactionLog>(std::move(directories), options.cluster.get(), context);
     }
@@ -225,6 +227,10 @@ private:
             checked_.scanned.batches += scanned.value().batches;
             checked_.scanned.records += scanned.value().records;
         }
+        topics_.check(partition.value(), own, context_, [&](Finding finding) {
+            tellEarly(logDir, finding);
+            findings.push_back(std::move(finding));
+        });
         const PartitionChecked one =
             summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
         for (Finding& finding : findings) {
@@ -277,6 +283,7 @@ private:
     const RunContext& context_;
     const LogDirEvents& events_;
     std::vector<LogDirFacts> logDirs_;
+    TopicChecks topics_;
     LogDirsChecked checked_;
     bool ended_ = false;
 };

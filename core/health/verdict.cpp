@@ -4,6 +4,8 @@
 #include <array>
 #include <tuple>
 
+#include "core/health/catalogue/topic_rows.h"
+
 namespace core {
 
 namespace {
@@ -157,10 +159,22 @@ struct NeededFixes {
         }
         urgent |= hasFix && finding.severity <= Severity::Loss;
         seriousRemains |= serious && hasFix && !rebuild;
-        unfixable |= serious && !hasFix;
+        unfixable |= (serious && !hasFix) || isTopicFinding(finding);
         indexRemains |= rebuild;
     }
 };
+
+/// The worst finding, if it is one that is fixed in the running cluster.
+const Finding* leadingTopicFinding(std::span<const Finding> findings)
+{
+    const Finding* worst = nullptr;
+    for (const Finding& finding : findings) {
+        if ((isProblem(finding) || isTopicFinding(finding)) && (worst == nullptr || isListedBefore(finding, *worst))) {
+            worst = &finding;
+        }
+    }
+    return worst != nullptr && isTopicFinding(*worst) ? worst : nullptr;
+}
 
 Advice localAdvice(const NeededFixes& fixes, const NextStartup& startup, const StartOutlook& outlook,
                    const Coverage& coverage)
@@ -209,7 +223,8 @@ Recommendation recommend(std::span<const Finding> findings, const NextStartup& s
     const AdviceRow& row = *std::ranges::find(kAdviceRows, action.advice, &AdviceRow::advice);
     action.name = row.name;
     action.headline = {row.headline};
-    action.explanation = sentence(row.explanation);
+    const Finding* const leading = action.advice == Advice::Review ? leadingTopicFinding(findings) : nullptr;
+    action.explanation = leading != nullptr ? leading->repair.how : sentence(row.explanation);
     if (action.advice == Advice::Rebuild) {
         action.headline.count = action.filesToRebuild;
     }

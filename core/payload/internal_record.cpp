@@ -189,9 +189,10 @@ bool keyNames(InternalTopic topic, Bytes key, std::string_view text)
            });
 }
 
-InternalDecoder::InternalDecoder(std::optional<std::string_view> topic)
+InternalDecoder::InternalDecoder(std::optional<std::string_view> topic, std::shared_ptr<const ClusterState> cluster)
     : topic_(topic ? internalTopicOf(*topic) : std::nullopt)
     , guesses_(!topic)
+    , cluster_(std::move(cluster))
 {
 }
 
@@ -199,7 +200,12 @@ std::optional<InternalRecord> InternalDecoder::read(const std::optional<Bytes>& 
                                                     const std::optional<Bytes>& value) const
 {
     const std::optional<InternalTopic> topic = guesses_ ? guessInternalTopic(key, value) : topic_;
-    return topic ? std::optional(readInternalRecord(*topic, key, value)) : std::nullopt;
+    if (!topic) {
+        return std::nullopt;
+    }
+    InternalRecord record = readInternalRecord(*topic, key, value);
+    record.cluster = cluster_.get();
+    return record;
 }
 
 std::optional<InternalTopic> guessInternalTopic(const std::optional<Bytes>& key, const std::optional<Bytes>& value)

@@ -2,12 +2,15 @@
 // A record of a topic that Kafka keeps for itself, read: what kind it is, its key and its value (internal topics 2).
 // Nothing in the bytes is an error: what cannot be read is told, and the rest is there.
 
+#include <memory>
 #include <optional>
 
 #include "core/payload/internal_topic.h"
 #include "core/payload/schema_reader.h"
 
 namespace core {
+
+struct ClusterState;
 
 /// What the beginning of a frame says: a value of the metadata log and of remote log metadata.
 struct FrameStart {
@@ -36,6 +39,7 @@ struct InternalRecord {
     std::optional<PayloadMessage> key = {};   // there only when it was read
     std::optional<PayloadMessage> value = {}; // there only when it was read
     const char* early = nullptr;              // the value is in the early-access layout of this release
+    const ClusterState* cluster = nullptr;    // names topic ids; borrowed from the decoder
     bool tombstone = false;
     Text why = {}; // what could not be read, or was left over; empty: nothing
 };
@@ -47,7 +51,7 @@ InternalRecord readInternalRecord(InternalTopic topic, const std::optional<Bytes
 class InternalDecoder {
 public:
     /// `topic`: nothing when the directory's name tells none; then each record's bytes decide, if they are certain.
-    explicit InternalDecoder(std::optional<std::string_view> topic);
+    explicit InternalDecoder(std::optional<std::string_view> topic, std::shared_ptr<const ClusterState> cluster = {});
 
     bool isInternal() const { return topic_.has_value(); }
     /// Nothing for a record of another topic. Not for control records.
@@ -56,6 +60,7 @@ public:
 private:
     std::optional<InternalTopic> topic_;
     bool guesses_;
+    std::shared_ptr<const ClusterState> cluster_;
 };
 
 /// Whether a text of the key is that one: a group, a member, a topic, a transactional id.

@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/uuid.h"
+#include "core/payload/cluster_state.h"
 #include "core/payload/privacy.h"
 
 namespace core {
@@ -26,6 +27,11 @@ std::string topicPartition(const PayloadValue& topic, const PayloadValue& partit
 /// Fields as "name value, name value", those that are null, empty, left out or private passed over.
 class FieldWords {
 public:
+    explicit FieldWords(const ClusterState* cluster)
+        : cluster_(cluster)
+    {
+    }
+
     std::string of(const PayloadValue& value)
     {
         addStruct(value);
@@ -52,8 +58,47 @@ private:
                 addStruct(part);
                 continue;
             }
-            add(part);
+            // The record that assigns an id to a name has to show both.
+            const ClusterTopic* const topic = value.find("Name") == nullptr ? topicOf(part) : nullptr;
+            if (topic != nullptr) {
+                words_ += (words_.empty() ? "topic " : ", topic ") + escapeName(topic->name);
+            } else {
+                add(part);
+            }
         }
+    }
+
+    const ClusterTopic* topicOf(const PayloadValue& part) const
+    {
+        const bool isId = part.field->type == SchemaType::Uuid && std::string_view(part.field->name) == "TopicId";
+        return isId && cluster_ != nullptr ? cluster_->topicOfId(uuidText(part.bytes)) : nullptr;
+    }
+
+    static bool isSpelledOut(const PayloadValue& element)
+    {
+        return element.find("TopicId") != nullptr || element.find("DeliveryState") != nullptr;
+    }
+
+    /// "orders [0, 1]", or "10-12 archived (delivery 3)".
+    void addElement(const PayloadValue& element)
+    {
+        if (const PayloadValue* const id = element.find("TopicId")) {
+            const PayloadValue* const name = element.find("TopicName");
+            const ClusterTopic* const topic = topicOf(*id);
+            words_ += topic != nullptr ? escapeName(topic->name) : one(name != nullptr ? *name : *id);
+            if (const PayloadValue* const partitions = element.find("Partitions")) {
+                words_ += ' ';
+                addArray(*partitions);
+            }
+            return;
+        }
+        constexpr const char* kStates[] = {"available", "acquired", "acknowledged", "archiving", "archived"};
+        const PayloadValue& state = element.at("DeliveryState");
+        const std::string first = one(element.at("FirstOffset"));
+        const std::string last = one(element.at("LastOffset"));
+        words_ += (first == last ? first : first + '-' + last) + ' ';
+        words_ += state.number >= 0 && state.number < std::ssize(kStates) ? kStates[state.number] : one(state);
+        words_ += " (delivery " + one(element.at("DeliveryCount")) + ')';
     }
 
     void add(const PayloadValue& part)
@@ -62,6 +107,9 @@ private:
         std::string name = part.field->name;
         if (name[0] >= 'A' && name[0] <= 'Z') {
             name[0] = static_cast<char>(name[0] - 'A' + 'a');
+        }
+        if (name.ends_with("TimestampMs")) {
+            name.resize(name.size() - 2);
         }
         words_ += name + " ";
         if (part.field->array) {
@@ -73,14 +121,17 @@ private:
 
     void addArray(const PayloadValue& part)
     {
-        if (part.field->type == SchemaType::Struct) {
+        const bool structs = part.field->type == SchemaType::Struct;
+        if (structs && (part.of.empty() || !isSpelledOut(part.of.front()))) {
             words_ += std::to_string(part.count); // how many
             return;
         }
         words_ += '[';
         for (std::size_t i = 0; i < std::min(part.count, kMostElements); ++i) {
             words_ += i == 0 ? "" : ", ";
-            if (part.field->type == SchemaType::Uuid) {
+            if (structs) {
+                addElement(part.of[i]);
+            } else if (part.field->type == SchemaType::Uuid) {
                 words_ += uuidText(part.uuidAt(i));
             } else {
                 words_ += part.of.empty() ? std::to_string(part.numberAt(i)) : escapeName(part.of[i].text());
@@ -108,12 +159,16 @@ private:
         default:
             break;
         }
+        if (part.number > 0 && std::string_view(part.field->name).find("Timestamp") != std::string_view::npos) {
+            return englishTime(part.number);
+        }
         const auto names = part.field->names;
         return part.number >= 0 && static_cast<std::size_t>(part.number) < names.size()
                    ? names[static_cast<std::size_t>(part.number)]
                    : std::to_string(part.number);
     }
 
+    const ClusterState* cluster_;
     std::string words_;
 };
 
@@ -170,11 +225,11 @@ Text transaction(const InternalRecord& record)
 
 Text otherRecord(const InternalRecord& record)
 {
-    std::string words = record.key ? FieldWords().of(record.key->root) : std::string();
+    std::string words = record.key ? FieldWords(record.cluster).of(record.key->root) : std::string();
     if (record.tombstone) {
         return {{CORE_TEXT("core", "%1: removed")}, {arg::words(words)}};
     }
-    const std::string value = FieldWords().of(record.value->root);
+    const std::string value = FieldWords(record.cluster).of(record.value->root);
     if (!words.empty() && !value.empty()) {
         words += ": ";
     }

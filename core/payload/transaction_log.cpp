@@ -73,6 +73,13 @@ TransactionFate TransactionLog::fateOf(const ProducerEntry& producer, const Part
     return included ? transaction.fate : TransactionFate::Untracked;
 }
 
+std::optional<std::string> TransactionLog::transactionalIdOf(std::int64_t producerId)
+{
+    read();
+    const auto found = byProducer_.find(producerId);
+    return found != byProducer_.end() ? std::optional(found->second.id) : std::nullopt;
+}
+
 void TransactionLog::read()
 {
     for (const std::shared_ptr<const Directory>& logDir : std::exchange(unreadDirs_, {})) {
@@ -125,6 +132,7 @@ bool TransactionLog::readPartition(const PartitionDir& partition)
     }
     for (auto& [id, transaction] : transactions) {
         const std::int64_t producerId = transaction.producerId;
+        transaction.id = id;
         byProducer_[producerId] = std::move(transaction);
     }
     return true;

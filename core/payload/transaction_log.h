@@ -33,6 +33,7 @@ public:
                    const RunContext& context);
 
     TransactionFate fateOf(const ProducerEntry& producer, const PartitionDirName& partition);
+    std::optional<std::string> transactionalIdOf(std::int64_t producerId);
 
 private:
     struct Transaction {
@@ -41,6 +42,7 @@ private:
         TransactionFate fate = TransactionFate::Untracked;
         std::map<std::string, std::set<std::int64_t>> partitions = {}; // by topic
         std::size_t recordBytes = 0;
+        std::string id = {};
     };
     using ById = std::map<std::string, Transaction>;
 

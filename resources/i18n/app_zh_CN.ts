@@ -8063,6 +8063,474 @@
         <source>Reading %1 as a copy of a partition.</source>
         <translation>将 %1 作为分区的拷贝读取。</translation>
     </message>
+    <message>
+        <source>Group</source>
+        <translation>消费者组</translation>
+    </message>
+    <message>
+        <source>Committed offset</source>
+        <translation>已提交偏移量</translation>
+    </message>
+    <message>
+        <source>Committed at</source>
+        <translation>提交时间</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Distinct keys read</source>
+        <translation>已读取的不同键数</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Required settings</source>
+        <translation>所需配置</translation>
+    </message>
+    <message>
+        <source>Retention time</source>
+        <translation>保留时间</translation>
+    </message>
+    <message>
+        <source>Last record expires at</source>
+        <translation>最后一条记录的过期时间</translation>
+    </message>
+    <message>
+        <source>Consumers fall back to auto.offset.reset: by default they skip to the log end.</source>
+        <translation>消费者将按 auto.offset.reset 处理：默认跳到日志末端。</translation>
+    </message>
+    <message>
+        <source>The topic was created automatically or by hand, not by its application.</source>
+        <translation>该主题是自动或手动创建的，而非由其应用创建。</translation>
+    </message>
+    <message>
+        <source>The topic sets no retention.ms, so the broker&apos;s applies. Kafka&apos;s default is assumed; server.properties may set another.</source>
+        <translation>该主题未设置 retention.ms，因此使用 Broker 的配置。此处假定为 Kafka 默认值；server.properties 可能另有设置。</translation>
+    </message>
+    <message>
+        <source>Committed offset beyond the log end</source>
+        <translation>已提交偏移量超出日志末端</translation>
+    </message>
+    <message>
+        <source>The group&apos;s lag is negative. Its consumers reset their position or, once the log has grown past the offset, silently skip the records below it.</source>
+        <translation>该组的消费延迟为负。其消费者会重置位置；若日志已增长到超过该偏移量，则会静默跳过之前的记录。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. Probably the log was truncated after the commit.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。日志很可能在提交后被截断。</translation>
+    </message>
+    <message>
+        <source>An unclean leader election, lost unflushed data, or a restore from an older copy.</source>
+        <translation>非同步副本当选 Leader、未刷盘的数据丢失，或从较旧的副本恢复。</translation>
+    </message>
+    <message>
+        <source>Stop the group and reset it to the first record that it has not processed (kafka-consumer-groups.sh --reset-offsets).</source>
+        <translation>停止该组，并将其重置到第一条尚未处理的记录（kafka-consumer-groups.sh --reset-offsets）。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. Probably the log was lost or the topic was recreated.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。很可能日志曾丢失或主题被重新创建。</translation>
+    </message>
+    <message>
+        <source>The commit of {committedAt} belongs to an earlier log of this name.</source>
+        <translation>{committedAt} 的提交属于之前的同名日志。</translation>
+    </message>
+    <message>
+        <source>Stop group {group} and reset it to the earliest offset.</source>
+        <translation>停止消费者组 {group}，并将其重置到最早的偏移量。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but this replica of {dir} ends at {logEnd}.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 的此副本止于 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>A lagging follower, files copied from a running broker, or lost records.</source>
+        <translation>Follower 滞后、文件复制自运行中的 Broker，或记录丢失。</translation>
+    </message>
+    <message>
+        <source>Reset the group only if the leader&apos;s log also ends below {committedOffset}.</source>
+        <translation>仅当 Leader 的日志末端也低于 {committedOffset} 时才重置该组。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but the only replica of {dir} ends at {logEnd}.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 的唯一副本止于 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The offset was set by hand or copied from another cluster, or records were lost.</source>
+        <translation>该偏移量是手动设置或从其他集群复制的，或记录已丢失。</translation>
+    </message>
+    <message>
+        <source>Committed offset below the log start</source>
+        <translation>已提交偏移量低于日志起始位置</translation>
+    </message>
+    <message>
+        <source>Records were deleted before the group committed them. A fetch at its offset fails with OFFSET_OUT_OF_RANGE.</source>
+        <translation>记录在该组提交之前已被删除。从其偏移量拉取会因 OFFSET_OUT_OF_RANGE 失败。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Probably offsets {committedOffset} to {lastMissed} were deleted unread.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 始于 {logStart}。偏移量 {committedOffset} 至 {lastMissed} 很可能未被读取就已删除。</translation>
+    </message>
+    <message>
+        <source>Retention or DeleteRecords overtook a slow or stopped group.</source>
+        <translation>保留策略或 DeleteRecords 的删除超过了缓慢或已停止的消费者组。</translation>
+    </message>
+    <message>
+        <source>If the running cluster shows the same offsets, stop the group and reset it to the earliest offset. Consider a longer retention.</source>
+        <translation>若运行中的集群显示相同的偏移量，请停止该组并将其重置到最早的偏移量。可考虑延长保留时间。</translation>
+    </message>
+    <message>
+        <source>Expired group offsets</source>
+        <translation>消费者组偏移量已过期</translation>
+    </message>
+    <message>
+        <source>The coordinator removes the offsets of an inactive group after offsets.retention.minutes. The old values stay in the log until it is compacted.</source>
+        <translation>协调器会在 offsets.retention.minutes 之后删除不活跃组的偏移量。旧值在日志压实之前仍然保留。</translation>
+    </message>
+    <message>
+        <source>Removed at</source>
+        <translation>删除时间</translation>
+    </message>
+    <message>
+        <source>Probably the offsets of group {group} expired: offset {committedOffset} of {partition} was removed at {removedAt}, {idle} after its commit.</source>
+        <translation>消费者组 {group} 的偏移量很可能已过期：{partition} 的偏移量 {committedOffset} 在提交 {idle} 后于 {removedAt} 被删除。</translation>
+    </message>
+    <message>
+        <source>The group was inactive for longer than offsets.retention.minutes, or its offsets were deleted.</source>
+        <translation>该组不活跃的时间超过 offsets.retention.minutes，或其偏移量被删除。</translation>
+    </message>
+    <message>
+        <source>To resume from there, reset the group to the expired offsets that seglens groups lists. Increase offsets.retention.minutes.</source>
+        <translation>若要从该处继续，请将该组重置到 seglens groups 列出的过期偏移量，并增大 offsets.retention.minutes。</translation>
+    </message>
+    <message>
+        <source>Group without committed offsets</source>
+        <translation>消费者组没有已提交的偏移量</translation>
+    </message>
+    <message>
+        <source>A group without offsets starts where auto.offset.reset says, every time. That is intended only if the application stores its position elsewhere.</source>
+        <translation>没有偏移量的组每次都从 auto.offset.reset 指定的位置开始。仅当应用在别处保存位置时，这才符合预期。</translation>
+    </message>
+    <message>
+        <source>Generation</source>
+        <translation>代数</translation>
+    </message>
+    <message>
+        <source>Group {group} reached generation {generation} without a committed offset.</source>
+        <translation>消费者组 {group} 已到第 {generation} 代，但没有已提交的偏移量。</translation>
+    </message>
+    <message>
+        <source>enable.auto.commit is false and the application does not commit, or it stops before its first commit.</source>
+        <translation>enable.auto.commit 为 false 且应用未提交，或应用在首次提交前就已停止。</translation>
+    </message>
+    <message>
+        <source>Make the application commit its offsets, unless it stores them elsewhere. Set auto.offset.reset=earliest to read the skipped records.</source>
+        <translation>除非应用在别处保存偏移量，否则应让其提交。设置 auto.offset.reset=earliest 可读取被跳过的记录。</translation>
+    </message>
+    <message>
+        <source>Group {group} ran {stops} times and never committed an offset. Probably every start begins at the log end and skips what was sent in between.</source>
+        <translation>消费者组 {group} 运行了 {stops} 次，从未提交偏移量。很可能每次启动都从日志末端开始，跳过其间发送的记录。</translation>
+    </message>
+    <message>
+        <source>Group offsets in the wrong partition</source>
+        <translation>消费者组偏移量位于错误的分区</translation>
+    </message>
+    <message>
+        <source>The hash of the group ID modulo the partition count of __consumer_offsets selects the coordinator. Offsets do not move when that count changes (KAFKA-14418).</source>
+        <translation>协调器由组 ID 的哈希值对 __consumer_offsets 的分区数取模决定。分区数变化时偏移量不会迁移（KAFKA-14418）。</translation>
+    </message>
+    <message>
+        <source>Coordinator partition</source>
+        <translation>协调器分区</translation>
+    </message>
+    <message>
+        <source>__consumer_offsets now has {partitions} partitions, so group {group} is looked up in {coordinatorPartition}. Its earlier offsets are in {dir} ({partition} at {committedOffset}).</source>
+        <translation>__consumer_offsets 现有 {partitions} 个分区，因此消费者组 {group} 会在 {coordinatorPartition} 中查找。其之前的偏移量位于 {dir}（{partition} 为 {committedOffset}）。</translation>
+    </message>
+    <message>
+        <source>Partitions were added to __consumer_offsets.</source>
+        <translation>__consumer_offsets 增加了分区。</translation>
+    </message>
+    <message>
+        <source>Restart any broker that has run since before the change. To resume from the earlier offsets, stop the group and reset it to those that seglens groups lists as Orphaned.</source>
+        <translation>重启所有自变更前一直运行的 Broker。若要从之前的偏移量继续，请停止该组，并将其重置到 seglens groups 中标为 Orphaned 的偏移量。</translation>
+    </message>
+    <message>
+        <source>Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} ({partition} at {committedOffset}). Probably the partition count changed.</source>
+        <translation>消费者组 {group} 现在使用 {coordinatorPartition}，但其之前的偏移量位于 {dir}（{partition} 为 {committedOffset}）。分区数很可能已改变。</translation>
+    </message>
+    <message>
+        <source>Groups not fully checked</source>
+        <translation>消费者组未完全检查</translation>
+    </message>
+    <message>
+        <source>A check reads a limited part of large internal topics. Groups that have not written recently can be missed.</source>
+        <translation>对于较大的内部主题，检查只读取其中一部分。最近没有写入的组可能被遗漏。</translation>
+    </message>
+    <message>
+        <source>Only part of {dir} was read for the group checks.</source>
+        <translation>消费者组检查只读取了 {dir} 的一部分。</translation>
+    </message>
+    <message>
+        <source>The internal topic is larger than the limit of the check.</source>
+        <translation>该内部主题超出了检查的大小限制。</translation>
+    </message>
+    <message>
+        <source>Run seglens groups to read all of it.</source>
+        <translation>运行 seglens groups 以完整读取。</translation>
+    </message>
+    <message>
+        <source>Share group gave up on records</source>
+        <translation>共享组已放弃部分记录</translation>
+    </message>
+    <message>
+        <source>A share group archives a record that reaches the delivery count limit or is rejected. The record stays in the topic but is not delivered to that group again.</source>
+        <translation>记录达到投递次数上限或被拒绝时，共享组会将其归档。记录仍在主题中，但不会再投递给该组。</translation>
+    </message>
+    <message>
+        <source>Archived offsets</source>
+        <translation>已归档的偏移量</translation>
+    </message>
+    <message>
+        <source>Delivery attempts</source>
+        <translation>投递次数</translation>
+    </message>
+    <message>
+        <source>Share group {group} archived offsets {offsets} of {partition} after up to {deliveries} delivery attempts (as of {updatedAt}).</source>
+        <translation>共享组 {group} 在最多 {deliveries} 次投递后归档了 {partition} 的偏移量 {offsets}（截至 {updatedAt}）。</translation>
+    </message>
+    <message>
+        <source>Consumers released or rejected the records, or did not acknowledge them in time.</source>
+        <translation>消费者释放或拒绝了这些记录，或未及时确认。</translation>
+    </message>
+    <message>
+        <source>Archived records are not delivered to this group again.</source>
+        <translation>已归档的记录不会再投递给该组。</translation>
+    </message>
+    <message>
+        <source>Fix the consumer, then produce these records again or reset the share group. seglens groups lists the archived offsets.</source>
+        <translation>修复消费者后，重新生产这些记录或重置共享组。seglens groups 会列出已归档的偏移量。</translation>
+    </message>
+    <message>
+        <source>Wrong settings for an application&apos;s topic</source>
+        <translation>应用主题的配置不正确</translation>
+    </message>
+    <message>
+        <source>Kafka Connect, Debezium, Kafka Streams, Schema Registry and MirrorMaker keep state in topics that need specific settings. The application is inferred from the topic name or the first records.</source>
+        <translation>Kafka Connect、Debezium、Kafka Streams、Schema Registry 和 MirrorMaker 将状态保存在需要特定配置的主题中。应用根据主题名称或前几条记录推断。</translation>
+    </message>
+    <message>
+        <source>Probably {dir} belongs to {owner} and needs {required}, which is not set for the topic.</source>
+        <translation>{dir} 很可能属于 {owner}，需要 {required}，但该主题未如此设置。</translation>
+    </message>
+    <message>
+        <source>Set {required} on the topic.</source>
+        <translation>为该主题设置 {required}。</translation>
+    </message>
+    <message>
+        <source>Probably {dir} belongs to {owner} and needs {required}. Retention now deletes its records after {retention}, the last at {expiresAt}.</source>
+        <translation>{dir} 很可能属于 {owner}，需要 {required}。目前保留策略会在 {retention} 后删除其记录，最后一条于 {expiresAt} 删除。</translation>
+    </message>
+    <message>
+        <source>Probably {dir} belongs to {owner} and needs a single partition, but the topic has at least {partitions}.</source>
+        <translation>{dir} 很可能属于 {owner}，只能有一个分区，但该主题至少有 {partitions} 个。</translation>
+    </message>
+    <message>
+        <source>Stop the application and move its records to a topic with one partition.</source>
+        <translation>停止应用，并将其记录迁移到只有一个分区的主题。</translation>
+    </message>
+    <message>
+        <source>Application state was deleted</source>
+        <translation>应用状态已被删除</translation>
+    </message>
+    <message>
+        <source>The application rebuilds its state by reading this topic from the beginning, which has been deleted. The application is inferred from the topic name or the first records.</source>
+        <translation>应用通过从头读取该主题来重建状态，而开头部分已被删除。应用根据主题名称或前几条记录推断。</translation>
+    </message>
+    <message>
+        <source>Last deleted offset</source>
+        <translation>最后删除的偏移量</translation>
+    </message>
+    <message>
+        <source>Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted.</source>
+        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除。</translation>
+    </message>
+    <message>
+        <source>Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted, and a retention of {retention} takes the rest by {expiresAt}.</source>
+        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除，{retention} 的保留时间将使其余记录在 {expiresAt} 前过期。</translation>
+    </message>
+    <message>
+        <source>Set {required} on the topic: with delete, state that is not rewritten in time is lost. Then restore what the application is missing.</source>
+        <translation>为该主题设置 {required}：使用 delete 时，未及时重写的状态会丢失。然后恢复应用缺失的内容。</translation>
+    </message>
+    <message>
+        <source>Set {required} on the topic. Then take a new snapshot, or rebuild the history with snapshot.mode=recovery if no schema changed since the connector stopped.</source>
+        <translation>为该主题设置 {required}。然后重新做快照；若连接器停止后表结构未变，也可用 snapshot.mode=recovery 重建历史。</translation>
+    </message>
+    <message>
+        <source>Retention is unlimited now. If the connector reports a missing history, rebuild it or take a new snapshot.</source>
+        <translation>保留时间现已不受限。若连接器报告历史缺失，请重建历史或重新做快照。</translation>
+    </message>
+    <message>
+        <source>Record in an unexpected format</source>
+        <translation>记录格式异常</translation>
+    </message>
+    <message>
+        <source>A value has another format than those around it. A deserializer fails on it, for example with &quot;Unknown magic byte&quot;, and the consumer retries the same offset.</source>
+        <translation>某个值的格式与前后记录不同。反序列化器会因此失败（例如“Unknown magic byte”），消费者会反复重试同一偏移量。</translation>
+    </message>
+    <message>
+        <source>Schema ID</source>
+        <translation>Schema ID</translation>
+    </message>
+    <message>
+        <source>A producer with another serializer, such as the console producer.</source>
+        <translation>某个生产者使用了其他序列化器，例如控制台生产者。</translation>
+    </message>
+    <message>
+        <source>Fix the producer, and let consumers handle or skip such records (in Kafka Connect: errors.tolerance=all with a dead letter queue).</source>
+        <translation>修复生产者，并让消费者处理或跳过此类记录（Kafka Connect 中使用 errors.tolerance=all 和死信队列）。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. Probably consumers fail on it.</source>
+        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。消费者很可能因此失败。</translation>
+    </message>
+    <message>
+        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. Probably consumers fail on it.</source>
+        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。消费者很可能因此失败。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is not a JSON object or array, unlike the records next to it. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 与相邻记录不同，不是 JSON 对象或数组。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>To skip it, stop group {group} and reset it to offset {nextOffset}.</source>
+        <translation>若要跳过，请停止消费者组 {group} 并将其重置到偏移量 {nextOffset}。</translation>
+    </message>
+    <message>
+        <source>Log not compacted yet</source>
+        <translation>日志尚未压实</translation>
+    </message>
+    <message>
+        <source>The log cleaner compacts only closed segments below the last stable offset, and only when enough of them is new. Until then consumers see several records for a key.</source>
+        <translation>日志清理器只压实最后稳定偏移量之前已关闭的日志段，且仅在新数据足够多时进行。在此之前，消费者会看到同一个键的多条记录。</translation>
+    </message>
+    <message>
+        <source>Rolls after</source>
+        <translation>滚动时间</translation>
+    </message>
+    <message>
+        <source>Cleanable from</source>
+        <translation>可压实时间</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: the uncompacted records are in the active segment, which is never compacted.</source>
+        <translation>{keys} 个键共有 {records} 条记录：未压实的记录位于活跃段，而活跃段从不压实。</translation>
+    </message>
+    <message>
+        <source>Log compaction runs in the background, not when a record is written.</source>
+        <translation>日志压实在后台进行，而不是在写入记录时进行。</translation>
+    </message>
+    <message>
+        <source>To compact sooner, lower segment.ms or max.compaction.lag.ms and write another record.</source>
+        <translation>若要更早压实，请调低 segment.ms 或 max.compaction.lag.ms，并再写入一条记录。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: the active segment is never compacted. It rolls with the first write after {rollsAt}, or at {segmentBytes}.</source>
+        <translation>{keys} 个键共有 {records} 条记录：活跃段从不压实。它将在 {rollsAt} 之后首次写入时或达到 {segmentBytes} 时滚动。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: the dirty ratio is {dirtyPercent}%, and compaction starts above {minPercent}%.</source>
+        <translation>{keys} 个键共有 {records} 条记录：脏数据比例为 {dirtyPercent}%，超过 {minPercent}% 才会压实。</translation>
+    </message>
+    <message>
+        <source>To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.</source>
+        <translation>若要更早压实，请调低 min.cleanable.dirty.ratio 或 max.compaction.lag.ms。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: min.compaction.lag.ms ({minLag}) protects them until {cleanableAt}.</source>
+        <translation>{keys} 个键共有 {records} 条记录：min.compaction.lag.ms（{minLag}）使其在 {cleanableAt} 前不被压实。</translation>
+    </message>
+    <message>
+        <source>To compact sooner, lower min.compaction.lag.ms.</source>
+        <translation>若要更早压实，请调低 min.compaction.lag.ms。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: the log cleaner is disabled.</source>
+        <translation>{keys} 个键共有 {records} 条记录：日志清理器已禁用。</translation>
+    </message>
+    <message>
+        <source>Set log.cleaner.enable=true, and log.cleaner.threads to at least 1.</source>
+        <translation>设置 log.cleaner.enable=true，并将 log.cleaner.threads 设为至少 1。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys. Probably the log cleaner fails on segment {segment}, which is corrupt or unreadable.</source>
+        <translation>{keys} 个键共有 {records} 条记录。日志清理器很可能在损坏或不可读的日志段 {segment} 上失败。</translation>
+    </message>
+    <message>
+        <source>Repair that segment. The log cleaner tries again after a restart.</source>
+        <translation>修复该日志段。日志清理器会在重启后重试。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys: compaction stops at offset {offset}, where producer {producerId} has an open transaction.</source>
+        <translation>{keys} 个键共有 {records} 条记录：压实止于偏移量 {offset}，生产者 {producerId} 在此有未结束的事务。</translation>
+    </message>
+    <message>
+        <source>Run seglens txns to see whether the coordinator will end the transaction.</source>
+        <translation>运行 seglens txns 查看协调器是否会结束该事务。</translation>
+    </message>
+    <message>
+        <source>Found {records} records for {keys} keys. Probably the log cleaner has stopped: it is at offset {offset}, although compaction has been due since {cleanableAt}.</source>
+        <translation>{keys} 个键共有 {records} 条记录。日志清理器很可能已停止：自 {cleanableAt} 起就应压实，但它仍在偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>The cleaner thread died or marked the partition uncleanable, unless these records arrived recently with old timestamps.</source>
+        <translation>清理线程已退出或将该分区标记为不可清理，除非这些记录是最近才带着旧时间戳写入的。</translation>
+    </message>
+    <message>
+        <source>Look for errors in log-cleaner.log. The log cleaner tries again after a restart.</source>
+        <translation>在 log-cleaner.log 中查找错误。日志清理器会在重启后重试。</translation>
+    </message>
+    <message>
+        <source>Keys moved to other partitions</source>
+        <translation>键已迁往其他分区</translation>
+    </message>
+    <message>
+        <source>Adding partitions changes where a key is written, but its old records stay. Consumers can see them out of order, and compaction never removes the last old value.</source>
+        <translation>增加分区会改变键的写入位置，但旧记录留在原处。消费者可能乱序读到它们，且压实永远不会删除最后一个旧值。</translation>
+    </message>
+    <message>
+        <source>Earlier partition count</source>
+        <translation>之前的分区数</translation>
+    </message>
+    <message>
+        <source>Moved keys</source>
+        <translation>已迁移的键数</translation>
+    </message>
+    <message>
+        <source>Probably the topic grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of the {keys} keys in {dir} up to offset {offset} now go to another partition.</source>
+        <translation>该主题很可能从 {earlierPartitions} 个分区增加到了 {partitions} 个：{dir} 中截至偏移量 {offset} 的 {keys} 个键里，有 {movedKeys} 个现在写入其他分区。</translation>
+    </message>
+    <message>
+        <source>Partitions were added to a topic with keyed records.</source>
+        <translation>带键记录的主题增加了分区。</translation>
+    </message>
+    <message>
+        <source>If the order per key matters, consume the old records first. For a compacted topic, copy the latest value of each key to a new topic.</source>
+        <translation>若需保证同一个键的顺序，请先消费旧记录。对于压实主题，请将每个键的最新值复制到新主题。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

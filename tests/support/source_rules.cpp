@@ -33,6 +33,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/health/catalogue"},
     {"core/health/frame"},
     {"core/health/dirs", "core/health/indexes", "core/health/log", "core/health/producers"},
+    {"core/health/topics"},
     {"core/health"},
     {"core/repair"},
     {"core/report/text"},

@@ -24,7 +24,7 @@ core::InternalDecoder decoderOf(const Document& document)
     if (partition == nullptr || !partition->name) {
         return core::InternalDecoder(std::nullopt);
     }
-    return core::InternalDecoder(partition->name->topic);
+    return core::InternalDecoder(partition->name->topic, document.cluster());
 }
 
 } // namespace ui

@@ -14,6 +14,8 @@ void runFind(Session& session);
 void runStats(Session& session);
 void runCompare(Session& session);
 void runProducers(Session& session);
+void runGroups(Session& session);
+void runTxns(Session& session);
 void runRetention(Session& session);
 void runDump(Session& session);
 void runCheck(Session& session);

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/report/tables/record_rows.h"
@@ -58,6 +59,9 @@ public:
     bool list(const Target& target)
     {
         decoder_ = core::InternalDecoder(topicOf(target));
+        if (decoder_.isInternal() && session_.document().isText()) {
+            decoder_ = core::InternalDecoder(topicOf(target), clusters_.of(target.partition.directory));
+        }
         beginTable(target);
         for (const core::Segment& segment : target.segments) {
             if (range_.meets(segment) && goOn()) {
@@ -171,6 +175,7 @@ private:
     }
 
     Session& session_;
+    ClusterStates clusters_{session_};
     core::RowFormat format_;
     core::PayloadForm payload_;
     core::OffsetRange range_;

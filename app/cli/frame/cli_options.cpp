@@ -257,6 +257,27 @@ CommandSpec producersSpec()
             .options = joined({fileNow(), limit("List at most N producers per partition"), output(), threads()})};
 }
 
+CommandSpec groupsSpec()
+{
+    const Options own = {
+        {"group", "ID", &Arguments::key, "List only this group"},
+        {"offset", "O", &Arguments::offset, "Show the state as of offset O of __consumer_offsets"},
+        {"timestamp", "T", &Arguments::timestamp, "Show the state as of time T"},
+    };
+    return {.name = "groups",
+            .help = "List consumer and share groups with their offsets, lag and state",
+            .positionalHelp = kPathHelp,
+            .options = joined({own, fileNow(), output()})};
+}
+
+CommandSpec txnsSpec()
+{
+    return {.name = "txns",
+            .help = "List open transactions, who waits for them, and whether the coordinator will end them",
+            .positionalHelp = kPathHelp,
+            .options = joined({fileNow(), release(), config(), output(), threads()})};
+}
+
 CommandSpec retentionSpec()
 {
     return {.name = "retention",
@@ -545,10 +566,10 @@ CommandSpec historySpec()
 std::span<const CommandSpec> commandSpecs()
 {
     static const std::vector<CommandSpec> specs = {
-        infoSpec(),     batchesSpec(),   recordsSpec(),   indexSpec(),   fieldsSpec(), findSpec(),
-        statsSpec(),    producersSpec(), retentionSpec(), compareSpec(), dumpSpec(),   checkSpec(),
-        previewSpec(),  reportSpec(),    rebuildSpec(),   recoverSpec(), repairSpec(), salvageSpec(),
-        truncateSpec(), cleanSpec(),     undoSpec(),      resumeSpec(),  placeSpec(),  historySpec()};
+        infoSpec(),      batchesSpec(), recordsSpec(), indexSpec(),     fieldsSpec(),  findSpec(),    statsSpec(),
+        producersSpec(), groupsSpec(),  txnsSpec(),    retentionSpec(), compareSpec(), dumpSpec(),    checkSpec(),
+        previewSpec(),   reportSpec(),  rebuildSpec(), recoverSpec(),   repairSpec(),  salvageSpec(), truncateSpec(),
+        cleanSpec(),     undoSpec(),    resumeSpec(),  placeSpec(),     historySpec()};
     return specs;
 }
 

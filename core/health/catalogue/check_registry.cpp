@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/topic_rows.h"
 
 namespace core {
 
@@ -15,7 +16,7 @@ const std::vector<CheckRow>& allRows()
         for (const std::span<const CheckRow> family :
              {offsetIndexRows(), timeIndexRows(), txnIndexRows(), logRows(), offsetRows(), batchShapeRows(),
               recordRows(), timestampRows(), producerRows(), segmentSetRows(), snapshotRows(), leaderEpochRows(),
-              partitionMetadataRows(), rootRows(), leftoverRows(), deploymentRows(), readingRows()}) {
+              partitionMetadataRows(), rootRows(), leftoverRows(), deploymentRows(), readingRows(), topicRows()}) {
             joined.insert(joined.end(), family.begin(), family.end());
         }
         return joined;

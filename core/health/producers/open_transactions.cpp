@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "core/base/escape.h"
-#include "core/payload/transaction_log.h"
 
 namespace core {
 
@@ -14,11 +13,11 @@ constexpr std::int64_t kMaxTransactionMs = 900'000; // transaction.max.timeout.m
 constexpr std::int64_t kCoordinatorMs = 300'000;
 
 /// transaction.max.timeout.ms, and five minutes for the coordinator to act.
-std::int64_t longestTransaction(const CheckContext& context)
+std::int64_t longestTransaction(const Settings& settings)
 {
     std::int64_t most = kMaxTransactionMs;
-    const auto given = context.settings().given.find("transaction.max.timeout.ms");
-    if (given != context.settings().given.end()) {
+    const auto given = settings.given.find("transaction.max.timeout.ms");
+    if (given != settings.given.end()) {
         const std::string& text = given->second;
         std::int64_t value = 0;
         const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -55,7 +54,67 @@ FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& rep
     return finding;
 }
 
-const char* variantOf(TransactionFate fate)
+void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
+{
+    if (!context.rules().describesProducers) {
+        finding.variant("no-find-hanging");
+    }
+    if (const std::optional<PartitionDirName>& name = context.partition().name) {
+        finding.fact("command", abortCommand(*name, producer, context.release()));
+    }
+}
+
+void loadSnapshotOf(const PartitionDir& partition, const Segment& segment, ProducerReplay& replay)
+{
+    if (!segment.snapshot) {
+        return;
+    }
+    if (const Result<FileContent> file = openFile(partition, segment.snapshot->name)) {
+        const Result<ProducerSnapshot> snapshot = readProducerSnapshot(file.value().bytes());
+        if (snapshot && snapshot.value().crcValid()) {
+            replay.load(snapshot.value());
+        }
+    }
+}
+
+/// Returns false if bytes are corrupt. They may hold any marker, so what was open before them is forgotten.
+bool replaySegment(const PartitionDir& partition, const Segment& segment, const RunContext& context,
+                   ProducerReplay& replay, OpenTransactions& open)
+{
+    bool intact = true;
+    const auto lose = [&] {
+        replay.lose();
+        intact = false;
+    };
+    const Result<FileContent> log = openFile(partition, segment.log.name);
+    std::uint64_t next = 0;
+    open.end = segment.base;
+    const auto take = [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            if (!batch.crcValid() || static_cast<std::uint64_t>(batch.header.pos.value) != next) {
+                lose();
+            }
+            if (batch.crcValid()) {
+                const ReplayStep::Kind kind = replay.take(log.value().bytes(), batch.header).kind;
+                intact =
+                    intact && kind != ReplayStep::Kind::UnreadableMarker && kind != ReplayStep::Kind::UnknownMarker;
+                open.end = batch.header.nextOffset();
+                open.newestRecord = std::max(open.newestRecord, batch.header.maxTimestamp);
+            }
+            next = batch.header.end();
+        }
+        return true;
+    };
+    // Log recovery truncates an incomplete tail of the active segment.
+    if (!log || !walkLog(log.value(), {}, context, take) || (next != log.value().size() && !segment.isActive())) {
+        lose();
+    }
+    return intact && !replay.isOverLimit();
+}
+
+} // namespace
+
+const char* fateName(TransactionFate fate)
 {
     switch (fate) {
     case TransactionFate::TimesOut:
@@ -87,17 +146,33 @@ std::string abortCommand(const PartitionDirName& name, const ProducerEntry& prod
            std::to_string(std::max(producer.coordinatorEpoch, 0));
 }
 
-void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
+bool mayHang(TransactionFate fate, std::int64_t idleMs, const Settings& settings)
 {
-    if (!context.rules().describesProducers) {
-        finding.variant("no-find-hanging");
-    }
-    if (const std::optional<PartitionDirName>& name = context.partition().name) {
-        finding.fact("command", abortCommand(*name, producer, context.release()));
-    }
+    return fate == TransactionFate::Untracked ||
+           (fate == TransactionFate::Unknown && idleMs > longestTransaction(settings));
 }
 
-} // namespace
+OpenTransactions findOpenTransactions(const PartitionDir& partition, const RunContext& context)
+{
+    OpenTransactions open;
+    ProducerReplay replay;
+    for (const Segment& segment : partition.segments) {
+        if (!replay.isExact() && (open.firstCorrupt || &segment == &partition.segments.front())) {
+            loadSnapshotOf(partition, segment, replay);
+        }
+        if (!replaySegment(partition, segment, context, replay, open)) {
+            open.firstCorrupt = open.firstCorrupt.value_or(segment.base);
+        }
+    }
+    for (const auto& [first, producerId] : replay.state().openTransactions()) {
+        const ProducerState::Producer* const producer = replay.state().find(producerId);
+        if (producer != nullptr && producer->entry.currentTxnFirstOffset == first) {
+            const TimestampMs begun = replay.trace(*producer).openTimestamp;
+            open.list.push_back({producer->entry, begun.value >= 0 ? begun : producer->entry.timestamp});
+        }
+    }
+    return open;
+}
 
 void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay, std::optional<Offset> end)
 {
@@ -106,7 +181,7 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
     if ((partition.name && partition.name->state != PartitionDirState::Live) || context.now().value < 0) {
         return;
     }
-    const std::int64_t timeoutMs = longestTransaction(context);
+    const std::int64_t timeoutMs = longestTransaction(context.settings());
     std::map<std::tuple<const Segment*, TransactionFate, bool>, std::vector<std::int64_t>> groups;
     for (const auto& [first, producerId] : replay.state().openTransactions()) {
         const ProducerState::Producer* const producer = replay.state().find(producerId);
@@ -122,8 +197,7 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
         }
         const TransactionFate fate =
             partition.name ? context.transactionLog().fateOf(entry, *partition.name) : TransactionFate::Unknown;
-        const bool overdue = context.brokerRanUntil() - entry.timestamp > timeoutMs;
-        const bool hangs = fate == TransactionFate::Untracked || (fate == TransactionFate::Unknown && overdue);
+        const bool hangs = mayHang(fate, context.brokerRanUntil() - entry.timestamp, context.settings());
         groups[{segment, fate, hangs}].push_back(producerId);
     }
     for (const auto& [key, producerIds] : groups) {
@@ -135,7 +209,7 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
             finding.severity = Severity::Info;
             finding.variant("in-progress");
         }
-        finding.variant(variantOf(fate));
+        finding.variant(fateName(fate));
         context.report(std::move(finding));
     }
 }

@@ -3,8 +3,30 @@
 
 #include "core/health/frame/check_context.h"
 #include "core/health/producers/producer_replay.h"
+#include "core/payload/transaction_log.h"
 
 namespace core {
+
+struct OpenTransaction {
+    ProducerEntry producer;
+    TimestampMs begun;
+};
+
+struct OpenTransactions {
+    std::vector<OpenTransaction> list = {}; // by first offset
+    Offset end = {};
+    TimestampMs newestRecord = {};
+    std::optional<Offset> firstCorrupt = {}; // base offset of a segment
+};
+
+/// Walks the whole log.
+OpenTransactions findOpenTransactions(const PartitionDir& partition, const RunContext& context);
+
+/// In JSON, and the variant of txn-open-hanging.
+const char* fateName(TransactionFate fate);
+/// `idleMs`: how long a broker is known to have run after the last batch of the transaction.
+bool mayHang(TransactionFate fate, std::int64_t idleMs, const Settings& settings);
+std::string abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release);
 
 /// `replay` has reached the log end offset `end`, which is unknown after a corrupt tail.
 void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay, std::optional<Offset> end);

@@ -102,7 +102,8 @@ const Vector kVectors[] = {
      R"({"type":"ConsumerGroupCurrentMemberAssignment","version":0,"key":{"groupId":"c","memberId":"m"},"value":{)"
      R"("memberEpoch":3,"previousMemberEpoch":2,"state":0,"assignedPartitions":[{"topicId":"XHhkr4tkSsD900pOQ8pPfg",)"
      R"("partitions":[0,1],"assignmentEpochs":[3,3]}],"partitionsPendingRevocation":[]}})",
-     "groupId c, memberId m: memberEpoch 3, previousMemberEpoch 2, state 0, assignedPartitions 1"},
+     "groupId c, memberId m: memberEpoch 3, previousMemberEpoch 2, state 0, assignedPartitions [XHhkr4tkSsD900pOQ8pPfg "
+     "[0, 1]]"},
     {"streams member", InternalTopic::Groups, "001300016300016d",
      "000000000273032f68000003e8000000010270010268fde8000100",
      R"({"type":"StreamsGroupMemberMetadata","version":0,"key":{"groupId":"c","memberId":"m"},"value":{)"
@@ -143,8 +144,9 @@ const Vector kVectors[] = {
      R"("createTimestamp":1700000000000,"writeTimestamp":1700000000000,"stateBatches":[{"firstOffset":10,)"
      R"("lastOffset":12,"deliveryState":2,"deliveryCount":1}]}})",
      "groupId sg, topicId XHhkr4tkSsD900pOQ8pPfg, partition 1: snapshotEpoch 1, stateEpoch 0, leaderEpoch 0, "
-     "startOffset 10, deliveryCompleteCount 3, createTimestamp 1700000000000, writeTimestamp 1700000000000, "
-     "stateBatches 1"},
+     "startOffset 10, deliveryCompleteCount 3, createTimestamp 2023-11-14 22:13:20.000 UTC, writeTimestamp 2023-11-14 "
+     "22:13:20.000 UTC, "
+     "stateBatches [10-12 acknowledged (delivery 1)]"},
     {"remote segment", InternalTopic::RemoteLogMetadata, "-",
      "01000002745c7864af8b644ac0fdd34a4e43ca4f7e00000000005c7864af8b644ac0fdd34a4e43ca4f7e00000000000000000000000000000"
      "000"
@@ -155,7 +157,8 @@ const Vector kVectors[] = {
      R"("segmentLeaderEpochs":[{"leaderEpoch":0,"offset":0}],"segmentSizeInBytes":1048576,"customMetadata":null,)"
      R"("remoteLogSegmentState":"COPY_SEGMENT_STARTED","txnIndexEmpty":true}})",
      "name t, id XHhkr4tkSsD900pOQ8pPfg, partition 0, id XHhkr4tkSsD900pOQ8pPfg, startOffset 0, endOffset 99, "
-     "brokerId 1, maxTimestampMs 1700000000000, eventTimestampMs 1700000001000, segmentLeaderEpochs 1, "
+     "brokerId 1, maxTimestamp 2023-11-14 22:13:20.000 UTC, eventTimestamp 2023-11-14 22:13:21.000 UTC, "
+     "segmentLeaderEpochs 1, "
      "segmentSizeInBytes 1048576, remoteLogSegmentState COPY_SEGMENT_STARTED, txnIndexEmpty true"},
     {"partition", InternalTopic::ClusterMetadata, "-",
      "010302000000003983664637134761810aeb134d8d842b0200000001020000000101010000000100000000000000000267f24900579c1b599"

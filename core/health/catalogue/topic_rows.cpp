@@ -1,0 +1,356 @@
+// Catalogue rows of groups, topic owners, record formats and log compaction.
+
+#include "core/health/catalogue/topic_rows.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+constexpr const char* kTopicSection = "internal topics 4";
+
+constexpr FactSpec kTopicGroup = {"group", FactKind::Name, CORE_TEXT("core", "Group")};
+constexpr FactSpec kTopicCommitted = {"committedOffset", FactKind::LogOffset, CORE_TEXT("core", "Committed offset")};
+constexpr FactSpec kTopicCommittedAt = {"committedAt", FactKind::Time, CORE_TEXT("core", "Committed at")};
+constexpr FactSpec kTopicCommand = {"command", FactKind::Words, CORE_TEXT("core", "Command")};
+constexpr FactSpec kTopicPartition = {"partition", FactKind::Name, CORE_TEXT("core", "Partition")};
+constexpr FactSpec kTopicPartitions = {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")};
+constexpr FactSpec kTopicOffset = {"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset")};
+constexpr FactSpec kTopicKeys = {"keys", FactKind::Count, CORE_TEXT("core", "Distinct keys read")};
+constexpr FactSpec kTopicOwner = {"owner", FactKind::Words, CORE_TEXT("core", "Application")};
+constexpr FactSpec kTopicRequired = {"required", FactKind::Name, CORE_TEXT("core", "Required settings")};
+constexpr FactSpec kTopicRetention = {"retention", FactKind::Duration, CORE_TEXT("core", "Retention time")};
+constexpr FactSpec kTopicExpiresAt = {"expiresAt", FactKind::Time, CORE_TEXT("core", "Last record expires at")};
+
+constexpr const char* kTopicResets =
+    CORE_TEXT("core", "Consumers fall back to auto.offset.reset: by default they skip to the log end.");
+constexpr const char* kTopicAutoCreated =
+    CORE_TEXT("core", "The topic was created automatically or by hand, not by its application.");
+constexpr FindingText kTopicDefaultRetention = {
+    .variant = "default-retention",
+    .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's applies. Kafka's default is assumed; "
+                               "server.properties may set another.")};
+
+const CheckRow kTopicRows[] = {
+    {.info = {"group-offset-beyond-end", Depth::Walk, CORE_TEXT("core", "Committed offset beyond the log end"),
+              CORE_TEXT("core", "The group's lag is negative. Its consumers reset their position or, once the log has "
+                                "grown past the offset, silently skip the records below it."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicCommitted,
+               kTopicCommittedAt,
+               kTopicCommand,
+               {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")}},
+     .text = {.message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
+                                            "{logEnd}. Probably the log was truncated after the commit.")},
+              .cause = CORE_TEXT("core",
+                                 "An unclean leader election, lost unflushed data, or a restore from an older copy."),
+              .inService = kTopicResets,
+              .fix = {.how = CORE_TEXT("core", "Stop the group and reset it to the first record that it has not "
+                                               "processed (kafka-consumer-groups.sh --reset-offsets).")}},
+     .variants =
+         {{.variant = "recreated",
+           .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
+                                         "{logEnd}. Probably the log was lost or the topic was recreated.")},
+           .cause = CORE_TEXT("core", "The commit of {committedAt} belongs to an earlier log of this name."),
+           .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
+          {.variant = "may-lag",
+           .message = {CORE_TEXT(
+               "core",
+               "Group {group} committed offset {committedOffset}, but this replica of {dir} ends at {logEnd}.")},
+           .cause = CORE_TEXT("core", "A lagging follower, files copied from a running broker, or lost records."),
+           .fix = {.how = CORE_TEXT("core",
+                                    "Reset the group only if the leader's log also ends below {committedOffset}.")}},
+          {.variant = "set-by-hand",
+           .message = {CORE_TEXT(
+               "core",
+               "Group {group} committed offset {committedOffset}, but the only replica of {dir} ends at {logEnd}.")},
+           .cause =
+               CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")}}},
+    {.info = {"group-offset-below-start", Depth::Walk, CORE_TEXT("core", "Committed offset below the log start"),
+              CORE_TEXT("core", "Records were deleted before the group committed them. A fetch at its offset fails "
+                                "with OFFSET_OUT_OF_RANGE."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicCommitted,
+               kTopicCommittedAt,
+               kTopicCommand,
+               {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
+               {"lastMissed", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. "
+                                    "Probably offsets {committedOffset} to {lastMissed} were deleted unread.")},
+              .cause = CORE_TEXT("core", "Retention or DeleteRecords overtook a slow or stopped group."),
+              .inService = kTopicResets,
+              .fix = {.how = CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
+                                               "reset it to the earliest offset. Consider a longer retention.")}}},
+    {.info = {"group-offsets-expired", Depth::Walk, CORE_TEXT("core", "Expired group offsets"),
+              CORE_TEXT("core", "The coordinator removes the offsets of an inactive group after "
+                                "offsets.retention.minutes. The old values stay in the log until it is compacted."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicPartition,
+               kTopicCommitted,
+               {"removedAt", FactKind::Time, CORE_TEXT("core", "Removed at")},
+               {"idle", FactKind::Duration}},
+     .text = {.message = {CORE_TEXT("core", "Probably the offsets of group {group} expired: offset {committedOffset} "
+                                            "of {partition} was removed at {removedAt}, {idle} after its commit.")},
+              .cause = CORE_TEXT(
+                  "core",
+                  "The group was inactive for longer than offsets.retention.minutes, or its offsets were deleted."),
+              .inService = kTopicResets,
+              .fix = {.how = CORE_TEXT("core", "To resume from there, reset the group to the expired offsets that "
+                                               "seglens groups lists. Increase offsets.retention.minutes.")}}},
+    {.info = {"group-never-committed", Depth::Walk, CORE_TEXT("core", "Group without committed offsets"),
+              CORE_TEXT("core", "A group without offsets starts where auto.offset.reset says, every time. That is "
+                                "intended only if the application stores its position elsewhere."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               {"generation", FactKind::Number, CORE_TEXT("core", "Generation")},
+               {"stops", FactKind::Count}},
+     .text =
+         {.message = {CORE_TEXT("core", "Group {group} reached generation {generation} without a committed offset.")},
+          .cause = CORE_TEXT(
+              "core",
+              "enable.auto.commit is false and the application does not commit, or it stops before its first commit."),
+          .inService = kTopicResets,
+          .fix = {.how = CORE_TEXT("core", "Make the application commit its offsets, unless it stores them elsewhere. "
+                                           "Set auto.offset.reset=earliest to read the skipped records.")}},
+     .variants = {{.variant = "restarted",
+                   .message = {CORE_TEXT("core",
+                                         "Group {group} ran {stops} times and never committed an offset. Probably "
+                                         "every start begins at the log end and skips what was sent in between.")}}}},
+    {.info = {"group-offsets-orphaned", Depth::Walk, CORE_TEXT("core", "Group offsets in the wrong partition"),
+              CORE_TEXT("core", "The hash of the group ID modulo the partition count of __consumer_offsets selects the "
+                                "coordinator. Offsets do not move when that count changes (KAFKA-14418)."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicPartition,
+               kTopicCommitted,
+               kTopicPartitions,
+               {"coordinatorPartition", FactKind::Name, CORE_TEXT("core", "Coordinator partition")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "__consumer_offsets now has {partitions} partitions, so group {group} is looked up in "
+                  "{coordinatorPartition}. Its earlier offsets are in {dir} ({partition} at {committedOffset}).")},
+              .cause = CORE_TEXT("core", "Partitions were added to __consumer_offsets."),
+              .inService = kTopicResets,
+              .fix = {.how = CORE_TEXT(
+                          "core",
+                          "Restart any broker that has run since before the change. To resume from the earlier "
+                          "offsets, stop the group and reset it to those that seglens groups lists as Orphaned.")}},
+     .variants = {{.variant = "inferred",
+                   .message = {CORE_TEXT(
+                       "core", "Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} "
+                               "({partition} at {committedOffset}). Probably the partition count changed.")}}}},
+    {.info = {"groups-partly-read", Depth::Walk, CORE_TEXT("core", "Groups not fully checked"),
+              CORE_TEXT("core", "A check reads a limited part of large internal topics. Groups that have not written "
+                                "recently can be missed."),
+              kTopicSection},
+     .text = {.message = {CORE_TEXT("core", "Only part of {dir} was read for the group checks.")},
+              .cause = CORE_TEXT("core", "The internal topic is larger than the limit of the check."),
+              .fix = {.how = CORE_TEXT("core", "Run seglens groups to read all of it.")}}},
+    {.info = {"share-records-archived", Depth::Walk, CORE_TEXT("core", "Share group gave up on records"),
+              CORE_TEXT("core", "A share group archives a record that reaches the delivery count limit or is rejected. "
+                                "The record stays in the topic but is not delivered to that group again."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicPartition,
+               {"offsets", FactKind::Words, CORE_TEXT("core", "Archived offsets")},
+               {"deliveries", FactKind::Count, CORE_TEXT("core", "Delivery attempts")},
+               {"updatedAt", FactKind::Time}},
+     .text = {.message = {CORE_TEXT("core", "Share group {group} archived offsets {offsets} of {partition} after up to "
+                                            "{deliveries} delivery attempts (as of {updatedAt}).")},
+              .cause =
+                  CORE_TEXT("core", "Consumers released or rejected the records, or did not acknowledge them in time."),
+              .inService = CORE_TEXT("core", "Archived records are not delivered to this group again."),
+              .fix = {.how = CORE_TEXT("core", "Fix the consumer, then produce these records again or reset the share "
+                                               "group. seglens groups lists the archived offsets.")}}},
+    {.info = {"topic-owner-settings", Depth::Walk, CORE_TEXT("core", "Wrong settings for an application's topic"),
+              CORE_TEXT(
+                  "core",
+                  "Kafka Connect, Debezium, Kafka Streams, Schema Registry and MirrorMaker keep state in topics that "
+                  "need specific settings. The application is inferred from the topic name or the first records."),
+              kTopicSection},
+     .facts = {kTopicOwner, kTopicRequired, kTopicRetention, kTopicExpiresAt, kTopicPartitions, kTopicCommand},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Probably {dir} belongs to {owner} and needs {required}, which is not set for the topic.")},
+              .cause = kTopicAutoCreated,
+              .fix = {.how = CORE_TEXT("core", "Set {required} on the topic.")}},
+     .variants = {kTopicDefaultRetention,
+                  {.variant = "expires",
+                   .message = {CORE_TEXT("core",
+                                         "Probably {dir} belongs to {owner} and needs {required}. Retention now "
+                                         "deletes its records after {retention}, the last at {expiresAt}.")}},
+                  {.variant = "partitions",
+                   .message = {CORE_TEXT("core", "Probably {dir} belongs to {owner} and needs a single partition, but "
+                                                 "the topic has at least {partitions}.")},
+                   .fix = {.how = CORE_TEXT(
+                               "core", "Stop the application and move its records to a topic with one partition.")}}}},
+    {.info = {"topic-state-deleted", Depth::Walk, CORE_TEXT("core", "Application state was deleted"),
+              CORE_TEXT("core",
+                        "The application rebuilds its state by reading this topic from the beginning, which has been "
+                        "deleted. The application is inferred from the topic name or the first records."),
+              kTopicSection},
+     .facts = {kTopicOwner,
+               kTopicRequired,
+               kTopicRetention,
+               kTopicExpiresAt,
+               kTopicCommand,
+               {"lastDeleted", FactKind::LogOffset, CORE_TEXT("core", "Last deleted offset")}},
+     .text = {.message = {CORE_TEXT("core", "Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 "
+                                            "to {lastDeleted} are deleted.")},
+              .cause = kTopicAutoCreated},
+     .variants =
+         {kTopicDefaultRetention,
+          {.variant = "expires",
+           .message = {CORE_TEXT(
+               "core",
+               "Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are "
+               "deleted, and a retention of {retention} takes the rest by {expiresAt}.")}},
+          {.variant = "state",
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "Set {required} on the topic: with delete, state that is not rewritten in "
+                                 "time is lost. Then restore what the application is missing.")}},
+          {.variant = "history",
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "Set {required} on the topic. Then take a new snapshot, or rebuild the history "
+                                 "with snapshot.mode=recovery if no schema changed since the connector stopped.")}},
+          {.variant = "corrected",
+           .fix = {.how = CORE_TEXT("core", "Retention is unlimited now. If the connector reports a missing history, "
+                                            "rebuild it or take a new snapshot.")}}}},
+    {.info = {"record-poison", Depth::Walk, CORE_TEXT("core", "Record in an unexpected format"),
+              CORE_TEXT("core", "A value has another format than those around it. A deserializer fails on it, for "
+                                "example with \"Unknown magic byte\", and the consumer retries the same offset."),
+              kTopicSection},
+     .facts = {kTopicOffset,
+               kTopicGroup,
+               kTopicCommitted,
+               kTopicCommand,
+               {"schemaId", FactKind::Number, CORE_TEXT("core", "Schema ID")},
+               {"nextOffset", FactKind::LogOffset}},
+     .text = {.cause = CORE_TEXT("core", "A producer with another serializer, such as the console producer."),
+              .inService = CORE_TEXT("core", "The broker serves stored batches to consumers unchanged."),
+              .fix = {.how = CORE_TEXT("core", "Fix the producer, and let consumers handle or skip such records (in "
+                                               "Kafka Connect: errors.tolerance=all with a dead letter queue).")}},
+     .variants = {{.variant = "json",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. "
+                                         "Probably consumers fail on it.")}},
+                  {.variant = "no-schema",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} has no schema ID, unlike the records with ID {schemaId} next "
+                                         "to it. Probably consumers fail on it.")}},
+                  {.variant = "json-stuck",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. "
+                                         "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
+                  {.variant = "no-schema-stuck",
+                   .message = {CORE_TEXT(
+                       "core", "Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. "
+                               "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
+                  {.variant = "not-json-stuck",
+                   .message = {CORE_TEXT(
+                       "core", "Record {offset} is not a JSON object or array, unlike the records next to it. "
+                               "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
+                  {.variant = "skip",
+                   .fix = {.how = CORE_TEXT("core",
+                                            "To skip it, stop group {group} and reset it to offset {nextOffset}.")}}}},
+    {.info = {"compaction-pending", Depth::Walk, CORE_TEXT("core", "Log not compacted yet"),
+              CORE_TEXT("core", "The log cleaner compacts only closed segments below the last stable offset, and only "
+                                "when enough of them is new. Until then consumers see several records for a key."),
+              kTopicSection},
+     .facts = {{"records", FactKind::Count, CORE_TEXT("core", "Records read")},
+               kTopicKeys,
+               kTopicOffset,
+               {"rollsAt", FactKind::Time, CORE_TEXT("core", "Rolls after")},
+               {"cleanableAt", FactKind::Time, CORE_TEXT("core", "Cleanable from")},
+               {"segmentBytes", FactKind::Size},
+               {"dirtyPercent"},
+               {"minPercent"},
+               {"minLag", FactKind::Duration},
+               {"producerId"},
+               {"segment", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "Found {records} records for {keys} keys: the uncompacted records are in "
+                                            "the active segment, which is never compacted.")},
+              .cause = CORE_TEXT("core", "Log compaction runs in the background, not when a record is written."),
+              .fix = {.how = CORE_TEXT(
+                          "core",
+                          "To compact sooner, lower segment.ms or max.compaction.lag.ms and write another record.")}},
+     .variants = {{.variant = "rolls",
+                   .message = {CORE_TEXT(
+                       "core", "Found {records} records for {keys} keys: the active segment is never compacted. It "
+                               "rolls with the first write after {rollsAt}, or at {segmentBytes}.")}},
+                  {.variant = "ratio",
+                   .message = {CORE_TEXT("core",
+                                         "Found {records} records for {keys} keys: the dirty ratio is {dirtyPercent}%, "
+                                         "and compaction starts above {minPercent}%.")},
+                   .fix =
+                       {.how = CORE_TEXT(
+                            "core", "To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.")}},
+                  {.variant = "lag",
+                   .message = {CORE_TEXT("core",
+                                         "Found {records} records for {keys} keys: min.compaction.lag.ms ({minLag}) "
+                                         "protects them until {cleanableAt}.")},
+                   .fix = {.how = CORE_TEXT("core", "To compact sooner, lower min.compaction.lag.ms.")}},
+                  {.variant = "disabled",
+                   .message = {CORE_TEXT("core",
+                                         "Found {records} records for {keys} keys: the log cleaner is disabled.")},
+                   .cause = "",
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Set log.cleaner.enable=true, and log.cleaner.threads to at least 1.")}},
+                  {.variant = "corrupt",
+                   .message = {CORE_TEXT("core",
+                                         "Found {records} records for {keys} keys. Probably the log cleaner fails on "
+                                         "segment {segment}, which is corrupt or unreadable.")},
+                   .cause = "",
+                   .fix = {.how =
+                               CORE_TEXT("core", "Repair that segment. The log cleaner tries again after a restart.")}},
+                  {.variant = "transaction",
+                   .message = {CORE_TEXT("core", "Found {records} records for {keys} keys: compaction stops at offset "
+                                                 "{offset}, where producer {producerId} has an open transaction.")},
+                   .cause = "",
+                   .fix = {.how = CORE_TEXT(
+                               "core", "Run seglens txns to see whether the coordinator will end the transaction.")}},
+                  {.variant = "stalled",
+                   .message = {CORE_TEXT(
+                       "core", "Found {records} records for {keys} keys. Probably the log cleaner has stopped: it is "
+                               "at offset {offset}, although compaction has been due since {cleanableAt}.")},
+                   .cause =
+                       CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable, unless these "
+                                         "records arrived recently with old timestamps."),
+                   .fix = {.how = CORE_TEXT("core", "Look for errors in log-cleaner.log. The log cleaner tries again "
+                                                    "after a restart.")}}}},
+    {.info = {"keys-moved", Depth::Walk, CORE_TEXT("core", "Keys moved to other partitions"),
+              CORE_TEXT("core", "Adding partitions changes where a key is written, but its old records stay. Consumers "
+                                "can see them out of order, and compaction never removes the last old value."),
+              kTopicSection},
+     .facts = {{"earlierPartitions", FactKind::Count, CORE_TEXT("core", "Earlier partition count")},
+               kTopicPartitions,
+               {"movedKeys", FactKind::Count, CORE_TEXT("core", "Moved keys")},
+               kTopicKeys,
+               kTopicOffset},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Probably the topic grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of "
+                          "the {keys} keys in {dir} up to offset {offset} now go to another partition.")},
+              .cause = CORE_TEXT("core", "Partitions were added to a topic with keyed records."),
+              .fix = {.how = CORE_TEXT("core", "If the order per key matters, consume the old records first. For a "
+                                               "compacted topic, copy the latest value of each key to a new topic.")}}},
+};
+
+} // namespace
+
+std::span<const CheckRow> topicRows()
+{
+    return kTopicRows;
+}
+
+bool isTopicFinding(const Finding& finding)
+{
+    return std::ranges::any_of(kTopicRows, [&finding](const CheckRow& row) { return finding.id == row.info.id; });
+}
+
+} // namespace core

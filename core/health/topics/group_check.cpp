@@ -1,0 +1,200 @@
+// Groups against the partitions that they read.
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/health/topics/topic_context.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::int64_t kClockSkewMs = 60'000;
+constexpr std::size_t kListedRanges = 12;
+constexpr std::size_t kListedGroups = 10;
+
+/// Reports the first groups of each kind of finding; the last of them counts the others.
+class GroupFindings {
+public:
+    void add(const Group& group, FindingDraft finding)
+    {
+        std::vector<FindingDraft>& same = findings_[{finding.id, finding.severity}];
+        if (same.size() == kListedGroups) {
+            ++same.back().count;
+            return;
+        }
+        finding.fact("group", escapeName(group.id));
+        same.push_back(std::move(finding));
+    }
+
+    void report(CheckContext& context)
+    {
+        for (auto& [kind, same] : findings_) {
+            for (FindingDraft& finding : same) {
+                context.report(std::move(finding));
+            }
+        }
+    }
+
+private:
+    std::map<std::pair<std::string, Severity>, std::vector<FindingDraft>> findings_;
+};
+
+/// Clients that use a group once, or keep their position elsewhere.
+bool isDisposable(const Group& group)
+{
+    const std::string& id = group.id;
+    return id.starts_with("console-consumer-") || id.starts_with("perf-consumer-") || id.starts_with("spark-") ||
+           id.starts_with("anonymous.") || id.ends_with("-schemahistory") || id.ends_with("-dbhistory");
+}
+
+/// No other replica can be ahead, and the files were not copied while the broker wrote them.
+bool isFinalCopy(const TopicContext& topic)
+{
+    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
+    return known != nullptr && topic.check.wasClosed() && known->partitions.contains(topic.key.partition) &&
+           known->partitions.at(topic.key.partition).replicas.size() == 1;
+}
+
+bool isOfEarlierTopic(const TopicContext& topic, const GroupOffset& at)
+{
+    const std::optional<PartitionMetadata>& metadata = topic.partition.metadata;
+    return !at.topicId.empty() && metadata && !metadata->fault && metadata->topicId != at.topicId;
+}
+
+FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
+{
+    FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
+    finding.fact("committedOffset", at.offset).fact("committedAt", at.time).fact("logEnd", *topic.end);
+    // A replica that merely lags has no record that is newer than the commit.
+    const auto isNewer = [&at](const std::optional<TimestampMs>& time) {
+        return time && at.time.value >= 0 && *time - at.time > kClockSkewMs;
+    };
+    if (isOfEarlierTopic(topic, at) || isNewer(timestampAt(topic.partition, topic.start, topic.run))) {
+        finding.variant("recreated").fact("command", topic.resetCommand(group, "--to-earliest"));
+    } else if (!isNewer(topic.lastRecordTime()) && !(at.fromConsumer && isFinalCopy(topic))) {
+        finding.severity = Severity::Info;
+        finding.variant(isFinalCopy(topic) ? "set-by-hand" : "may-lag");
+    }
+    return finding;
+}
+
+FindingDraft belowStart(const TopicContext& topic, const Group& group, const GroupOffset& at)
+{
+    FindingDraft finding = topic.draft("group-offset-below-start", Severity::Degraded);
+    finding.fact("committedOffset", at.offset).fact("committedAt", at.time).fact("logStart", topic.start);
+    finding.fact("lastMissed", topic.start + -1).fact("command", topic.resetCommand(group, "--to-earliest"));
+    return finding;
+}
+
+FindingDraft archivedRecords(const TopicContext& topic, const PartitionKey& key, const GroupOffset& at)
+{
+    FindingDraft finding = topic.draft("share-records-archived", Severity::Info);
+    finding.fact("partition", key.shown()).fact("offsets", at.exhausted.text(kListedRanges));
+    finding.fact("deliveries", at.deliveries).fact("updatedAt", at.time);
+    return finding;
+}
+
+void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& findings)
+{
+    for (const auto& [key, at] : group.offsets) {
+        // Deleting a topic removes its offsets too.
+        if (!at.expiry || (!topic.replicas.contains(key) && topic.replicas.metadataOf(key.topic) == nullptr)) {
+            continue;
+        }
+        const bool returned = at.offset.value >= 0;
+        FindingDraft finding = topic.draft("group-offsets-expired", returned ? Severity::Degraded : Severity::Info);
+        finding.fact("partition", key.shown()).fact("committedOffset", at.expiry->offset);
+        finding.fact("removedAt", at.expiry->removed).fact("idle", at.expiry->removed - at.expiry->committed);
+        findings.add(group, std::move(finding));
+        return;
+    }
+}
+
+void checkOrphaned(const TopicContext& topic, const Group& group, GroupFindings& findings)
+{
+    const auto kept =
+        std::ranges::find_if(group.offsets, [](const auto& each) { return each.second.offset.value >= 0; });
+    if (kept == group.offsets.end()) {
+        return;
+    }
+    FindingDraft finding = topic.draft("group-offsets-orphaned", Severity::Degraded);
+    finding.fact("coordinatorPartition", PartitionKey{kOffsetsTopic, *group.movedTo}.shown());
+    finding.fact("partition", kept->first.shown()).fact("committedOffset", kept->second.offset);
+    if (const ClusterTopic* const known = topic.replicas.metadataOf(kOffsetsTopic)) {
+        finding.fact("partitions", known->partitions.size());
+    } else {
+        finding.variant("inferred");
+    }
+    findings.add(group, std::move(finding));
+}
+
+void checkCommits(const TopicContext& topic, const Group& group, GroupFindings& findings)
+{
+    // Joining and leaving once takes two generations.
+    if (group.everCommitted || group.removed || group.protocol != "consumer" || !group.read.complete ||
+        group.generation <= 2) {
+        return;
+    }
+    FindingDraft finding =
+        topic.draft("group-never-committed", group.timesEmptied > 1 ? Severity::Degraded : Severity::Info);
+    finding.fact("generation", group.generation);
+    if (group.timesEmptied > 1) {
+        finding.variant("restarted").fact("stops", group.timesEmptied);
+    }
+    findings.add(group, std::move(finding));
+}
+
+} // namespace
+
+void checkGroupOffsets(const TopicContext& topic)
+{
+    GroupFindings findings;
+    for (const auto& [group, at] : topic.positions) {
+        if (!at->exhausted.empty()) {
+            findings.add(*group, archivedRecords(topic, topic.key, *at));
+        }
+        if (group->type == "share" || at->offset.value < 0 || isDisposable(*group)) {
+            continue;
+        }
+        // The checkpoint checks report a log that ends below its own high watermark.
+        if (topic.end && at->offset > std::max(*topic.end, topic.partition.highWatermark.value_or(Offset{0}))) {
+            findings.add(*group, beyondEnd(topic, *group, *at));
+        } else if (at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {
+            findings.add(*group, belowStart(topic, *group, *at));
+        }
+    }
+    findings.report(topic.check);
+}
+
+void checkStoredGroups(const TopicContext& topic)
+{
+    const auto isPartial = [](const auto& source) { return !source.second.complete; };
+    const auto partial = std::ranges::find_if(topic.groups.sources, isPartial);
+    if (partial != topic.groups.sources.end() && partial->first == topic.key) {
+        FindingDraft finding = topic.draft("groups-partly-read", Severity::Info);
+        finding.count = static_cast<std::uint64_t>(std::ranges::count_if(topic.groups.sources, isPartial));
+        topic.check.report(std::move(finding));
+    }
+    GroupFindings findings;
+    for (const Group& group : topic.groups.groups) {
+        if (group.source != topic.key || !group.read.intact || isDisposable(group)) {
+            continue;
+        }
+        if (group.movedTo) {
+            checkOrphaned(topic, group, findings);
+            continue;
+        }
+        checkExpiry(topic, group, findings);
+        checkCommits(topic, group, findings);
+        for (const auto& [key, at] : group.offsets) {
+            if (!at.exhausted.empty() && !topic.replicas.contains(key)) {
+                findings.add(group, archivedRecords(topic, key, at));
+            }
+        }
+    }
+    findings.report(topic.check);
+}
+
+} // namespace core

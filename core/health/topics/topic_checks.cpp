@@ -1,0 +1,77 @@
+#include "core/health/topics/topic_checks.h"
+
+#include <algorithm>
+
+#include "core/base/shell_word.h"
+#include "core/health/catalogue/topic_rows.h"
+#include "core/health/topics/topic_context.h"
+#include "core/payload/internal_topic.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kGroupLogBytes = std::uint64_t{32} << 20;
+constexpr std::uint64_t kAllSamplesBytes = std::uint64_t{128} << 20;
+constexpr std::uint64_t kMinSampleBytes = std::uint64_t{64} << 10;
+constexpr std::uint64_t kMaxSampleBytes = std::uint64_t{8} << 20;
+
+} // namespace
+
+std::optional<TimestampMs> TopicContext::lastRecordTime() const
+{
+    return end ? timestampAt(partition, *end + -1, run) : std::nullopt;
+}
+
+RangeRead TopicContext::sample(Offset from, const RangeSink& sink) const
+{
+    return readRecordRange(
+        partition, {std::max(from, start), sampleBytes}, run,
+        [&sink](const BatchHeader& batch, const Record& record) { return batch.isControl() || sink(batch, record); });
+}
+
+std::string TopicContext::resetCommand(const Group& group, const std::string& target) const
+{
+    return std::string(group.type == "streams" ? "kafka-streams-groups.sh" : "kafka-consumer-groups.sh") +
+           " --bootstrap-server HOST:PORT --group " + shellWord(group.id) +
+           (group.type == "streams" ? " --input-topic " : " --topic ") +
+           shellWord(key.topic + ':' + std::to_string(key.partition)) + " --reset-offsets " + target + " --execute";
+}
+
+void TopicChecks::check(const PartitionDir& partition, const CheckOptions& options, const RunContext& context,
+                        const FindingSink& sink)
+{
+    CheckContext checkContext(partition, options, context.clock(), sink);
+    const std::optional<PartitionKey> key = liveKeyOf(partition.name);
+    if (!key || options.depth == Depth::Glance || partition.segments.empty() || checkContext.isMetadataLog() ||
+        std::ranges::none_of(topicRows(), [&](const CheckRow& row) { return checkContext.wants(row.info.id); })) {
+        return;
+    }
+    if (!replicas_) {
+        replicas_.emplace(logDirs_, options.cluster);
+        groups_ = std::make_unique<const GroupTable>(readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context));
+        positions_ = positionsOf(*groups_);
+    }
+    const TopicContext topic{
+        .check = checkContext,
+        .run = context,
+        .replicas = *replicas_,
+        .groups = *groups_,
+        .partition = partition,
+        .key = *key,
+        .positions = positions_[*key],
+        .policy = cleanupPolicyOf(partition, options.settings),
+        .start = replicas_->fetchableFrom(partition),
+        .end = glanceLogEnd(partition),
+        .sampleBytes = std::clamp(kAllSamplesBytes / (replicas_->size() + 1), kMinSampleBytes, kMaxSampleBytes)};
+    checkGroupOffsets(topic);
+    checkCompaction(topic, checkTopicOwner(topic));
+    if (groups_->sources.contains(*key)) {
+        checkStoredGroups(topic);
+    } else if (!internalTopicOf(key->topic)) {
+        checkValueFormats(topic);
+        checkMovedKeys(topic);
+    }
+}
+
+} // namespace core

@@ -1,0 +1,28 @@
+#pragma once
+// Checks of how intact partitions are used: by groups, by the application that owns the topic, and by the log cleaner.
+// They read bounded samples, and the internal topics once for all partitions.
+
+#include "core/health/frame/check_options.h"
+#include "core/insight/group_table.h"
+
+namespace core {
+
+class TopicChecks {
+public:
+    explicit TopicChecks(std::vector<std::shared_ptr<const Directory>> logDirs = {})
+        : logDirs_(std::move(logDirs))
+    {
+    }
+
+    /// `options` has the settings of this partition. Unreadable files are left to checkPartition().
+    void check(const PartitionDir& partition, const CheckOptions& options, const RunContext& context,
+               const FindingSink& sink);
+
+private:
+    std::vector<std::shared_ptr<const Directory>> logDirs_;
+    std::optional<LocalReplicas> replicas_;
+    std::unique_ptr<const GroupTable> groups_;
+    GroupPositions positions_;
+};
+
+} // namespace core

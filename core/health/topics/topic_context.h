@@ -1,0 +1,40 @@
+#pragma once
+// What the checks of this folder know about one partition.
+
+#include "core/health/frame/check_context.h"
+#include "core/insight/group_table.h"
+
+namespace core {
+
+struct TopicContext {
+    CheckContext& check;
+    const RunContext& run;
+    const LocalReplicas& replicas;
+    const GroupTable& groups;
+    const PartitionDir& partition;
+    PartitionKey key;
+    std::span<const GroupPosition> positions;
+    CleanupPolicy policy;
+    Offset start;
+    std::optional<Offset> end;
+    std::uint64_t sampleBytes; // what one check may decode
+
+    FindingDraft draft(std::string_view id, Severity severity) const { return check.draft(id, severity, nullptr, {}); }
+    std::optional<TimestampMs> lastRecordTime() const;
+    /// Reads data records from `from` on, within `sampleBytes`.
+    RangeRead sample(Offset from, const RangeSink& sink) const;
+    /// `target`: "--to-earliest".
+    std::string resetCommand(const Group& group, const std::string& target) const;
+};
+
+void checkGroupOffsets(const TopicContext& topic);
+/// For a partition of __consumer_offsets or __share_group_state.
+void checkStoredGroups(const TopicContext& topic);
+/// Returns whether the topic has a known owner.
+bool checkTopicOwner(const TopicContext& topic);
+void checkValueFormats(const TopicContext& topic);
+/// `owned`: ordinary waiting for the cleaner is not reported, because the owner expects it.
+void checkCompaction(const TopicContext& topic, bool owned);
+void checkMovedKeys(const TopicContext& topic);
+
+} // namespace core

@@ -1,0 +1,180 @@
+// Records whose value has another format than those around them, which makes a deserializer fail.
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/escape.h"
+#include "core/health/topics/topic_context.h"
+
+namespace core {
+
+namespace {
+
+enum class ValueFormat : std::uint8_t { Registry, Json, Other };
+
+constexpr std::int64_t kContextRecords = 64;
+constexpr std::uint64_t kMinUsualRecords = 5;
+constexpr std::int64_t kPollRecords = 500; // max.poll.records: a failed poll commits nothing
+constexpr std::size_t kMaxWindows = 16;
+
+/// The wire format of Schema Registry: a zero byte, then the id. 0: another format.
+std::int32_t schemaIdOf(Bytes value)
+{
+    constexpr std::int32_t kMaxSchemaId = 1 << 24;
+    const std::int32_t id = value.size() >= 5 && value[0] == std::byte{0} ? loadBe<std::int32_t>(&value[1]) : 0;
+    return id > 0 && id < kMaxSchemaId ? id : 0;
+}
+
+ValueFormat formatOfValue(Bytes value)
+{
+    if (schemaIdOf(value) != 0) {
+        return ValueFormat::Registry;
+    }
+    const std::string_view text(reinterpret_cast<const char*>(value.data()), value.size());
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    if (first == std::string_view::npos) {
+        return ValueFormat::Other;
+    }
+    const char last = text[text.find_last_not_of(" \t\r\n")];
+    return (text[first] == '{' && last == '}') || (text[first] == '[' && last == ']') ? ValueFormat::Json
+                                                                                      : ValueFormat::Other;
+}
+
+/// Consecutive records of one format.
+struct FormatRun {
+    ValueFormat format;
+    Offset first;
+    Offset last;
+    BatchHeader batch; // of the first
+    std::int32_t schemaId;
+    std::uint64_t records = 0;
+};
+
+struct FormatSample {
+    std::vector<FormatRun> runs;
+    std::map<ValueFormat, std::uint64_t> counts;
+    std::uint64_t records = 0;
+
+    /// False once the topic has proved to be a mix of formats.
+    bool add(const BatchHeader& batch, const Record& record)
+    {
+        if (record.value) { // every deserializer accepts a tombstone
+            const ValueFormat format = formatOfValue(*record.value);
+            if (runs.empty() || runs.back().format != format) {
+                runs.push_back({format, record.offset, record.offset, batch, schemaIdOf(*record.value)});
+            }
+            runs.back().last = record.offset;
+            ++runs.back().records;
+            ++counts[format];
+            ++records;
+        }
+        return runs.size() < 2 * kMostPlaces;
+    }
+
+    /// The neighbour in the usual format, if run `i` is an exception. `switchCounts`: it need not be rare if it
+    /// ends a uniform stretch.
+    const FormatRun* usualBeside(std::size_t i, bool switchCounts) const
+    {
+        if (runs.size() < 2) {
+            return nullptr;
+        }
+        const FormatRun& other = runs[i == 0 ? 1 : i - 1];
+        const std::uint64_t usual = counts.at(other.format);
+        const bool rare = usual >= kMinUsualRecords && usual * 10 >= records * 9;
+        const bool switched = switchCounts && i == 1 && other.records >= kMinUsualRecords;
+        return other.format != ValueFormat::Other && (rare || switched) ? &other : nullptr;
+    }
+};
+
+FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, const FormatRun& usual,
+                             const GroupPosition* stuck)
+{
+    const Segment* const segment = topic.partition.segmentOf(run.first);
+    FindingDraft finding = topic.check.draft("record-poison", Severity::Info, segment,
+                                             segment != nullptr ? segment->log.name : std::string());
+    finding.places = {{static_cast<std::uint64_t>(run.batch.pos.value), run.batch.size, run.first}};
+    finding.count = run.records;
+    finding.fact("offset", run.first);
+    std::string variant = "not-json";
+    if (usual.format == ValueFormat::Registry) {
+        finding.fact("schemaId", usual.schemaId);
+        variant = run.format == ValueFormat::Json ? "json" : "no-schema";
+    }
+    if (stuck == nullptr) {
+        finding.variant(variant);
+        return finding;
+    }
+    finding.variant(variant + "-stuck").fact("group", escapeName(stuck->group->id));
+    finding.fact("committedOffset", stuck->at->offset).fact("nextOffset", run.last + 1);
+    if (stuck->at->offset == run.first) {
+        finding.severity = Severity::Degraded;
+    }
+    // A reset must not skip readable records, nor all that a reconfigured producer has written since.
+    if (stuck->at->offset == run.first && run.records < kMinUsualRecords) {
+        finding.variant("skip").fact(
+            "command", topic.resetCommand(*stuck->group, "--to-offset " + std::to_string((run.last + 1).value)));
+    }
+    return finding;
+}
+
+/// Returns the offset of the record that it reported.
+std::optional<Offset> checkNextPoll(const TopicContext& topic, const GroupPosition& position)
+{
+    const Offset committed = position.at->offset;
+    FormatSample sample;
+    readRecordRange(topic.partition, {.from = std::max(topic.start, committed + -kContextRecords)}, topic.run,
+                    [&](const BatchHeader& batch, const Record& record) {
+                        return record.offset - committed < kPollRecords &&
+                               (batch.isControl() || sample.add(batch, record));
+                    });
+    for (std::size_t i = 0; i < sample.runs.size(); ++i) {
+        const FormatRun& run = sample.runs[i];
+        const FormatRun* const usual = sample.usualBeside(i, run.first == committed);
+        if (usual != nullptr && run.first >= committed) {
+            topic.check.report(describeOutlier(topic, run, *usual, &position));
+            return run.first;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+void checkValueFormats(const TopicContext& topic)
+{
+    std::set<std::optional<Offset>> reported;
+    std::vector<GroupPosition> lagging;
+    std::ranges::copy_if(topic.positions, std::back_inserter(lagging), [&topic](const GroupPosition& position) {
+        return position.group->type != "share" && position.at->offset >= topic.start && position.at->offset < topic.end;
+    });
+    std::ranges::stable_sort(lagging, {}, [](const GroupPosition& position) { return position.at->offset; });
+    lagging.resize(std::min(lagging.size(), kMaxWindows));
+    for (const GroupPosition& position : lagging) {
+        reported.insert(checkNextPoll(topic, position));
+    }
+
+    // Without a group to confirm it, only Schema Registry topics are strict enough for a finding.
+    FormatSample sample;
+    topic.sample({}, [&sample](const BatchHeader& batch, const Record& record) {
+        return sample.add(batch, record) &&
+               (sample.records < kContextRecords || sample.counts.contains(ValueFormat::Registry));
+    });
+    std::optional<FindingDraft> finding;
+    for (std::size_t i = 0; i < sample.runs.size(); ++i) {
+        const FormatRun& run = sample.runs[i];
+        const FormatRun* const usual = sample.usualBeside(i, false);
+        if (usual == nullptr || usual->format != ValueFormat::Registry || reported.contains(run.first)) {
+            continue;
+        }
+        if (finding) {
+            finding->count += run.records;
+        } else {
+            finding = describeOutlier(topic, run, *usual, nullptr);
+        }
+    }
+    if (finding) {
+        topic.check.report(std::move(*finding));
+    }
+}
+
+} // namespace core

@@ -1,0 +1,384 @@
+#include "core/insight/group_table.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/format/uuid.h"
+#include "core/insight/partitioner.h"
+#include "core/payload/internal_record.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMaxGroupTableBytes = std::size_t{128} << 20;
+constexpr std::size_t kGroupEntryBytes = 400;                   // without the names
+constexpr std::int64_t kShortestOffsetRetentionMs = 86'400'000; // the default up to Kafka 1.1
+constexpr std::int64_t kArchivedState = 4;
+
+/// The key types of the group protocols since KIP-848.
+struct GroupProtocol {
+    const char* type;
+    std::int16_t groupKey;
+    std::int16_t memberKey;
+};
+constexpr GroupProtocol kGroupProtocols[] = {{"consumer", 3, 5}, {"share", 11, 10}, {"streams", 17, 19}};
+
+/// Replays one internal partition.
+class GroupReplay {
+public:
+    GroupReplay(const GroupQuery& query, const std::map<std::string, std::string>& topicNames, std::size_t& keptBytes)
+        : query_(query)
+        , topicNames_(topicNames)
+        , keptBytes_(keptBytes)
+    {
+    }
+
+    void run(const PartitionDir& partition, std::uint64_t maxBytes, const RunContext& context, GroupTable& table)
+    {
+        const PartitionKey source = *liveKeyOf(partition.name);
+        const InternalTopic topic = *internalTopicOf(source.topic);
+        bool reached = false;
+        RangeRead read =
+            readRecordRange(partition, {.maxBytes = maxBytes, .tail = true}, context,
+                            [&](const BatchHeader& batch, const Record& record) {
+                                reached = record.offset > query_.untilOffset.value_or(record.offset);
+                                if (!reached && record.timestamp <= query_.untilTime.value_or(record.timestamp)) {
+                                    apply(topic, batch, record);
+                                }
+                                return !reached && keptBytes_ <= kMaxGroupTableBytes;
+                            });
+        read.complete = read.complete || reached;
+        read.intact = read.intact && understood_ && keptBytes_ <= kMaxGroupTableBytes && !context.stopRequested();
+        table.sources[source] = read;
+        for (const auto& [producerId, commits] : pending_) {
+            for (const auto& [target, commit] : commits) {
+                target->pending = commit.offset;
+                target->pendingProducerId = producerId;
+            }
+        }
+        for (auto& [id, group] : groups_) {
+            group.id = id;
+            group.source = source;
+            group.read = read;
+            table.groups.push_back(std::move(group));
+        }
+    }
+
+private:
+    struct Commit {
+        Offset writtenAt;
+        Offset offset;
+        TimestampMs time;
+        bool fromConsumer;
+        std::string topicId;
+    };
+
+    template <class Map>
+    typename Map::mapped_type& entry(Map& map, const typename Map::key_type& key, std::size_t nameBytes)
+    {
+        const auto [at, added] = map.try_emplace(key);
+        keptBytes_ += added ? kGroupEntryBytes + nameBytes : 0;
+        return at->second;
+    }
+
+    void apply(InternalTopic topic, const BatchHeader& batch, const Record& record)
+    {
+        if (batch.isControl()) {
+            endTransaction(batch.producerId, record);
+            return;
+        }
+        const InternalRecord decoded = readInternalRecord(topic, record.key, record.value);
+        if (!decoded.key || (!decoded.value && !decoded.tombstone)) {
+            understood_ = understood_ && decoded.kind == nullptr; // the coordinator skips unknown types too
+            return;
+        }
+        const PayloadValue& key = decoded.key->root;
+        const std::string id(key.of.front().text());
+        if (query_.group && *query_.group != id) {
+            return;
+        }
+        const PayloadValue* const value = decoded.value ? &decoded.value->root : nullptr;
+        Group& group = entry(groups_, id, id.size());
+        if (value != nullptr) {
+            group.removed = false;
+            group.lastWrite = record.timestamp;
+        }
+        if (topic == InternalTopic::ShareStates) {
+            applyShareState(group, key, value);
+        } else if (*decoded.type <= 1) {
+            const PartitionKey of{std::string(key.at("topic").text()),
+                                  static_cast<std::int32_t>(key.at("partition").number)};
+            group.everCommitted = true;
+            applyCommit(entry(group.offsets, of, of.topic.size()), batch, record, value);
+        } else if (*decoded.type == 2) {
+            applyClassic(group, value);
+        } else {
+            applyMembership(group, *decoded.type, key, value);
+        }
+    }
+
+    void applyCommit(GroupOffset& target, const BatchHeader& batch, const Record& record, const PayloadValue* value)
+    {
+        if (value == nullptr) {
+            if (target.offset.value >= 0 && record.timestamp - target.time >= kShortestOffsetRetentionMs) {
+                target.expiry = GroupOffset::Expiry{target.offset, target.time, record.timestamp};
+            }
+            store(target, {record.offset, {-1}, {-1}, false, {}});
+            return;
+        }
+        const PayloadValue& topicId = value->at("topicId");
+        Commit commit{record.offset,
+                      {value->at("offset").number},
+                      {value->at("commitTimestamp").number},
+                      value->at("leaderEpoch").number >= 0,
+                      topicId.inVersion && !topicId.isDefault() ? uuidText(topicId.bytes) : std::string()};
+        if (batch.isTransactional()) {
+            entry(pending_[batch.producerId], &target, 0) = std::move(commit);
+        } else {
+            store(target, commit);
+        }
+    }
+
+    /// The later record wins, even if the transaction of an earlier one commits after it.
+    void store(GroupOffset& target, const Commit& commit)
+    {
+        Offset& writtenAt = writtenAt_[&target];
+        if (commit.writtenAt >= writtenAt) {
+            writtenAt = commit.writtenAt;
+            target.offset = commit.offset;
+            target.time = commit.time;
+            target.fromConsumer = commit.fromConsumer;
+            target.topicId = commit.topicId;
+        }
+    }
+
+    void endTransaction(std::int64_t producerId, const Record& marker)
+    {
+        const auto ended = pending_.extract(producerId);
+        if (!ended) {
+            return;
+        }
+        keptBytes_ -= ended.mapped().size() * kGroupEntryBytes;
+        if (marker.key && controlType(*marker.key) == static_cast<std::int16_t>(ControlType::Commit)) {
+            for (const auto& [target, commit] : ended.mapped()) {
+                store(*target, commit);
+            }
+        }
+    }
+
+    static void applyClassic(Group& group, const PayloadValue* value)
+    {
+        group.removed = value == nullptr;
+        group.members = value == nullptr ? 0 : value->at("members").count;
+        if (value != nullptr) {
+            constexpr std::size_t kMaxProtocolBytes = 64;
+            const std::int64_t generation = value->at("generation").number;
+            group.timesEmptied += *group.members == 0 && generation > group.generation ? 1 : 0;
+            group.type = "classic";
+            group.protocol = value->at("protocolType").text().substr(0, kMaxProtocolBytes);
+            group.generation = generation;
+        }
+    }
+
+    void applyMembership(Group& group, std::int16_t keyType, const PayloadValue& key, const PayloadValue* value)
+    {
+        std::map<std::string, bool>& members = members_[&group];
+        for (const GroupProtocol& protocol : kGroupProtocols) {
+            if (keyType == protocol.memberKey) {
+                const std::string member(key.at("memberId").text());
+                if (value != nullptr) {
+                    entry(members, member, member.size());
+                } else if (members.erase(member) > 0) {
+                    keptBytes_ -= kGroupEntryBytes + member.size();
+                    group.timesEmptied += members.empty() ? 1 : 0;
+                }
+                group.members = members.size();
+            } else if (keyType == protocol.groupKey && value != nullptr) {
+                group.type = group.protocol = protocol.type;
+                group.generation = value->at("Epoch").number;
+                group.members = members.size();
+            } else if (keyType == protocol.groupKey) {
+                group.removed = true;
+            }
+        }
+    }
+
+    void applyShareState(Group& group, const PayloadValue& key, const PayloadValue* value)
+    {
+        const std::string topicId = uuidText(key.at("TopicId").bytes);
+        const auto name = topicNames_.find(topicId);
+        const PartitionKey of{name == topicNames_.end() ? topicId : name->second,
+                              static_cast<std::int32_t>(key.at("Partition").number)};
+        group.type = "share";
+        if (value == nullptr) {
+            group.offsets.erase(of);
+            return;
+        }
+        constexpr std::size_t kRangesBytes = 4096; // typical; OffsetRanges bounds the worst case
+        GroupOffset& state = entry(group.offsets, of, kRangesBytes);
+        const Offset start{value->at("StartOffset").number};
+        const PayloadValue* const epoch = value->find("StateEpoch");
+        if (epoch != nullptr && epoch->number != state.stateEpoch) { // a reset delivers these records again
+            state.stateEpoch = epoch->number;
+            state.exhausted.eraseFrom(start);
+            state.rejected.eraseFrom(start);
+        }
+        state.offset = start.value >= 0 || epoch != nullptr ? start : state.offset;
+        state.time = group.lastWrite;
+        for (const PayloadValue& batch : value->at("StateBatches").of) {
+            if (batch.at("DeliveryState").number == kArchivedState) {
+                const std::int64_t deliveries = batch.at("DeliveryCount").number;
+                state.deliveries = std::max(state.deliveries, deliveries);
+                (deliveries > 1 ? state.exhausted : state.rejected)
+                    .add({batch.at("FirstOffset").number}, {batch.at("LastOffset").number});
+            }
+        }
+    }
+
+    const GroupQuery& query_;
+    const std::map<std::string, std::string>& topicNames_;
+    std::size_t& keptBytes_;
+    std::map<std::string, Group> groups_;
+    std::map<const Group*, std::map<std::string, bool>> members_;
+    std::map<const GroupOffset*, Offset> writtenAt_;
+    std::map<std::int64_t, std::map<GroupOffset*, Commit>> pending_; // by producer id
+    bool understood_ = true;
+};
+
+/// Relates the entries that one group has in different partitions.
+void reconcileGroup(std::span<Group> entries, std::size_t offsetsPartitions)
+{
+    const Group* latest = nullptr;
+    for (const Group& entry : entries) {
+        if (entry.source.topic == kOffsetsTopic && (latest == nullptr || entry.lastWrite > latest->lastWrite)) {
+            latest = &entry;
+        }
+    }
+    if (latest == nullptr) {
+        return;
+    }
+    const std::int32_t home = offsetsPartitions > 0
+                                  ? static_cast<std::int32_t>(coordinatorHash(latest->id) % offsetsPartitions)
+                                  : latest->source.partition;
+    for (Group& entry : entries) {
+        entry.everCommitted = std::ranges::any_of(entries, &Group::everCommitted);
+        if (entry.source.topic != kOffsetsTopic) {
+            entry.members = latest->members;
+            entry.generation = latest->generation;
+            entry.removed = latest->removed;
+        } else if (entry.source.partition != home) {
+            entry.movedTo = home;
+        }
+    }
+}
+
+} // namespace
+
+void OffsetRanges::add(Offset first, Offset last)
+{
+    if (first.value < 0 || last < first) {
+        return;
+    }
+    auto at = ranges_.upper_bound(first);
+    if (at != ranges_.begin() && first - std::prev(at)->second <= 1) {
+        first = (--at)->first;
+    }
+    for (; at != ranges_.end() && at->first - last <= 1; at = ranges_.erase(at)) {
+        last = std::max(last, at->second);
+    }
+    ranges_[first] = last;
+    if (ranges_.size() > kMaxRanges) {
+        ranges_.erase(std::prev(ranges_.end()));
+        truncated_ = true;
+    }
+}
+
+void OffsetRanges::eraseFrom(Offset first)
+{
+    ranges_.erase(ranges_.lower_bound(first), ranges_.end());
+    truncated_ = truncated_ && ranges_.size() == kMaxRanges;
+    if (!ranges_.empty()) {
+        ranges_.rbegin()->second = std::min(ranges_.rbegin()->second, first + -1);
+    }
+}
+
+std::string OffsetRanges::text(std::size_t maxRanges) const
+{
+    std::string out;
+    for (const auto& [first, last] : ranges_) {
+        if (maxRanges-- == 0) {
+            return out + ", ...";
+        }
+        out += (out.empty() ? "" : ", ") + std::to_string(first.value);
+        out += last == first ? "" : '-' + std::to_string(last.value);
+    }
+    return truncated_ ? out + ", ..." : out;
+}
+
+const char* Group::state() const
+{
+    // Kafka 0.9 removes the group with its last member and keeps the offsets.
+    if (removed && std::ranges::none_of(offsets, [](const auto& each) { return each.second.offset.value >= 0; })) {
+        return "Dead";
+    }
+    if (movedTo) {
+        return "Orphaned";
+    }
+    if (!read.intact || (!members && type != "simple")) {
+        return "Unknown";
+    }
+    return members.value_or(0) > 0 ? "Stable" : "Empty";
+}
+
+GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, const RunContext& context)
+{
+    GroupTable table;
+    std::size_t keptBytes = 0;
+    std::map<std::string, std::string> topicNames;
+    if (!replicas.partitionsOf(kShareStateTopic).empty()) {
+        topicNames = replicas.topicNames();
+    }
+    for (const char* const topic : {kOffsetsTopic, kShareStateTopic}) {
+        std::multimap<std::uint64_t, PartitionDir> bySize;
+        for (const std::int32_t number : replicas.partitionsOf(topic)) {
+            table.sources[{topic, number}] = {false, false};
+            if (const std::optional<PartitionDir> partition = replicas.open({topic, number})) {
+                bySize.emplace(partition->logBytes(), *partition);
+            }
+        }
+        // Small partitions leave the rest of their share to the large ones.
+        std::uint64_t leftBytes = query.maxBytes;
+        std::size_t left = bySize.size();
+        for (const auto& [bytes, partition] : bySize) {
+            const std::uint64_t share = leftBytes / std::max<std::size_t>(left--, 1);
+            GroupReplay(query, topicNames, keptBytes).run(partition, share, context, table);
+            leftBytes -= std::min(share, bytes);
+        }
+    }
+    std::ranges::sort(table.groups, {}, [](const Group& group) { return std::tie(group.id, group.source); });
+    // The metadata has only today's partition count.
+    const ClusterTopic* const topic =
+        query.untilTime || query.untilOffset ? nullptr : replicas.metadataOf(kOffsetsTopic);
+    for (auto first = table.groups.begin(); first != table.groups.end();) {
+        const auto last = std::ranges::upper_bound(first, table.groups.end(), first->id, {}, &Group::id);
+        reconcileGroup({first, last}, topic != nullptr ? topic->partitions.size() : 0);
+        first = last;
+    }
+    return table;
+}
+
+GroupPositions positionsOf(const GroupTable& table)
+{
+    GroupPositions positions;
+    for (const Group& group : table.groups) {
+        if (group.read.intact && !group.movedTo) {
+            for (const auto& [key, offset] : group.offsets) {
+                positions[key].push_back({&group, &offset});
+            }
+        }
+    }
+    return positions;
+}
+
+} // namespace core

@@ -1,0 +1,90 @@
+#pragma once
+// Groups and their offsets, replayed from the local replicas of __consumer_offsets and __share_group_state.
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/insight/local_replicas.h"
+#include "core/insight/record_range.h"
+
+namespace core {
+
+/// Offsets as ranges, of which only the lowest are kept once there are many.
+class OffsetRanges {
+public:
+    void add(Offset first, Offset last);
+    void eraseFrom(Offset first);
+    bool empty() const { return ranges_.empty(); }
+    std::string text(std::size_t maxRanges = kMaxRanges) const; // "3, 7-9, ..."
+
+private:
+    static constexpr std::size_t kMaxRanges = 256;
+    std::map<Offset, Offset> ranges_; // first to last
+    bool truncated_ = false;
+};
+
+struct GroupOffset {
+    Offset offset = {-1}; // committed; of a share group the start offset; negative: none
+    TimestampMs time = {-1};
+    bool fromConsumer = false;          // it has a leader epoch, which offsets set by an administrator lack
+    std::string topicId = {};           // empty before Kafka 4.1
+    std::optional<Offset> pending = {}; // in a transaction that is still open
+    std::int64_t pendingProducerId = -1;
+
+    struct Expiry {
+        Offset offset;
+        TimestampMs committed;
+        TimestampMs removed;
+    };
+    std::optional<Expiry> expiry = {}; // the last removal that came late enough to be offset retention
+
+    std::int64_t stateEpoch = -1;
+    OffsetRanges exhausted = {}; // archived after more than one delivery
+    OffsetRanges rejected = {};  // archived at the first delivery
+    std::int64_t deliveries = 0; // the highest count among the archived
+};
+
+struct Group {
+    std::string id = {};
+    PartitionKey source = {};    // the internal partition that holds its records
+    std::string type = "simple"; // or classic, consumer, share, streams
+    std::string protocol = {};   // of a classic group: consumer, connect ...
+    std::int64_t generation = 0;
+    std::optional<std::size_t> members = {};
+    std::int64_t timesEmptied = 0;
+    bool removed = false;
+    bool everCommitted = false;
+    TimestampMs lastWrite = {-1};
+    RangeRead read = {};                      // of `source`
+    std::optional<std::int32_t> movedTo = {}; // the coordinator reads this partition instead of `source`
+    std::map<PartitionKey, GroupOffset> offsets = {};
+
+    /// Stable, Empty, Dead, Orphaned or Unknown. Rebalances in progress are not persisted.
+    const char* state() const;
+};
+
+struct GroupQuery {
+    std::optional<Offset> untilOffset = {}; // of the internal partitions, inclusive
+    std::optional<TimestampMs> untilTime = {};
+    std::optional<std::string> group = {};
+    std::uint64_t maxBytes = kAllBytes; // of each internal topic; of a larger one the newest records are read
+};
+
+struct GroupTable {
+    std::vector<Group> groups;                 // by id
+    std::map<PartitionKey, RangeRead> sources; // the internal partitions that are here
+};
+
+GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, const RunContext& context);
+
+struct GroupPosition {
+    const Group* group = nullptr;
+    const GroupOffset* at = nullptr;
+};
+using GroupPositions = std::map<PartitionKey, std::vector<GroupPosition>>;
+
+/// Borrows from `table`. Leaves out orphaned groups, and those whose latest record may be corrupt.
+GroupPositions positionsOf(const GroupTable& table);
+
+} // namespace core

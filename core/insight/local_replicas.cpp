@@ -1,0 +1,92 @@
+#include "core/insight/local_replicas.h"
+
+#include "core/base/escape.h"
+#include "core/payload/cluster_settings.h"
+
+namespace core {
+
+std::string PartitionKey::shown() const
+{
+    return escapeName(topic) + '-' + std::to_string(partition);
+}
+
+std::optional<PartitionKey> liveKeyOf(const std::optional<PartitionDirName>& name)
+{
+    if (!name || name->state != PartitionDirState::Live) {
+        return std::nullopt;
+    }
+    return PartitionKey{name->topic, name->partition};
+}
+
+LocalReplicas::LocalReplicas(const std::vector<std::shared_ptr<const Directory>>& logDirs,
+                             std::shared_ptr<const ClusterState> cluster)
+    : cluster_(std::move(cluster))
+{
+    for (const std::shared_ptr<const Directory>& logDir : logDirs) {
+        const Result<std::vector<DirEntry>> entries = logDir->list("");
+        const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
+        if (!entries || !root) {
+            continue;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            const std::optional<PartitionKey> key = liveKeyOf(parsePartitionDirName(entry.name));
+            if (key && entry.kind == EntryKind::Directory) {
+                locations_[*key].push_back({logDir, root.value(), entry.name});
+            }
+        }
+    }
+}
+
+std::optional<PartitionDir> LocalReplicas::open(const PartitionKey& key) const
+{
+    std::optional<PartitionDir> best;
+    if (const auto found = locations_.find(key); found != locations_.end()) {
+        for (const Location& location : found->second) {
+            Result<PartitionDir> replica = glancePartition(location.logDir, location.dir, location.root);
+            if (replica && (!best || glanceLogEnd(replica.value()) > glanceLogEnd(*best))) {
+                best = std::move(replica).value();
+            }
+        }
+    }
+    return best;
+}
+
+std::vector<std::int32_t> LocalReplicas::partitionsOf(const std::string& topic) const
+{
+    std::vector<std::int32_t> numbers;
+    for (auto at = locations_.lower_bound({topic, 0}); at != locations_.end() && at->first.topic == topic; ++at) {
+        numbers.push_back(at->first.partition);
+    }
+    return numbers;
+}
+
+const ClusterTopic* LocalReplicas::metadataOf(const std::string& topic) const
+{
+    return cluster_ != nullptr && cluster_->skippedCount == 0 ? cluster_->topicNamed(topic) : nullptr;
+}
+
+std::map<std::string, std::string> LocalReplicas::topicNames() const
+{
+    std::map<std::string, std::string> names;
+    if (cluster_ != nullptr) {
+        for (const auto& [id, topic] : cluster_->topics) {
+            names[id] = topic.name;
+        }
+        return names;
+    }
+    for (const auto& [key, locations] : locations_) {
+        if (const std::optional<PartitionDir> replica = open(key); replica && replica->metadata) {
+            names[replica->metadata->topicId] = key.topic;
+        }
+    }
+    return names;
+}
+
+Offset LocalReplicas::fetchableFrom(const PartitionDir& partition) const
+{
+    const bool tiered = cluster_ != nullptr && partition.name &&
+                        settingsOfTopic({}, *cluster_, partition.name->topic).given["remote.storage.enable"] == "true";
+    return (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
+}
+
+} // namespace core

@@ -1,0 +1,55 @@
+#pragma once
+// The live replicas in some log dirs of one cluster, by topic and partition.
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/payload/cluster_state.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+struct PartitionKey {
+    std::string topic;
+    std::int32_t partition = 0;
+
+    std::string shown() const; // TOPIC-PARTITION, escaped
+    friend auto operator<=>(const PartitionKey&, const PartitionKey&) = default;
+};
+
+/// Nothing for a -delete, -stray or -future directory, which no client reads, and for one with another name.
+std::optional<PartitionKey> liveKeyOf(const std::optional<PartitionDirName>& name);
+
+class LocalReplicas {
+public:
+    /// `cluster` may be null.
+    LocalReplicas(const std::vector<std::shared_ptr<const Directory>>& logDirs,
+                  std::shared_ptr<const ClusterState> cluster);
+
+    std::size_t size() const { return locations_.size(); }
+    bool contains(const PartitionKey& key) const { return locations_.contains(key); }
+    /// Of several replicas, the one with the highest log end offset.
+    std::optional<PartitionDir> open(const PartitionKey& key) const;
+    /// Ascending.
+    std::vector<std::int32_t> partitionsOf(const std::string& topic) const;
+    /// Null unless the metadata log was read completely and has the topic.
+    const ClusterTopic* metadataOf(const std::string& topic) const;
+    /// By topic id.
+    std::map<std::string, std::string> topicNames() const;
+    /// The first offset that consumers can fetch, which with tiered storage is below the first local segment.
+    Offset fetchableFrom(const PartitionDir& partition) const;
+
+private:
+    struct Location {
+        std::shared_ptr<const Directory> logDir;
+        std::shared_ptr<const RootState> root;
+        std::string dir;
+    };
+    std::map<PartitionKey, std::vector<Location>> locations_;
+    std::shared_ptr<const ClusterState> cluster_;
+};
+
+} // namespace core

@@ -1,0 +1,135 @@
+#include "core/insight/record_range.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+/// Where the offset index places `offset`; 0 unless a batch at or below that offset really starts there.
+std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segment, Bytes log, Offset offset)
+{
+    if (!segment.index) {
+        return 0;
+    }
+    const Result<FileContent> file = openFile(partition, segment.index->name);
+    if (!file) {
+        return 0;
+    }
+    const OffsetIndexView index(file.value().bytes(), segment.base);
+    std::uint64_t pos = 0;
+    for (std::size_t low = 0, high = index.slots(); low < high;) {
+        const std::size_t middle = low + (high - low) / 2;
+        const OffsetEntry entry = index.at(middle);
+        if (entry.position > 0 && entry.offset <= offset) {
+            pos = static_cast<std::uint64_t>(entry.position);
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    if (pos >= log.size() || frameAt(log, pos).state != Frame::State::Whole) {
+        return 0;
+    }
+    const std::optional<BatchHeader> header = readBatchHeader(log, pos);
+    return header && header->baseOffset >= segment.base && header->baseOffset <= offset ? pos : 0;
+}
+
+class RangeReader {
+public:
+    RangeReader(const PartitionDir& partition, const RecordRange& range, const RunContext& context,
+                const RangeSink& sink)
+        : partition_(partition)
+        , from_(range.from)
+        , context_{.stop = context.stop, .threads = 1}
+        , sink_(sink)
+        , skipBytes_(range.tail ? partition.logBytes() - std::min(partition.logBytes(), range.maxBytes) : 0)
+        , leftBytes_(range.tail ? kAllBytes : range.maxBytes)
+    {
+    }
+
+    RangeRead run()
+    {
+        const bool fromStart = skipBytes_ == 0;
+        for (const Segment& segment : partition_.segments) {
+            if (!stopped_ && segment.log.size > skipBytes_ && (segment.isActive() || *segment.nextBase > from_)) {
+                readSegment(segment);
+            }
+            skipBytes_ -= std::min(skipBytes_, segment.log.size);
+        }
+        return {fromStart && !stopped_, intact_};
+    }
+
+private:
+    void readSegment(const Segment& segment)
+    {
+        const Result<FileContent> file = openFile(partition_, segment.log.name);
+        if (!file) {
+            intact_ = false;
+            return;
+        }
+        const FileContent& log = file.value();
+        WalkOptions options;
+        if (skipBytes_ > 0) {
+            options.from = findNextBatch(log, std::min<std::uint64_t>(skipBytes_, log.size()), context_);
+        } else if (from_ > segment.base) {
+            options.from = indexedPosition(partition_, segment, log.bytes(), from_);
+        }
+        const Result<WalkSummary> walked = walkLog(log, options, context_, [&](const WalkBlock& block) {
+            for (const DamagedRange& damage : block.damage) {
+                intact_ = intact_ && damage.atEnd && segment.isActive();
+            }
+            return std::ranges::all_of(block.batches,
+                                       [&](const WalkedBatch& batch) { return readBatch(log.bytes(), batch); });
+        });
+        stopped_ = stopped_ || !walked;
+    }
+
+    bool readBatch(Bytes log, const WalkedBatch& batch)
+    {
+        const BatchHeader& header = batch.header;
+        if (!batch.crcValid()) {
+            intact_ = false;
+        } else if (leftBytes_ == 0 || context_.stopRequested()) {
+            stopped_ = true;
+        } else if (header.lastOffset >= from_) {
+            leftBytes_ -= std::min(leftBytes_, header.size);
+            const DecodeOutcome outcome = decoder_.decode(log, header, [&](const Record& record) {
+                stopped_ = record.offset >= from_ && !sink_(header, record);
+                return !stopped_;
+            });
+            intact_ = intact_ && (stopped_ || outcome.state == DecodeOutcome::State::Whole);
+        }
+        return !stopped_;
+    }
+
+    const PartitionDir& partition_;
+    Offset from_;
+    RunContext context_;
+    const RangeSink& sink_;
+    std::uint64_t skipBytes_;
+    std::uint64_t leftBytes_;
+    BatchDecoder decoder_;
+    bool stopped_ = false;
+    bool intact_ = true;
+};
+
+} // namespace
+
+RangeRead readRecordRange(const PartitionDir& partition, const RecordRange& range, const RunContext& context,
+                          const RangeSink& sink)
+{
+    return RangeReader(partition, range, context, sink).run();
+}
+
+std::optional<TimestampMs> timestampAt(const PartitionDir& partition, Offset offset, const RunContext& context)
+{
+    TimestampMs found{-1};
+    readRecordRange(partition, {.from = offset}, context, [&found](const BatchHeader&, const Record& record) {
+        found = record.timestamp;
+        return false;
+    });
+    return found.value >= 0 ? std::optional(found) : std::nullopt;
+}
+
+} // namespace core

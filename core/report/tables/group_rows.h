@@ -1,0 +1,47 @@
+#pragma once
+// The tables of groups and of open transactions.
+
+#include <set>
+
+#include "core/health/producers/open_transactions.h"
+#include "core/insight/group_table.h"
+#include "core/report/text/row.h"
+
+namespace core {
+
+/// Borrows from a GroupTable.
+struct GroupRow {
+    const Group* group = nullptr;
+    TimestampMs now = {};
+    const PartitionKey* partition = nullptr; // null: the group has no offsets
+    const GroupOffset* at = nullptr;
+    std::optional<Offset> logStart = {}; // unknown for a partition that is not here, and for the past
+    std::optional<Offset> logEnd = {};
+};
+
+/// The offsets that are stored in one of the `selected` partitions or refer to one.
+std::vector<GroupRow> groupRows(const GroupTable& table, const LocalReplicas& replicas,
+                                const std::set<PartitionKey>& selected, const GroupQuery& query, TimestampMs now);
+std::span<const Column> groupColumns();
+void fillGroupRow(Row& row, const GroupRow& item);
+
+struct TransactionRow {
+    PartitionKey partition;
+    OpenTransaction open;
+    std::optional<std::string> transactionalId;
+    TransactionFate fate;
+    TimestampMs now;
+    std::int64_t blockedOffsets;
+    std::vector<std::string> blockedGroups = {};
+    std::string abortCommand = {}; // only if the transaction may hang
+};
+
+std::vector<TransactionRow> transactionRows(const PartitionDir& partition, const OpenTransactions& open,
+                                            TransactionLog& coordinator, const GroupTable& groups,
+                                            const Settings& settings, TimestampMs now);
+std::span<const Column> transactionColumns();
+void fillTransactionRow(Row& row, const TransactionRow& item);
+/// Lines that explain the outcomes in the table, with the abort commands.
+std::vector<std::string> transactionAdvice(const std::vector<TransactionRow>& rows, const Release& release);
+
+} // namespace core

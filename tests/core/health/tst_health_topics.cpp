@@ -1,0 +1,246 @@
+// Groups, topic owners, poison records, compaction and moved keys: each kind, and the healthy state next to it.
+
+#include <QTest>
+
+#include <filesystem>
+
+#include "core/health/catalogue/topic_rows.h"
+#include "core/insight/group_table.h"
+#include "core/insight/partitioner.h"
+#include "core/segment/open.h"
+#include "tests/support/bytes.h"
+#include "tests/support/checked.h"
+#include "tests/support/fixtures.h"
+#include "tests/support/log_dirs.h"
+
+using namespace test;
+using core::Severity;
+
+namespace {
+
+constexpr std::int64_t kStart = 1'700'000'000'000;
+constexpr std::int64_t kDay = 86'400'000;
+
+/// Group g on orders-0; without an offset a tombstone.
+BuiltRecord commit(std::optional<std::int64_t> offset, std::int64_t time = kStart + kDay)
+{
+    ByteVector value = fromHex("0002");
+    putBe64(value, offset.value_or(0));
+    putBe16(value, 0);
+    putBe64(value, time);
+    return {asText(fromHex("0001 000167 00066f7264657273 00000000")),
+            offset ? std::optional(asText(value)) : std::nullopt, time};
+}
+
+PartitionBuilder logOf(const std::string& topic, const std::vector<BuiltRecord>& records, std::int32_t partition = 0)
+{
+    PartitionBuilder builder(topic, partition);
+    SegmentBuilder& segment = builder.segment();
+    for (const BuiltRecord& record : records) {
+        segment.batch({.records = {record}});
+    }
+    return builder;
+}
+
+FileMap withCommits(const PartitionBuilder& orders, const std::vector<BuiltRecord>& commits)
+{
+    FileMap files = orders.files();
+    addPartition(files, logOf("__consumer_offsets", commits, 3).topicId(kOtherTopicId));
+    return files;
+}
+
+bool says(const Checked& result, const std::string& id, const char* phrase)
+{
+    return result.has(id) && core::english(result.only(id).sentence).find(phrase) != std::string::npos;
+}
+
+/// Four segments a day apart, each with 20 records of one key.
+FileMap duplicates(bool transactional = false)
+{
+    PartitionBuilder builder;
+    for (int day = 0; day < 4; ++day) {
+        BuiltBatch batch{.records = std::vector<BuiltRecord>(20, {"k", "v", kStart + day * kDay})};
+        if (transactional && day == 0) {
+            batch = {.producerId = 7,
+                     .producerEpoch = 0,
+                     .baseSequence = 0,
+                     .transactional = true,
+                     .records = batch.records};
+        }
+        builder.segment().batch(batch);
+    }
+    return builder.files();
+}
+
+} // namespace
+
+class TestHealthTopics : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void hashesAreKafkas()
+    {
+        // From UtilsTest.testMurmur2.
+        QCOMPARE(core::javaKeyHash(ofText("21")), std::uint32_t{-973932308 & 0x7fffffff});
+        QCOMPARE(core::javaKeyHash(ofText("foobar")), std::uint32_t{-790332482 & 0x7fffffff});
+        QCOMPARE(core::javaKeyHash(ofText("abc")), 479470107U);
+        QCOMPARE(core::coordinatorHash("billing") % 50, 9U);
+        QCOMPARE(core::coordinatorHash("polygenelubricants"), 0U); // Integer.MIN_VALUE
+        QCOMPARE(core::coordinatorHash("\u00fc\U0001F600"), (0xfcU * 31 + 0xd83d) * 31 + 0xde00);
+    }
+
+    void rangesMerge()
+    {
+        core::OffsetRanges ranges;
+        for (const std::int64_t first : {10, 1, 5, 3, 10}) {
+            ranges.add({first}, {first + 1});
+        }
+        QCOMPARE(ranges.text(), "1-6, 10-11");
+        QCOMPARE(ranges.text(1), "1-6, ...");
+        ranges.eraseFrom({4});
+        QCOMPARE(ranges.text(), "1-3");
+    }
+
+    void offsetsOutOfRange()
+    {
+        const std::string beyond = "group-offset-beyond-end";
+        const auto at = [](const BuiltRecord& record) {
+            return checkedBroker(withCommits(threeSegments().logStart(20), {record}));
+        };
+        QVERIFY(!at(commit(60)).has(beyond));
+        QCOMPARE(at(commit(61)).only(beyond).severity, Severity::Info); // this may be a lagging follower
+        QCOMPARE(at(commit(61, kStart - kDay)).only(beyond).severity, Severity::Degraded);
+        QVERIFY(!at(commit(20)).has("group-offset-below-start"));
+        QVERIFY(says(at(commit(5)), "group-offset-below-start", "offsets 5 to 19"));
+        const Checked behind = at(commit(5));
+        QCOMPARE(behind.verdict().action.advice, core::Advice::Review);
+        QVERIFY(behind.verdict().action.explanation == behind.only("group-offset-below-start").repair.how);
+    }
+
+    void aCorruptLaterCommitProvesNothing()
+    {
+        FileMap files = withCommits(threeSegments().logStart(20), {commit(5), commit(30)});
+        files.at("__consumer_offsets-3/" + segmentName(0, ".log")).back() ^= std::byte{1};
+        QVERIFY(!checkedBroker(files).has("group-offset-below-start"));
+    }
+
+    void aLimitedReadHasTheLatestCommit()
+    {
+        const core::LocalReplicas replicas(
+            {core::memoryDirectory(withCommits(threeSegments(), {commit(1), commit(2), commit(3)}))}, nullptr);
+        const core::Group group = core::readGroups(replicas, {.maxBytes = 150}, {}).groups.at(0);
+        QVERIFY(!group.read.complete && group.read.intact);
+        QCOMPARE(group.offsets.at({"orders", 0}).offset.value, 3);
+    }
+
+    void expiredOffsets()
+    {
+        const std::string id = "group-offsets-expired";
+        std::vector<BuiltRecord> records{commit(5, kStart), commit({}, kStart + 1000)};
+        QVERIFY(!checkedBroker(withCommits(threeSegments(), records)).has(id));
+        records.back() = commit({}, kStart + 7 * kDay);
+        QCOMPARE(checkedBroker(withCommits(threeSegments(), records)).only(id).severity, Severity::Info);
+        records.push_back(commit(60, kStart + 8 * kDay));
+        const Checked returned = checkedBroker(withCommits(threeSegments(), records));
+        QVERIFY(says(returned, id, "offset 5 of orders-0") && returned.only(id).severity == Severity::Degraded);
+    }
+
+    void orphanedOffsetsWithoutMetadata()
+    {
+        FileMap files = withCommits(threeSegments(), {commit(50, kStart)});
+        addPartition(files, logOf("__consumer_offsets", {commit(2)}, 43).topicId(kOtherTopicId));
+        QCOMPARE(checkedBroker(files).only("group-offsets-orphaned").dir, "__consumer_offsets-3");
+    }
+
+    void ownersByNameOrContent()
+    {
+        const std::string id = "topic-owner-settings";
+        const auto with = [](const PartitionBuilder& log, const char* policy) {
+            return checkedBroker(log.files(), optionsWith({{"cleanup.policy", policy}}));
+        };
+        const BuiltRecord schema{R"({"keytype":"SCHEMA","subject":"a"})", "{}", kStart};
+        QVERIFY(says(with(logOf("x", {schema}), "compact,delete"), id, "Schema Registry"));
+        QVERIFY(!with(logOf("x", {schema}), "compact").has(id));
+        QVERIFY(!checkedBroker(logOf("x", {schema}).files()).has(id)); // the policy is unknown
+        QVERIFY(says(with(logOf("x", {schema}, 2), "compact"), id, "single partition"));
+        QVERIFY(says(with(logOf("x", {{R"(["c",{"t":1}])", "{}", kStart}}), "delete"), id, "offset.storage.topic"));
+        QVERIFY(says(with(threeSegments(0, "a.checkpoints.internal"), "delete"), id, "MirrorMaker"));
+        QVERIFY(says(with(threeSegments(0, "app-store-changelog"), "delete"), id, "Streams"));
+        QVERIFY(!with(threeSegments(0, "app-store-changelog"), "compact,delete").has(id));
+        QVERIFY(!with(threeSegments(0, "app-KSTREAM-JOINTHIS-04-store-changelog"), "delete").has(id));
+        QVERIFY(!with(threeSegments(0, "product-changelog"), "delete").has(id));
+    }
+
+    void aResetSkipsOnlyPoisonRecords()
+    {
+        std::vector<BuiltRecord> records(40, {"k", "{}", kStart});
+        records[10].value.reset();
+        records[20].value = records[21].value = "oops";
+        const auto at = [&](std::int64_t offset) {
+            return checkedBroker(withCommits(logOf("orders", records), {commit(offset)}));
+        };
+        QVERIFY(evidence(at(20).only("record-poison"), "command").ends_with("--to-offset 22 --execute"));
+        QVERIFY(says(at(10), "record-poison", "Record 20"));
+        QVERIFY_THROWS_EXCEPTION(std::exception, evidence(at(10).only("record-poison"), "command"));
+        QVERIFY(!at(22).has("record-poison"));
+    }
+
+    void reasonsAgainstCompaction()
+    {
+        const auto explains = [](const FileMap& files, const char* phrase, const char* name = "cleanup.policy",
+                                 const char* value = "compact") {
+            return says(checkedBroker(files, optionsWith({{"cleanup.policy", "compact"}, {name, value}})),
+                        "compaction-pending", phrase);
+        };
+        FileMap files = duplicates();
+        QVERIFY(!checkedBroker(files).has("compaction-pending"));
+        QVERIFY(explains(files, "cleaner has stopped"));
+        QVERIFY(explains(files, "disabled", "log.cleaner.enable", "false"));
+        QVERIFY(explains(files, "until 2023-11-24", "min.compaction.lag.ms", "864000000"));
+        QVERIFY(explains(duplicates(true), "producer 7 has an open transaction"));
+        files.at("orders-0/" + segmentName(20, ".log")).back() ^= std::byte{1};
+        QVERIFY(explains(files, "fails on segment 20"));
+        files = duplicates();
+        files["cleaner-offset-checkpoint"] = checkpointOf("orders", 0, 40);
+        QVERIFY(explains(files, "ratio is 33%"));
+    }
+
+    void keysMoveWhenPartitionsAreAdded()
+    {
+        const auto writtenWith = [](std::initializer_list<std::uint32_t> counts) {
+            std::vector<BuiltRecord> records;
+            for (const std::uint32_t count : counts) {
+                for (int key = 0; key < 60; ++key) {
+                    if (core::javaKeyHash(ofText(std::to_string(key))) % count == 0) {
+                        records.push_back({std::to_string(key), "v", kStart});
+                    }
+                }
+            }
+            FileMap files = logOf("orders", records).files();
+            addPartition(files, threeSegments(4));
+            return checkedBroker(files);
+        };
+        QVERIFY(says(writtenWith({3, 5}), "keys-moved", "from 3 to 5"));
+        QVERIFY(says(writtenWith({1, 5}), "keys-moved", "from 1 to 5"));
+        QVERIFY(!writtenWith({5, 5}).has("keys-moved"));
+        QVERIFY(!writtenWith({1}).has("keys-moved")); // the producer chose the partition
+    }
+
+    void realBrokersAreHealthy()
+    {
+        core::CheckOptions options;
+        for (const core::CheckRow& row : core::topicRows()) {
+            options.only.insert(row.info.id);
+        }
+        for (const std::string& name : fixtureNames("internal")) {
+            const std::string data = fixture(name) + "/data";
+            const auto logDir = core::openPath(std::filesystem::exists(data) ? data : fixture(name)).value().directory;
+            const std::optional<core::ClusterState> cluster = core::readClusterState(*logDir, {}).value();
+            options.cluster = cluster ? std::make_shared<const core::ClusterState>(*cluster) : nullptr;
+            QCOMPARE(name + checkedLogDirs({logDir}, options).serious(), name);
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestHealthTopics)
+#include "tst_health_topics.moc"
