@@ -11,6 +11,7 @@ inline constexpr const char* kCleanerPointFile = "cleaner-offset-checkpoint";
 inline constexpr const char* kMetaPropertiesFile = "meta.properties";
 inline constexpr const char* kCleanShutdownFile = ".kafka_cleanshutdown";
 inline constexpr const char* kLockFile = ".lock";
+inline constexpr const char* kBootstrapFile = "bootstrap.checkpoint";
 
 // Files in a partition directory.
 inline constexpr const char* kLeaderEpochFile = "leader-epoch-checkpoint";

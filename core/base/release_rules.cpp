@@ -4,15 +4,13 @@ namespace core {
 
 namespace {
 
-// KAFKA-8306 went into the patch releases of three lines too.
-bool knowsLogStartBeyondEnd(const Release& release)
-{
-    const Release line{release.major, release.minor, 0, 0};
-    if (line == Release{2, 0, 0, 0} || line == Release{2, 1, 0, 0}) {
-        return release.patch >= 2;
-    }
-    return line == Release{2, 2, 0, 0} ? release.patch >= 1 : line > Release{2, 2, 0, 0};
-}
+constexpr struct {
+    int major;
+    int minor;
+    MetadataLevels levels;
+} kMetadataLevels[] = {{3, 3, {1, 7, 7}},   {3, 4, {1, 8, 8}},   {3, 5, {1, 11, 11}}, {3, 6, {1, 14, 14}},
+                       {3, 7, {1, 19, 20}}, {3, 8, {1, 20, 21}}, {3, 9, {1, 21, 23}}, {4, 0, {7, 25, 26}},
+                       {4, 1, {7, 27, 29}}, {4, 2, {7, 29, 30}}, {4, 3, {7, 30, 31}}, {4, 4, {7, 33, 34}}};
 
 // KAFKA-806 went into 3.9.1 and 4.0.1.
 bool indexesEachBatch(const Release& release)
@@ -35,31 +33,48 @@ ReleaseRules rulesOf(const Release& release)
 
     rules.kraftReady = since(3, 3);
     rules.kraftOnly = since(4, 0);
+    for (const auto& line : kMetadataLevels) {
+        if (since(line.major, line.minor)) {
+            rules.metadataLevels = line.levels;
+        }
+    }
+    rules.bootstrapLevelChecked = since(3, 3) && !since(4, 0, 1);
+    rules.quorumStateFaultStops = since(3, 8); // KAFKA-16526
+    rules.metadataTopicIdChecked = since(3, 0);
+    rules.duplicateTopicStops = since(3, 6);
 
-    rules.rollsEmptySegment = !since(1, 1);
-    rules.oldMarkerEpochThrows = !since(2, 5);
+    rules.oldMarkerEpochThrows = !since(2, 4, 1); // KAFKA-9144
     rules.describesProducers = since(3, 0);
     rules.sizeRetentionFirst = since(3, 0);
     rules.shareStateKeptForever = since(4, 1);
 
     rules.markerHasBrokerEpoch = since(3, 7);
-    rules.markerConsumedFirst = since(2, 8);
+    rules.markerConsumedFirst = since(2, 8); // KAFKA-10471
+    // KAFKA-15375
     rules.failedStart = !since(2, 8) || since(4, 0) ? ReleaseRules::FailedStart::LeavesAsIs
-                        : since(3, 6)               ? ReleaseRules::FailedStart::RestoresMarker
+                        : since(3, 5, 2)            ? ReleaseRules::FailedStart::RestoresMarker
                                                     : ReleaseRules::FailedStart::WritesMarker;
     rules.ioTakesDirOffline = since(1, 0);
-    rules.epochFaultStopsStart = !since(3, 0);
+    rules.epochFaultStopsStart = !since(3, 2, 1); // KAFKA-13773
     rules.numberFormatLeaks = since(3, 1);
     rules.ioIsInvalidOffset = since(4, 0);
     rules.directoryIds = since(3, 7);
+    rules.kraftComparesAllProperties = !since(3, 4); // KAFKA-14637
+    rules.knowsDeleteDirs = since(0, 10, 2);
+    rules.knowsFutureDirs = since(1, 1);
+    rules.knowsStrayDirs = since(3, 6, 1); // KAFKA-15605
+    rules.knowsRemoteIndexCache = since(3, 5);
+    // KAFKA-14616 in 3.7.0, KAFKA-16814 in 3.7.1
     rules.strays = since(3, 7, 1) ? ReleaseRules::Strays::Renamed
-                   : since(3, 3)  ? ReleaseRules::Strays::DeletedAfterLoading
+                   : since(3, 7)  ? ReleaseRules::Strays::RenamedAfterLoading
+                   : since(3, 0)  ? ReleaseRules::Strays::DeletedAfterLoading
                                   : ReleaseRules::Strays::Stay;
     rules.missingTopicId = since(3, 7, 1) ? ReleaseRules::MissingTopicId::IsStray
                            : since(3, 7)  ? ReleaseRules::MissingTopicId::StopsStart
                            : since(3, 3)  ? ReleaseRules::MissingTopicId::KeepsStrays
+                           : since(3, 0)  ? ReleaseRules::MissingTopicId::StopsStart
                                           : ReleaseRules::MissingTopicId::IsNothing;
-    rules.promotesFutureDirs = since(3, 7);
+    rules.promotesFutureDirs = since(3, 7, 1); // KAFKA-16082
 
     rules.swaps = !since(0, 9)  ? ReleaseRules::Swaps::RenameLog
                   : since(3, 0) ? ReleaseRules::Swaps::RenameAll
@@ -70,43 +85,55 @@ ReleaseRules rulesOf(const Release& release)
     rules.indexCheck = !since(0, 9)  ? ReleaseRules::IndexCheck::StopsStart
                        : since(2, 3) ? ReleaseRules::IndexCheck::TxnIndexOnly
                                      : ReleaseRules::IndexCheck::Rebuilds;
-    rules.lastEntryMayEqualBase = since(2, 0);
+    rules.lastEntryMayEqualBase = since(2, 0); // KAFKA-7076
     rules.rejectedIndexesDeletedFirst = !since(1, 1);
-    rules.missingIndexRecovers = !since(1, 1) || since(2, 3);
-    rules.indexesOpenedLazily = since(2, 3);
+    rules.missingIndexRecovers = !since(1, 1) || since(2, 3); // KAFKA-6324
+    rules.indexesOpenedLazily = since(2, 3);                  // KAFKA-7283
     rules.txnVersionIsTwoBytes = since(4, 4);
     rules.warmIndexSearch = since(2, 1);
     rules.searchByBaseOffset = since(4, 1);
 
     rules.entriesHoldLastOffsets = since(2, 0);
-    rules.overflowSplits = since(2, 0);
+    rules.overflowSplits = since(2, 0);                        // KAFKA-6264
+    rules.learnsEpochZero = !since(2, 1, 1) || since(2, 6, 1); // KAFKA-10432
     rules.epochsInEveryRecovery = since(3, 0);
     rules.indexEntriesPerBatch = indexesEachBatch(release);
-    rules.logStartBeyondEndEmpties = knowsLogStartBeyondEnd(release);
+    rules.logStartBeyondEndEmpties = since(2, 2, 1); // KAFKA-8306
     rules.recoveryPoint = !since(1, 0)  ? ReleaseRules::RecoveryPoint::AsCheckpointed
                           : since(2, 8) ? ReleaseRules::RecoveryPoint::Least
                                         : ReleaseRules::RecoveryPoint::LogEnd;
-    rules.recoveryPointRaised = since(2, 0);
+    rules.recoveryPointRaised = since(2, 4, 1); // KAFKA-9491
     rules.epochsCutAtCheckpointedStart = since(3, 0);
-    rules.epochsRewrittenUnchanged = since(2, 0);
+    rules.epochsRewrittenUnchanged = since(2, 0, 1);
 
     rules.snapshotsListedFirst = since(2, 8);
     rules.straySnapshotsPruned = since(2, 8);
+    rules.keepsProducersBelowLogStart = since(2, 4);
     rules.snapshotsAtMarks = since(2, 0);
-    rules.snapshotBeforeRecovery = since(1, 1) && !since(2, 0);
-    rules.replayForgets = !since(2, 0);
-    rules.stableOffsetOfOthers = since(2, 0);
-    rules.emptyTransactionsCount = !since(2, 0);
+    rules.snapshotBeforeRecovery = since(1, 0) && !since(2, 0);
+    rules.replayForgets = !since(2, 8); // KAFKA-10832
+    rules.stableOffsetOfOthers = since(2, 2, 1);
+    rules.emptyTransactionsCount = !since(2, 8); // KAFKA-10702
     rules.snapshotsRenamedWithSegments = since(3, 0);
-    // Seen in 0.11.0.3; 1.1.1 and 2.1.1; 2.8.2 and later. Where in between they changed is not known.
-    rules.markerEffect = !since(1, 1)  ? ReleaseRules::MarkerEffect::IsLastBatch
-                         : since(2, 2) ? ReleaseRules::MarkerEffect::TimestampOnly
-                                       : ReleaseRules::MarkerEffect::None;
-    rules.mapOrder = since(3, 4)   ? ReleaseRules::MapOrder::Java
+    // KAFKA-9144
+    rules.markerEffect = !since(1, 0)     ? ReleaseRules::MarkerEffect::IsLastBatch
+                         : since(2, 4, 1) ? ReleaseRules::MarkerEffect::TimestampOnly
+                                          : ReleaseRules::MarkerEffect::None;
+    rules.mapOrder = since(3, 5)   ? ReleaseRules::MapOrder::Java
                      : since(2, 6) ? ReleaseRules::MapOrder::Scala213
                                    : ReleaseRules::MapOrder::Scala211;
     rules.producerExpirationMs = since(3, 4) ? 86'400'000 : 604'800'000;
     return rules;
+}
+
+std::optional<Release> firstReleaseWithLevel(int level)
+{
+    for (const auto& line : kMetadataLevels) {
+        if (level <= line.levels.newest) {
+            return parseRelease(std::to_string(line.major) + '.' + std::to_string(line.minor));
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace core

@@ -7,6 +7,14 @@
 
 namespace core {
 
+/// The levels of metadata.version that a Kafka version handles.
+struct MetadataLevels {
+    int oldest = 0;
+    int newest = 0;      // supported in production
+    int newestKnown = 0; // including unstable levels
+    friend bool operator==(const MetadataLevels&, const MetadataLevels&) = default;
+};
+
 struct ReleaseRules {
     // What files there are.
     bool timeIndexes = true;    // .timeindex
@@ -16,9 +24,13 @@ struct ReleaseRules {
     // Cluster metadata.
     bool kraftReady = true; // KRaft is meant for production
     bool kraftOnly = true;  // there is no ZooKeeper mode
+    MetadataLevels metadataLevels = {};
+    bool bootstrapLevelChecked = false;
+    bool quorumStateFaultStops = true; // else the file is discarded
+    bool metadataTopicIdChecked = true;
+    bool duplicateTopicStops = true;
 
     // In service.
-    bool rollsEmptySegment = false;    // a full index rolls even an empty segment
     bool oldMarkerEpochThrows = false; // replaying a transaction marker with an old epoch fails
     bool describesProducers = true;    // KIP-664: needed by find-hanging and --start-offset
     bool sizeRetentionFirst = true;    // retention.bytes is applied before retention.ms
@@ -33,15 +45,21 @@ struct ReleaseRules {
         LeavesAsIs
     };
     FailedStart failedStart = FailedStart::LeavesAsIs;
-    bool ioTakesDirOffline = true;     // else an I/O problem stops the broker
-    bool epochFaultStopsStart = false; // a malformed leader-epoch-checkpoint is not handled
-    bool numberFormatLeaks = true;     // a bad number in a checkpoint entry is no I/O problem
-    bool ioIsInvalidOffset = true;     // an I/O problem while a segment is recovered empties it
-    bool directoryIds = true;          // directory.id of meta.properties
+    bool ioTakesDirOffline = true;           // else an I/O problem stops the broker
+    bool epochFaultStopsStart = false;       // a malformed leader-epoch-checkpoint is not handled
+    bool numberFormatLeaks = true;           // a bad number in a checkpoint entry is no I/O problem
+    bool ioIsInvalidOffset = true;           // an I/O problem while a segment is recovered empties it
+    bool directoryIds = true;                // directory.id of meta.properties
+    bool kraftComparesAllProperties = false; // of meta.properties in all log dirs
+    bool knowsDeleteDirs = true;
+    bool knowsFutureDirs = true;
+    bool knowsStrayDirs = true;
+    bool knowsRemoteIndexCache = true;
     // Partition dirs that the cluster does not want, without ZooKeeper.
     enum class Strays : std::uint8_t {
         Stay,
         DeletedAfterLoading, // renamed to -delete, and gone after file.delete.delay.ms
+        RenamedAfterLoading, // to -stray
         Renamed              // to -stray, as soon as they are loaded
     };
     Strays strays = Strays::Renamed;
@@ -82,6 +100,7 @@ struct ReleaseRules {
     // Recovery.
     bool entriesHoldLastOffsets = true; // else first offsets, and nothing checks their range
     bool overflowSplits = true;
+    bool learnsEpochZero = true;
     bool epochsInEveryRecovery = true; // else only in that of unflushed segments
     bool indexEntriesPerBatch = true;  // of an append; else one for all its batches
     bool logStartBeyondEndEmpties = true;
@@ -98,6 +117,7 @@ struct ReleaseRules {
     // Producer state.
     bool snapshotsListedFirst = true; // a name without a number stops the start before anything is done
     bool straySnapshotsPruned = true;
+    bool keepsProducersBelowLogStart = true;
     bool snapshotsAtMarks = true;        // else at the start of every segment that is replayed, and none at the end
     bool snapshotBeforeRecovery = false; // of a segment, at its base
     bool replayForgets = false;          // a replay before a recovery starts each segment with unknown producers
@@ -119,5 +139,7 @@ struct ReleaseRules {
 };
 
 ReleaseRules rulesOf(const Release& release);
+/// The oldest Kafka version ("3.9") that supports this metadata.version in production; nothing if none does.
+std::optional<Release> firstReleaseWithLevel(int level);
 
 } // namespace core

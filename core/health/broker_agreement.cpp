@@ -308,6 +308,14 @@ void StartOutlook::add(const StartOutlook& other)
         firstLoss = other.firstLoss;
         firstLossDir = other.firstLossDir;
     }
+    incompatible = incompatible.empty() ? other.incompatible : incompatible;
+    olderWriter = olderWriter.empty() ? other.olderWriter : olderWriter;
+    downgrade = downgrade.empty() ? other.downgrade : downgrade;
+    wholeLogDir = wholeLogDir || other.wholeLogDir;
+    metadataUnread = metadataUnread || other.metadataUnread;
+    expiredSegments += other.expiredSegments;
+    expiredBytes += other.expiredBytes;
+    timedOutTransactions += other.timedOutTransactions;
     stray = stray.empty() ? other.stray : stray;
     possibleFailure = possibleFailure.empty() ? other.possibleFailure : possibleFailure;
 }
@@ -323,6 +331,7 @@ StartOutlook startOutlook(const StartPrediction& prediction)
     outlook.known = true;
     outlook.clean = prediction.clean;
     outlook.failure = prediction.failure;
+    outlook.incompatible = prediction.incompatible;
     if (prediction.next != nullptr) {
         outlook.retry = prediction.next->outcome;
     }
@@ -375,7 +384,8 @@ void agreeOnRoot(std::vector<Finding>& findings, const StartPrediction& predicti
     const bool fails = prediction.failure && prediction.outcome != StartPrediction::Outcome::Started;
     for (Finding& finding : findings) {
         const bool readAtStart = finding.file == kRecoveryPointFile || finding.file == kLogStartFile;
-        const bool concerns = finding.id == "dir-foreign-name" || (finding.id == "ck-malformed" && readAtStart);
+        const bool concerns = finding.id == "dir-foreign-name" || finding.id == "meta-invalid" ||
+                              (finding.id == "ck-malformed" && readAtStart);
         if (!concerns && !(fails && finding.effect == effectOf(*prediction.failure))) {
             continue;
         }

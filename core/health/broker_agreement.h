@@ -33,6 +33,14 @@ struct StartOutlook {
     /// Without root files nothing is known; these are the results of recovering the whole log.
     std::uint64_t recordsAtRisk = 0;
     Text possibleFailure = {};
+    Text incompatible = {}; // as in StartPrediction
+    bool wholeLogDir = false;
+    bool metadataUnread = false; // a KRaft log dir was checked without its metadata log
+    Text olderWriter = {};       // the outcome with the Kafka version that wrote the files
+    Text downgrade = {};
+    std::uint64_t expiredSegments = 0; // deleted by the first retention check
+    std::uint64_t expiredBytes = 0;
+    std::uint64_t timedOutTransactions = 0; // partitions in which the coordinator aborts one
 
     void add(const StartOutlook& other);
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/dirs/root_check.h"
+#include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/payload/cluster_settings.h"
 #include "core/payload/transaction_log.h"
@@ -84,7 +85,8 @@ public:
             for (const std::string& dir : logDirs_[i].dirs) {
                 if (context_.stopRequested()) {
                     keep(dir, {Errc::Cancelled, "check stopped"});
-                    return checked_;
+                    ended_ = true;
+                    break;
                 }
                 checkDir(i, dir);
                 if (ended_) {
@@ -92,6 +94,9 @@ public:
                 }
             }
         }
+        StartOutlook outlook = node_.outlook();
+        outlook.add(checked_.outlook);
+        checked_.outlook = std::move(outlook);
         return checked_;
     }
 
@@ -130,12 +135,15 @@ private:
         };
         checkRootFiles(logDirs_, options_, sink);
         checkAcrossDirs(logDirs_, options_, sink);
+        checkNode(logDirs_, options_, options_.now.value_or(context_.clock()), sink);
         for (std::size_t i = 0; i < logDirs_.size(); ++i) {
             if (logDirs_[i].root->known) {
-                agreeOnRoot(i, found[i]);
+                if (const Status done = node_.addRoot(logDirs_, i, *startsOf(i), found); !done) {
+                    keep({}, done.error());
+                }
             }
-            for (Finding& finding : found[i]) {
-                tell(i, std::move(finding));
+            for (const Finding& finding : found[i]) {
+                tell(i, finding);
             }
         }
     }
@@ -144,17 +152,6 @@ private:
     {
         const LogDirToCheck& target = targets_[logDir];
         return target.starts != nullptr ? target.starts : std::make_shared<StartCache>(target.directory);
-    }
-
-    void agreeOnRoot(std::size_t logDir, std::vector<Finding>& findings)
-    {
-        const Result<StartPrediction> prediction = startsOf(logDir)->ofRoot(options_, context_);
-        if (!prediction) {
-            keep({}, prediction.error());
-            return;
-        }
-        core::agreeOnRoot(findings, prediction.value());
-        checked_.outlook.add(startOutlook(prediction.value()));
     }
 
     bool needsPrediction(std::size_t logDir, const PartitionDir& partition, const std::vector<Finding>& findings) const
@@ -233,6 +230,7 @@ private:
         });
         const PartitionChecked one =
             summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
+        node_.addPartition(partition.value(), own.settings, findings, one.outlook);
         for (Finding& finding : findings) {
             tell(logDir, std::move(finding));
         }
@@ -285,6 +283,7 @@ private:
     std::vector<LogDirFacts> logDirs_;
     TopicChecks topics_;
     LogDirsChecked checked_;
+    NodeOutlook node_{options_, context_};
     bool ended_ = false;
 };
 

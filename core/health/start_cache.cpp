@@ -160,10 +160,15 @@ StartCache::Entry& StartCache::entryFor(const std::string& key)
     return entries_[key];
 }
 
-Result<StartPrediction> StartCache::ofRoot(const CheckOptions& options, const RunContext& context) const
+Result<StartPrediction> StartCache::ofRoot(const CheckOptions& options, const RunContext& context,
+                                           std::vector<std::shared_ptr<const Directory>> otherLogDirs) const
 {
     StartOptions start = startOptions(options, context);
     start.onlyDir = std::string(); // matches no directory
+    start.checksNode = true;
+    if (!otherLogDirs.empty()) {
+        start.otherLogDirs = std::move(otherLogDirs);
+    }
     return predictStart(logDir_, start, context);
 }
 
@@ -212,7 +217,13 @@ Result<StartHandle> StartCache::ofLogDir(std::span<const std::shared_ptr<const P
         return root.error();
     }
     StartPrediction all = std::move(root).value();
-    const bool wrongIdentity = all.failure && all.failure->file == kMetaPropertiesFile;
+    if (broker_.checksIdentity && !all.failure && !all.incompatible.empty()) {
+        all.outcome = StartPrediction::Outcome::StartAborted;
+        all.failure = StartFailure{StartFailure::Effect::AbortStart, all.incompatible, "2.8"};
+        all.rootActions.clear();
+    }
+    const bool wrongIdentity =
+        all.failure && (all.failure->file == kMetaPropertiesFile || all.failure->section == "2.8");
     const bool aborted = all.outcome == StartPrediction::Outcome::StartAborted;
     PredictedStart combined;
     for (const auto& partition : partitions) {

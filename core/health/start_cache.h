@@ -34,7 +34,8 @@ public:
     explicit StartCache(std::shared_ptr<const Directory> logDir, StartOptions broker = {});
 
     /// Root files and directory names only. Reads no log, so it is not cached.
-    Result<StartPrediction> ofRoot(const CheckOptions& options, const RunContext& context) const;
+    Result<StartPrediction> ofRoot(const CheckOptions& options, const RunContext& context,
+                                   std::vector<std::shared_ptr<const Directory>> otherLogDirs = {}) const;
     /// As if the partition were alone in the log dir. Without root files the shutdown counts as unclean.
     Result<StartHandle> ofPartition(const PartitionDir& partition, const CheckOptions& options,
                                     const RunContext& context);

@@ -227,6 +227,8 @@ Recommendation recommend(std::span<const Finding> findings, const NextStartup& s
     action.explanation = leading != nullptr ? leading->repair.how : sentence(row.explanation);
     if (action.advice == Advice::Rebuild) {
         action.headline.count = action.filesToRebuild;
+    } else if (action.advice == Advice::NothingToDo && outlook.wholeLogDir && !outlook.incompatible.empty()) {
+        action.headline = sentence(CORE_TEXT("core", "Check again with the Kafka version that the broker runs"));
     }
     return action;
 }
@@ -278,6 +280,11 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
         if (finding.id == "batch-over-read-limit") {
             verdict.notChecked.push_back(finding.sentence);
         }
+    }
+    if (outlook.metadataUnread) {
+        verdict.notChecked.push_back(sentence(CORE_TEXT(
+            "core",
+            "The metadata log was not read: feature levels, the quorum and replica assignments were not checked.")));
     }
     verdict.startup = nextStartupOf(findings, outlook, coverage);
     verdict.problem = problemOf(findings, verdict, coverage);
@@ -337,6 +344,7 @@ std::vector<Text> verdictSentences(const Verdict& verdict, const Translate& tran
         }
         sentences.insert(sentences.end(), startup.details.begin(), startup.details.end());
     }
+    sentences.insert(sentences.end(), startup.notes.begin(), startup.notes.end());
     sentences.insert(sentences.end(),
                      {startup.lossSentence, startup.consumersSentence, sentenceOf(verdict.action, translate)});
     return sentences;

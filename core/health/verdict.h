@@ -53,6 +53,8 @@ struct NextStartup {
     Text sentence = {};
     Text reason = {};           // why it fails
     std::int64_t remaining = 0; // problems that startup does not repair
+    /// Other Kafka versions, and what follows in the first minutes.
+    std::vector<Text> notes = {};
 
     std::uint64_t lostRecords = 0;
     std::uint64_t intactRecords = 0;

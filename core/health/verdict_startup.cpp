@@ -51,6 +51,9 @@ public:
         out_.misleading = static_cast<std::uint64_t>(found_.misleading);
         out_.lossSentence = loss();
         out_.consumersSentence = consumers();
+        if (coverage_.isComplete()) {
+            note(outlook_.olderWriter);
+        }
         if (outlook_.failure || found_.blocking != nullptr) {
             fails();
             return std::move(out_);
@@ -64,6 +67,7 @@ public:
         if (!loses() && !(predicted && leavesProblems())) {
             isCertain() ? starts() : unknown();
         }
+        outlook_.incompatible.empty() ? addFirstMinutes() : needsAnotherVersion();
         return std::move(out_);
     }
 
@@ -79,6 +83,59 @@ private:
         out_.brief = std::move(brief);
         std::erase_if(details, [](const Text& text) { return text.empty(); });
         out_.details = std::move(details);
+    }
+
+    void note(const Text& text)
+    {
+        if (!text.empty()) {
+            out_.notes.push_back(text);
+        }
+    }
+
+    /// The files can be healthy: the assumed Kafka version is only a default.
+    void needsAnotherVersion()
+    {
+        out_.sentence = outlook_.incompatible;
+        if (out_.rating == Rating::Healthy) {
+            out_.details = {outlook_.incompatible};
+            out_.details.insert(out_.details.end(), out_.notes.begin(), out_.notes.end());
+        }
+        if (!outlook_.wholeLogDir) {
+            return;
+        }
+        out_.outcome = Outcome::WillNotStart;
+        out_.reason = outlook_.incompatible;
+        if (out_.rating == Rating::Healthy) {
+            out_.lossSentence = sentence(CORE_TEXT("core", "The files are intact."));
+            set(Rating::Unknown, sentence(CORE_TEXT("core", "Needs another Kafka version")),
+                sentence(CORE_TEXT("core", "fails")), out_.details);
+        }
+    }
+
+    void addFirstMinutes()
+    {
+        const bool older = !out_.notes.empty();
+        if (out_.rating == Rating::Healthy) {
+            note(outlook_.downgrade);
+            if (older && outlook_.wholeLogDir && outlook_.lostBytes == 0) {
+                out_.details.assign(out_.notes.rbegin(), out_.notes.rend());
+            }
+        }
+        if (outlook_.expiredSegments > 0) {
+            note({{CORE_TEXT_N("core", "Soon after startup, retention deletes at least %n segments (%1), unless the "
+                                       "broker has other retention settings."),
+                   "Soon after startup, retention deletes at least %n segment (%1), unless the broker has other "
+                   "retention settings."},
+                  {arg::fileSize(outlook_.expiredBytes)},
+                  signedCount(outlook_.expiredSegments)});
+        }
+        if (outlook_.timedOutTransactions > 0) {
+            note({{CORE_TEXT_N("core", "After startup, the coordinator aborts open transactions in %n partitions once "
+                                       "they have timed out."),
+                   "After startup, the coordinator aborts open transactions in %n partition once they have timed out."},
+                  {},
+                  signedCount(outlook_.timedOutTransactions)});
+        }
     }
 
     void fails()
@@ -189,6 +246,14 @@ private:
         if (!outlook_.known) {
             return sentence(CORE_TEXT(
                 "core", "Without the log dir's root files it is unknown whether the next startup runs log recovery."));
+        }
+        if (outlook_.metadataUnread) {
+            return sentence(
+                outlook_.clean
+                    ? CORE_TEXT("core", "The broker will start if its KRaft metadata is intact. It skips log "
+                                        "recovery because the last shutdown was clean.")
+                    : CORE_TEXT("core", "The broker will start if its KRaft metadata is intact. It runs log "
+                                        "recovery because the last shutdown was unclean."));
         }
         return sentence(
             outlook_.clean

@@ -1,5 +1,8 @@
 #include "core/payload/cluster_changes.h"
 
+#include "core/format/record.h"
+#include "core/format/uuid.h"
+
 namespace core {
 
 namespace {
@@ -13,6 +16,36 @@ constexpr std::uint64_t kMostHeldBytes = std::uint64_t{64} << 20; // far more th
 std::int32_t next(std::int32_t epoch)
 {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(epoch) + 1U);
+}
+
+constexpr SchemaField kElectionVoter[] = {{"Id", SchemaType::Int32},
+                                          {.name = "Directory", .type = SchemaType::Uuid, .since = 1}};
+constexpr SchemaField kElection[] = {
+    {"Version", SchemaType::Int16},
+    {"LeaderId", SchemaType::Int32},
+    {.name = "Voters", .type = SchemaType::Struct, .array = true, .of = kElectionVoter},
+    {.name = "GrantingVoters", .type = SchemaType::Struct, .array = true, .of = kElectionVoter}};
+constexpr SchemaField kQuorumEndpoint[] = {
+    {"Name", SchemaType::String}, {"Host", SchemaType::String}, {"Port", SchemaType::Uint16}};
+constexpr SchemaField kQuorumVersions[] = {{"Min", SchemaType::Int16}, {"Max", SchemaType::Int16}};
+constexpr SchemaField kQuorumVoter[] = {
+    {"Id", SchemaType::Int32},
+    {"Directory", SchemaType::Uuid},
+    {.name = "Endpoints", .type = SchemaType::Struct, .array = true, .of = kQuorumEndpoint},
+    {.name = "Versions", .type = SchemaType::Struct, .of = kQuorumVersions}};
+constexpr SchemaField kQuorumVoters[] = {
+    {"Version", SchemaType::Int16}, {.name = "Voters", .type = SchemaType::Struct, .array = true, .of = kQuorumVoter}};
+constexpr Schema kElectionSchema{"LeaderChangeMessage", 1, 0, kElection};
+constexpr Schema kQuorumVotersSchema{"VotersRecord", 0, 0, kQuorumVoters};
+
+int newestLevelOf(const MetadataRecord& registration)
+{
+    for (const PayloadValue& feature : registration["Features"].of) {
+        if (feature.find("Name") != nullptr && feature.at("Name").text() == kMetadataVersion) {
+            return static_cast<int>(feature.at("MaxSupportedVersion").number);
+        }
+    }
+    return 0;
 }
 
 } // namespace
@@ -52,9 +85,9 @@ void ClusterChanges::apply(const std::string& file, FilePos pos, Offset offset, 
         break;
     }
     if (!openSince_) {
-        apply(file, pos, record);
+        apply(file, pos, offset, record);
     } else if (heldBytes_ + value.size() <= kMostHeldBytes) {
-        held_.push_back({file, pos, {value.begin(), value.end()}});
+        held_.push_back({file, pos, offset, {value.begin(), value.end()}});
         heldBytes_ += value.size();
     } else {
         skip(file, pos, {{CORE_TEXT("core", "The transaction is larger than %1.")}, {arg::size(kMostHeldBytes)}});
@@ -64,23 +97,19 @@ void ClusterChanges::apply(const std::string& file, FilePos pos, Offset offset, 
 void ClusterChanges::end()
 {
     for (const Held& held : held_) {
-        apply(held.file, held.pos, readMetadataRecord(held.value));
+        apply(held.file, held.pos, held.offset, readMetadataRecord(held.value));
     }
     held_.clear();
     heldBytes_ = 0;
     openSince_.reset();
 }
 
-void ClusterChanges::apply(const std::string& file, FilePos pos, const MetadataRecord& record)
+void ClusterChanges::apply(const std::string& file, FilePos pos, Offset offset, const MetadataRecord& record)
 {
     switch (record.key) {
-    case MetadataKey::Topic: {
-        const std::string id = record.text("TopicId");
-        const std::string name = record.text("Name");
-        state_.topics[id] = {name, id};
-        state_.topicIdByName[name] = id;
+    case MetadataKey::Topic:
+        applyTopic(file, offset, record);
         break;
-    }
     case MetadataKey::Partition:
         applyPartition(file, pos, record);
         break;
@@ -103,6 +132,7 @@ void ClusterChanges::apply(const std::string& file, FilePos pos, const MetadataR
         break;
     }
     default:
+        applyRegistration(record);
         break;
     }
 }
@@ -185,7 +215,78 @@ void ClusterChanges::removeTopic(const std::string& file, FilePos pos, const std
         state_.topicIdByName.erase(named);
         state_.topicConfigs.erase(name);
     }
+    creations_.erase(name);
+    state_.quorum.deletedTopicIds.insert(id);
     state_.topics.erase(topic);
+}
+
+void ClusterChanges::applyTopic(const std::string& file, Offset offset, const MetadataRecord& record)
+{
+    const std::string name = record.text("Name");
+    const TopicCreation creation{record.text("TopicId"), offset, leader_};
+    const ClusterTopic* const existing = state_.topicNamed(name);
+    // An unreadable part of the log could hold the deletion.
+    if (existing != nullptr && existing->id != creation.id && state_.skippedCount == 0 &&
+        !state_.quorum.duplicateTopic) {
+        creations_[name].id = existing->id;
+        state_.quorum.duplicateTopic = DuplicateTopic{name, file, creations_[name], creation};
+    }
+    creations_[name] = creation;
+    state_.topics[creation.id] = {name, creation.id};
+    state_.topicIdByName[name] = creation.id;
+}
+
+void ClusterChanges::applyRegistration(const MetadataRecord& record)
+{
+    QuorumFacts& quorum = state_.quorum;
+    switch (record.key) {
+    case MetadataKey::RegisterBroker:
+        quorum.brokers[record.int32("BrokerId")] = {newestLevelOf(record), record["Fenced"].number != 0};
+        break;
+    case MetadataKey::UnregisterBroker:
+        quorum.brokers.erase(record.int32("BrokerId"));
+        break;
+    case MetadataKey::FenceBroker:
+    case MetadataKey::UnfenceBroker:
+        quorum.brokers[record.int32("Id")].fenced = record.key == MetadataKey::FenceBroker;
+        break;
+    case MetadataKey::BrokerRegistrationChange:
+        if (const std::int32_t change = record.int32("Fenced"); change != 0) {
+            quorum.brokers[record.int32("BrokerId")].fenced = change > 0;
+        }
+        break;
+    case MetadataKey::RegisterController:
+        quorum.controllers[record.int32("ControllerId")] = {newestLevelOf(record)};
+        break;
+    case MetadataKey::UnregisterController:
+        quorum.controllers.erase(record.int32("ControllerId"));
+        break;
+    default:
+        break;
+    }
+}
+
+void ClusterChanges::applyControl(Bytes key, Bytes value)
+{
+    const bool election = controlType(key) == static_cast<std::int16_t>(ControlType::LeaderChange);
+    if (value.size() < sizeof(std::int16_t) ||
+        (!election && controlType(key) != static_cast<std::int16_t>(ControlType::KRaftVoters))) {
+        return;
+    }
+    const PayloadMessage message =
+        readMessage(election ? kElectionSchema : kQuorumVotersSchema, loadBe<std::int16_t>(value.data()), value);
+    if (!message.isRead()) {
+        return;
+    }
+    if (election) {
+        leader_ = static_cast<std::int32_t>(message.root.at("LeaderId").number);
+    }
+    std::map<std::int32_t, std::string> voters;
+    for (const PayloadValue& voter : message.root.at("Voters").of) {
+        const auto id = static_cast<std::int32_t>(voter.at("Id").number);
+        voters[id] = election ? state_.quorum.voters[id] : uuidText(voter.at("Directory").bytes);
+    }
+    state_.quorum.voters = std::move(voters);
 }
 
 } // namespace core

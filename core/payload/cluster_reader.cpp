@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
+#include "core/format/text_files.h"
 #include "core/payload/cluster_changes.h"
 #include "core/payload/cluster_state.h"
 #include "core/segment/decode.h"
@@ -49,6 +51,7 @@ public:
         if (const Status done = readSegments(); !done) {
             return done.error();
         }
+        readNodeFiles();
         return std::optional(std::move(state_));
     }
 
@@ -86,6 +89,42 @@ private:
         return true;
     }
 
+    Result<FileContent> open(const std::string& name) const
+    {
+        return logDir_.open(name == kBootstrapFile ? name : std::string(kClusterMetadataDir) + "/" + name);
+    }
+
+    /// A node starts without any of these files, but not with a corrupt one.
+    void readNodeFiles()
+    {
+        QuorumFacts& quorum = state_.quorum;
+        quorum.corruptSnapshot = corruptSnapshot_;
+        if (const Result<FileContent> file = open(kQuorumStateFile)) {
+            quorum.corruptQuorumState = readQuorumState(file.value().bytes()).fault.has_value();
+        }
+        if (const Result<FileContent> file = open(kPartitionMetadataFile)) {
+            const PartitionMetadata metadata = readPartitionMetadata(file.value().bytes());
+            quorum.topicId = metadata.fault ? std::string() : metadata.topicId;
+        }
+        if (const Result<FileContent> file = open(segmentFileName({0}, ".log"));
+            file && frameAt(file.value().bytes(), 0).state == Frame::State::Whole) {
+            if (const auto header = readBatchHeader(file.value().bytes(), 0)) {
+                quorum.created = header->maxTimestamp;
+            }
+        }
+        ClusterState bootstrap;
+        ClusterChanges changes(bootstrap);
+        const Status done =
+            readFile(kBootstrapFile, changes, [&](FilePos pos, Offset offset, bool control, const Record& record) {
+                if (!control) {
+                    changes.apply(kBootstrapFile, pos, offset, record.value.value_or(Bytes()));
+                }
+            });
+        if (done) {
+            quorum.bootstrapLevel = bootstrap.features[kMetadataVersion];
+        }
+    }
+
     /// Takes the newest snapshot that has its end; one without is passed over.
     Status readSnapshot()
     {
@@ -100,10 +139,15 @@ private:
                     } else if (record.key &&
                                controlType(*record.key) == static_cast<std::int16_t>(ControlType::SnapshotFooter)) {
                         ended = true;
+                    } else {
+                        changes.applyControl(record.key.value_or(Bytes()), record.value.value_or(Bytes()));
                     }
                 });
             if (!done) {
                 return done;
+            }
+            if (corrupt_ && &file == &files_.snapshots.front()) {
+                corruptSnapshot_ = file.name;
             }
             if (ended) {
                 whole.snapshot = file.name;
@@ -141,6 +185,8 @@ private:
                     }
                     if (!control) {
                         changes.apply(file.name, pos, offset, record.value.value_or(Bytes()));
+                    } else {
+                        changes.applyControl(record.key.value_or(Bytes()), record.value.value_or(Bytes()));
                     }
                     state_.asOf = offset + 1;
                 });
@@ -158,7 +204,7 @@ private:
     template <class Sink>
     Status readFile(const std::string& name, ClusterChanges& changes, const Sink& sink)
     {
-        const Result<FileContent> content = logDir_.open(std::string(kClusterMetadataDir) + "/" + name);
+        const Result<FileContent> content = open(name);
         if (!content) {
             return content.error();
         }
@@ -178,6 +224,7 @@ private:
         if (!walked) {
             return walked.error();
         }
+        corrupt_ = content.value().size() == 0 || walked.value().damagedBytes > 0 || walked.value().badCrc > 0;
         return Done{};
     }
 
@@ -213,6 +260,8 @@ private:
     const std::optional<Offset> end_;
     MetadataFiles files_;
     BatchDecoder decoder_;
+    bool corrupt_ = false; // the file that was read last
+    std::string corruptSnapshot_;
     ClusterState state_;
 };
 

@@ -56,6 +56,41 @@ struct AssignedPartition {
     friend bool operator==(const AssignedPartition&, const AssignedPartition&) = default;
 };
 
+inline constexpr const char* kMetadataVersion = "metadata.version";
+
+struct NodeRegistration {
+    int newestLevel = 0; // of metadata.version that the node supports; 0: not stated
+    bool fenced = false;
+};
+
+struct TopicCreation {
+    std::string id = {};
+    Offset offset = {};
+    std::optional<std::int32_t> leader = {}; // of the quorum; nothing if the record is in a snapshot
+};
+
+/// Two TopicRecords with the same name and no deletion between them.
+struct DuplicateTopic {
+    std::string name;
+    std::string file;
+    TopicCreation first;
+    TopicCreation second;
+};
+
+/// What decides whether a KRaft node starts and joins its quorum.
+struct QuorumFacts {
+    std::optional<TimestampMs> created = {};         // the time of offset 0, if the log still has it
+    std::map<std::int32_t, std::string> voters = {}; // node id to directory id, which is empty in a static quorum
+    std::map<std::int32_t, NodeRegistration> brokers = {};
+    std::map<std::int32_t, NodeRegistration> controllers = {};
+    std::set<std::string> deletedTopicIds = {};        // since the snapshot
+    std::optional<DuplicateTopic> duplicateTopic = {}; // the first one
+    std::optional<int> bootstrapLevel = {};            // 0: bootstrap.checkpoint is corrupt or lacks metadata.version
+    std::string corruptSnapshot = {};                  // the name of the newest snapshot, if it is corrupt
+    bool corruptQuorumState = false;
+    std::string topicId = {}; // in partition.metadata
+};
+
 struct ClusterState {
     using Configs = std::map<std::string, std::string>;
 
@@ -75,6 +110,7 @@ struct ClusterState {
     std::map<std::string, std::int16_t> features = {}; // metadata.version and others
     std::vector<Skipped> skipped = {};                 // the first kMostSkipped
     std::uint64_t skippedCount = 0;
+    QuorumFacts quorum = {};
 
     static constexpr std::size_t kMostSkipped = 100;
 

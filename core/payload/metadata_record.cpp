@@ -10,6 +10,13 @@ namespace {
 bool isNeeded(std::int16_t type)
 {
     switch (static_cast<MetadataKey>(type)) {
+    case MetadataKey::RegisterBroker:
+    case MetadataKey::UnregisterBroker:
+    case MetadataKey::FenceBroker:
+    case MetadataKey::UnfenceBroker:
+    case MetadataKey::BrokerRegistrationChange:
+    case MetadataKey::RegisterController:
+    case MetadataKey::UnregisterController:
     case MetadataKey::Topic:
     case MetadataKey::Partition:
     case MetadataKey::Config:

@@ -11,15 +11,22 @@
 namespace core {
 
 enum class MetadataKey : std::int16_t {
+    RegisterBroker = 0,
+    UnregisterBroker = 1,
     Topic = 2,
     Partition = 3,
     Config = 4,
     PartitionChange = 5,
+    FenceBroker = 7,
+    UnfenceBroker = 8,
     RemoveTopic = 9,
     FeatureLevel = 12,
+    BrokerRegistrationChange = 17,
     BeginTransaction = 23,
     EndTransaction = 24,
-    AbortTransaction = 25
+    AbortTransaction = 25,
+    RegisterController = 27,
+    UnregisterController = 29
 };
 
 struct MetadataRecord {

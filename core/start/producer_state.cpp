@@ -56,6 +56,16 @@ void takeData(ProducerEntry& entry, const BatchHeader& header)
     entry.timestamp = header.maxTimestamp;
 }
 
+void rejectFenced(const ProducerState::Followed& followed, const BatchHeader& header)
+{
+    if (followed.fenced) {
+        abortStart({{CORE_TEXT("core", "The transaction marker at offset %1 has an old producer or coordinator epoch, "
+                                       "which Kafka 2.4.0 and older reject.")},
+                    {arg::offset(header.baseOffset.value)}},
+                   "4");
+    }
+}
+
 void forgetBatch(ProducerState::Step& step)
 {
     step.hasBatch = false;
@@ -155,6 +165,8 @@ std::optional<ProducerState::Completed> ProducerState::append(Step& step, Bytes 
         }
         const EndMarker marker = readEndMarker(decoder_, log, header);
         followed.abort = marker.abort;
+        followed.fenced = rules_->oldMarkerEpochThrows && (header.producerEpoch < step.entry.producerEpoch ||
+                                                           marker.coordinatorEpoch < step.entry.coordinatorEpoch);
         return appendMarker(step, header, marker.abort, marker.coordinatorEpoch, marker.timestamp);
     }
     ProducerEntry& entry = step.entry;
@@ -247,6 +259,13 @@ ProducerState::Followed ProducerState::follow(Bytes log, const BatchHeader& head
     return followed;
 }
 
+std::optional<TxnEntry> ProducerState::take(Bytes log, const BatchHeader& header)
+{
+    const Followed followed = follow(log, header);
+    rejectFenced(followed, header);
+    return followed.entry;
+}
+
 void ProducerState::Replay::take(Bytes log, const BatchHeader& header)
 {
     if (header.producerId < 0) {
@@ -268,6 +287,7 @@ void ProducerState::Replay::take(Bytes log, const BatchHeader& header)
     if (const std::optional<Completed> completed = state_.append(steps_[at->second], log, header, followed)) {
         completed_.push_back(*completed);
     }
+    rejectFenced(followed, header);
 }
 
 void ProducerState::Replay::finish()

@@ -54,7 +54,7 @@ public:
     std::vector<ProducerEntry> entries() const;
 
     /// Takes a batch in recovery. An abort that ends a transaction gives an entry for the transaction index.
-    std::optional<TxnEntry> take(Bytes log, const BatchHeader& header) { return follow(log, header).entry; }
+    std::optional<TxnEntry> take(Bytes log, const BatchHeader& header);
 
     /// Takes one of nearly all batches: data of a known producer, as its transaction has it, and none begins. False: it
     /// is another, and nothing happened.
@@ -63,6 +63,7 @@ public:
     struct Followed {
         std::optional<TxnEntry> entry = {}; // of an abort that ended a transaction
         std::optional<bool> abort = {};     // what an end marker says
+        bool fenced = false;                // this Kafka version rejects the marker for its old epoch
     };
     /// The same, and what the batch was.
     Followed follow(Bytes log, const BatchHeader& header);

@@ -41,6 +41,8 @@ struct StartOptions {
     /// meta.properties counts, as for a broker that is to start with these log dirs. False: a log dir without one, or
     /// with another's, is loaded all the same.
     bool checksIdentity = false;
+    /// Also checks what the node reads besides its logs (start_node.h), meta.properties included.
+    bool checksNode = false;
     std::optional<std::string> clusterId = {}; // as configured; nothing: as the first log dir says
     std::optional<std::int32_t> nodeId = {};
     /// The broker's further log dirs, which must agree with this one and hold no partition of it.
@@ -139,6 +141,8 @@ struct StartPrediction {
     std::vector<PartitionStart> partitions = {};
     std::shared_ptr<Overlay> after = {};              // the log dir when loading has ended
     std::shared_ptr<const StartPrediction> next = {}; // the start after an aborted one
+    /// Why this Kafka version cannot run on the log dir. With `onlyDir` that partition is still loaded.
+    Text incompatible = {};
 };
 
 /// Predicts the next start of a broker on the log dir. Error: Io when something cannot be read, Cancelled.

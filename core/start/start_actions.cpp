@@ -8,6 +8,7 @@
 #include "core/format/index.h"
 #include "core/format/producer_snapshot.h"
 #include "core/io/pages_behind.h"
+#include "core/segment/partition.h"
 #include "core/start/start_segment.h"
 
 namespace core {
@@ -351,6 +352,35 @@ const char* startOpName(StartOp op)
 std::vector<StartAction> actionsOf(const StartModel& model, const std::string& dirBefore)
 {
     return Difference(model, dirBefore).take();
+}
+
+// The ends of lost ranges: the next segment's base, or the log end as it was.
+std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, const PartitionStart& start)
+{
+    auto before = glancePartition(model.overlay().baseDirectory(), dir, std::make_shared<const RootState>());
+    if (!before) {
+        return {};
+    }
+    const std::optional<Offset> end = glanceLogEnd(before.value());
+    std::vector<LostRange> lost;
+    for (LostRange range : model.lost()) {
+        const Segment* const segment = before.value().segmentOf(range.from);
+        const std::optional<Offset> next = segment != nullptr ? segment->nextBase : std::nullopt;
+        range.to = std::max(range.from, next ? *next : end.value_or(range.from));
+        lost.push_back(range);
+    }
+    if (lost.empty() && end && start.result && start.result->logEnd < *end && model.splits().empty() &&
+        parsePartitionDirName(dir).value_or(PartitionDirName{}).state != PartitionDirState::Delete) {
+        lost.push_back({start.result->logEnd, *end, 0});
+    }
+    if (start.result && start.result->fromSnapshot) {
+        std::erase_if(lost, [&](const LostRange& range) { return range.to <= start.result->logStart; });
+        for (LostRange& range : lost) {
+            range.from = std::max(range.from, start.result->logStart);
+        }
+    }
+    std::ranges::sort(lost, {}, &LostRange::from);
+    return lost;
 }
 
 } // namespace core

@@ -9,5 +9,6 @@ namespace core {
 
 /// `dirBefore`: the dir's name in the overlay's base.
 std::vector<StartAction> actionsOf(const StartModel& model, const std::string& dirBefore);
+std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, const PartitionStart& start);
 
 } // namespace core

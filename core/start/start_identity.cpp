@@ -38,8 +38,9 @@ void readFile(const Directory& logDir, const Release& release, StartIdentity& id
     }
     identity.nodeId = nodeIdOf(meta);
     identity.clusterId = textOf("cluster.id");
+    identity.hasClusterId = meta.find("cluster.id") != nullptr;
     identity.directoryId = textOf("directory.id");
-    const bool incomplete = !identity.nodeId || identity.clusterId.empty(); // a fault too, but one with its own end
+    const bool incomplete = !identity.nodeId || !identity.hasClusterId; // a fault too, but one with its own end
     identity.file = !known || (meta.fault && !incomplete) ? StartIdentity::File::Unreadable : StartIdentity::File::Read;
 }
 
@@ -62,6 +63,7 @@ StartIdentity identityOf(const Directory& logDir, const Release& release)
         if (entry.name == kMetaPropertiesFile && entry.kind == EntryKind::File) {
             readFile(logDir, release, identity);
         }
+        identity.recoveryPoints = identity.recoveryPoints || entry.name == kRecoveryPointFile;
         identity.metadataLog =
             identity.metadataLog || (entry.name == kClusterMetadataDir && entry.kind == EntryKind::Directory);
     }
@@ -75,10 +77,10 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
     std::vector<StartIdentity> all = others;
     all.insert(all.begin(), own);
     if (std::ranges::none_of(all, [](const StartIdentity& each) { return each.file == File::Read; })) {
-        return stops({{CORE_TEXT("core", "No log dir has a meta.properties that can be read.")}});
+        return stops({{CORE_TEXT("core", "No log dir has a readable meta.properties.")}});
     }
     if (std::ranges::count_if(all, &StartIdentity::metadataLog) > 1) {
-        return stops({{CORE_TEXT("core", "Two log dirs hold %1.")}, {arg::name(kClusterMetadataDir)}});
+        return stops({{CORE_TEXT("core", "Two log dirs contain %1.")}, {arg::name(kClusterMetadataDir)}});
     }
     std::string clusterId = options.clusterId.value_or("");
     std::optional<std::int32_t> nodeId = options.nodeId;
@@ -94,7 +96,7 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         if (each.file == File::Absent) {
             return stops({{CORE_TEXT("core", "A log dir has no meta.properties.")}});
         }
-        if (!each.nodeId || each.clusterId.empty()) {
+        if (!each.nodeId || !each.hasClusterId) {
             return stops({{CORE_TEXT("core", "meta.properties has no %1.")},
                           {arg::name(each.nodeId ? "cluster.id" : "node.id")}});
         }
@@ -108,11 +110,15 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         }
         clusterId = each.clusterId;
         nodeId = each.nodeId;
+        if (rules.kraftComparesAllProperties && own.file == File::Read && each.directoryId != own.directoryId) {
+            return stops({{CORE_TEXT("core", "This Kafka version requires identical meta.properties in all log dirs. "
+                                             "Remove the directory.id lines with seglens repair --downgrade.")}});
+        }
         if (!rules.directoryIds || each.directoryId.empty()) {
             continue;
         }
         if (isReserved(each.directoryId)) {
-            return stops({{CORE_TEXT("core", "meta.properties has directory.id %1, which has a meaning of its own.")},
+            return stops({{CORE_TEXT("core", "meta.properties has the reserved directory.id %1.")},
                           {arg::words(each.directoryId)}});
         }
         if (std::any_of(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(i),

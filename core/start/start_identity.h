@@ -20,6 +20,11 @@ struct StartIdentity {
     std::string clusterId = {};   // empty: none
     std::string directoryId = {}; // empty: none
     bool metadataLog = false;     // __cluster_metadata-0 is in the log dir
+    bool hasClusterId = false;    // an empty value counts
+    bool recoveryPoints = false;  // the checkpoint file exists
+
+    /// Root files were copied selectively: a broker writes both of these before any other.
+    bool isPartialCopy() const { return file == File::Absent && !recoveryPoints && !metadataLog; }
 };
 
 StartIdentity identityOf(const Directory& logDir, const Release& release);

@@ -120,8 +120,7 @@ void PartitionLoad::construct()
 void PartitionLoad::readLeaderEpochs()
 {
     if (!model_.exists(kLeaderEpochFile)) {
-        model_.create(kLeaderEpochFile, 0,
-                      {{{CORE_TEXT("core", "Opening a checkpoint makes the file that is missing.")}}, "3.0"});
+        model_.create(kLeaderEpochFile, 0, {{{CORE_TEXT("core", "The missing checkpoint file is created.")}}, "3.0"});
         return;
     }
     const FileContent content = model_.open(kLeaderEpochFile);
@@ -178,7 +177,7 @@ void PartitionLoad::recoverUnflushed()
             cut = recoverSegment(segment, why, Epochs::Learn);
         } catch (const InvalidOffset&) {
             cut = emptySegment(
-                segment, {{CORE_TEXT("core", "An offset of segment %1 goes backwards, so the segment is emptied.")},
+                segment, {{CORE_TEXT("core", "Offsets in segment %1 are out of order, so the segment is emptied.")},
                           {arg::offset(segment.base().value)}});
         } catch (const BrokerIo& io) {
             if (!rules_.ioIsInvalidOffset) {
@@ -186,11 +185,10 @@ void PartitionLoad::recoverUnflushed()
             }
             cut = emptySegment(
                 segment,
-                {{io.diskFull
-                      ? CORE_TEXT("core", "The disk is full when segment %1 is recovered; the broker takes that "
-                                          "for an invalid offset and empties the segment.")
-                      : CORE_TEXT("core", "The broker may not write what recovery of segment %1 makes; it takes "
-                                          "that for an invalid offset and empties the segment.")},
+                {{io.diskFull ? CORE_TEXT("core", "The disk is full during recovery of segment %1. The broker treats "
+                                                  "this as an invalid offset and empties the segment.")
+                              : CORE_TEXT("core", "A write is denied during recovery of segment %1. The broker treats "
+                                                  "this as an invalid offset and empties the segment.")},
                  {arg::offset(segment.base().value)}});
         }
         if (cut > 0) {
@@ -223,9 +221,10 @@ void PartitionLoad::dropAllBelowLogStart()
         knownEnd_ = end;
         return;
     }
-    const Note note{{{CORE_TEXT("core", "The log ends at %1, before its start at %2 by log-start-offset-checkpoint.")},
-                     {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
-                    "3.5"};
+    const Note note{
+        {{CORE_TEXT("core", "Log end offset %1 is below log start offset %2 in log-start-offset-checkpoint.")},
+         {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
+        "3.5"};
     for (const auto& [base, segment] : segments_) {
         model_.noteLost({base, base, model_.size(segment.logFile())});
         model_.renameToDeleted(base, note);
@@ -242,9 +241,9 @@ void PartitionLoad::dropAllBelowLogStart()
 
 void PartitionLoad::makeEmptySegment(Offset base)
 {
-    const Note note{
-        {{CORE_TEXT("core", "No segment is left, so an empty one is made at offset %1.")}, {arg::offset(base.value)}},
-        "3.5"};
+    const Note note{{{CORE_TEXT("core", "No segment is left, so an empty one is created at offset %1.")},
+                     {arg::offset(base.value)}},
+                    "3.5"};
     StartSegment segment(model_, base);
     if (!model_.exists(segment.logFile())) {
         model_.create(segment.logFile(), 0, note);
@@ -284,15 +283,15 @@ void PartitionLoad::setResultOffsets()
 void PartitionLoad::growActiveIndexes()
 {
     StartSegment& active = segments_.rbegin()->second;
-    const Note note{
-        {{CORE_TEXT("core", "The indexes of the active segment get their full size, segment.index.bytes.")}}, "3.6"};
+    const Note note{{{CORE_TEXT("core", "The indexes of the active segment are preallocated to segment.index.bytes.")}},
+                    "3.6"};
     active.openIndexes(note);
     active.holdOffsetEntries(active.offsetEntries()); // the room that is added holds none
     const auto grow = [&](const std::string& file, std::size_t entryBytes, std::uint64_t maxBytes,
                           std::uint64_t entries) {
         model_.resize(file, maxBytes, note);
         if (entries * entryBytes > maxBytes) {
-            abortStart({{CORE_TEXT("core", "%1 has %2 bytes of entries, more than segment.index.bytes allows, %3.")},
+            abortStart({{CORE_TEXT("core", "%1 has %2 bytes of entries, more than segment.index.bytes (%3).")},
                         {arg::name(file), arg::count(static_cast<std::int64_t>(entries * entryBytes)),
                          arg::count(static_cast<std::int64_t>(maxBytes))}},
                        "3.6", file);
@@ -317,10 +316,11 @@ void PartitionLoad::cutLeaderEpochs()
     bool cut = epochs_.cutEnd(nextOffset_);
     cut = epochs_.cutStart(rules_.epochsCutAtCheckpointedStart ? logStartCheckpoint_ : logStart()) || cut;
     if (cut && (rules_.epochsRewrittenUnchanged || epochs_.entries() != before)) {
-        writeEpochs({{{CORE_TEXT("core", "Leader epochs from the log end %1 on are dropped, and those below the log "
-                                         "start are cut to it.")},
-                      {arg::offset(nextOffset_.value)}},
-                     "3.7"});
+        writeEpochs(
+            {{{CORE_TEXT("core",
+                         "Leader epochs are truncated to the range from the log start offset to log end offset %1.")},
+              {arg::offset(nextOffset_.value)}},
+             "3.7"});
     }
 }
 

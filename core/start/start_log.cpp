@@ -15,11 +15,13 @@ namespace {
 using Level = StartLogLine::Level;
 
 constexpr Release k10{1, 0, 0, 0};
+constexpr Release k24{2, 4, 0, 0};
 constexpr Release k26{2, 6, 0, 0};
-constexpr Release k28{2, 8, 0, 0};
+constexpr Release k27{2, 7, 0, 0};
 constexpr Release k30{3, 0, 0, 0};
 constexpr Release k32{3, 2, 0, 0};
 constexpr Release k35{3, 5, 0, 0};
+constexpr Release k37{3, 7, 0, 0};
 
 bool hasReason(const StartAction& action, const char* sentence)
 {
@@ -73,9 +75,8 @@ private:
                               " since no clean shutdown file was found"});
         } else if (release_ >= k35) {
             add(Level::Info, {"Skipping recovery of ", " since clean shutdown file was found"});
-        } else if (prediction_.clean) {
-            add(Level::Info, {release_ >= k26 ? "Skipping recovery for all logs in "
-                                              : "Found clean shutdown file. Skipping recovery for all logs in"});
+        } else if (release_ >= k26) {
+            add(Level::Info, {"Skipping recovery for all logs in "});
         }
     }
 
@@ -160,7 +161,7 @@ private:
                                  "empty one with starting offset ",
                                  std::to_string(segment.value)});
         } else if (!hasReason(action, kTornReason)) {
-            const char end = release_ >= k30 ? '.' : ':';
+            const char end = release_ >= k37 ? '.' : ':';
             add(Level::Warn, {"Found invalid messages in log segment ",
                               fmt::format("{} at byte offset {}{}", log, action.toBytes.value_or(0), end)});
         }
@@ -178,9 +179,12 @@ private:
             if (action.op != StartOp::RenameToDeleted || !action.segment) {
                 continue;
             }
-            if (release_ >= k28) {
+            if (release_ >= k27) {
                 // One line for all of them.
                 pieces.push_back(fmt::format("LogSegment(baseOffset={},", action.segment->value));
+            } else if (release_ >= k24) {
+                addOwn(Level::Info, {"Scheduling segments for deletion ",
+                                     fmt::format("LogSegment(baseOffset={},", action.segment->value)});
             } else {
                 const char* const form =
                     release_ >= k10 ? "Scheduling log segment [baseOffset {}," : "Scheduling log segment {} for log ";

@@ -14,13 +14,12 @@
 #include "core/start/start_identity.h"
 #include "core/start/start_load.h"
 #include "core/start/start_metadata.h"
+#include "core/start/start_node.h"
 #include "core/start/start_strays.h"
 
 namespace core {
 
 namespace {
-
-constexpr const char* kRemoteIndexCache = "remote-log-index-cache";
 
 /// A copied partition can have any name; it is loaded as a live partition of an unknown topic.
 PartitionDirName loadedName(const std::string& dir)
@@ -76,12 +75,17 @@ private:
         for (const std::shared_ptr<const Directory>& other : options.otherLogDirs) {
             others_.push_back(identityOf(*other, prediction_.release));
         }
-        if (!options.checksIdentity || identity_.zookeeper || !overlay_->hasRootFiles()) {
+        if (!(options.checksIdentity || options.checksNode) || identity_.zookeeper || !overlay_->hasRootFiles() ||
+            (identity_.isPartialCopy() && others_.empty())) {
             return;
         }
-        if (std::optional<StartFailure> failure = identityFailure(identity_, others_, options, rules_)) {
-            fail(std::move(*failure));
-        } else if (rules_.directoryIds && identity_.directoryId.empty()) {
+        const NodeStart node = options.checksNode ? startNode(identity_, others_, options) : NodeStart{};
+        prediction_.incompatible = node.incompatible;
+        const auto failure =
+            node.incompatible.empty() ? identityFailure(identity_, others_, options, rules_) : std::nullopt;
+        if (failure || node.failure) {
+            fail(failure ? *failure : *node.failure);
+        } else if (options.checksIdentity && rules_.directoryIds && identity_.directoryId.empty()) {
             StartAction action;
             action.op = StartOp::Rewrite;
             action.file = kMetaPropertiesFile;
@@ -124,9 +128,9 @@ private:
             fail(failureOf({std::move(reason), "2.2", file}, rules_));
         };
         if (!mayUseRoot(Access::Read | Access::Search)) {
-            io({{CORE_TEXT("core", "The broker may not read the log dir.")}});
+            io({{CORE_TEXT("core", "The broker has no permission to read the log dir.")}});
         } else if (!mayUse(kLockFile, Access::Write)) {
-            io({{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(kLockFile)}}, kLockFile);
+            io({{CORE_TEXT("core", "The broker has no permission to write %1.")}, {arg::name(kLockFile)}}, kLockFile);
         } else if (!mayUseRoot(Access::Write)) {
             std::vector<const char*> made = {kLockFile, kRecoveryPointFile};
             if (rules_.producerStates) {
@@ -134,10 +138,11 @@ private:
             }
             const auto missing = std::ranges::find_if(made, [&](const char* file) { return !exists(file); });
             if (missing != made.end()) {
-                io({{CORE_TEXT("core", "The broker may not make %1 in the log dir.")}, {arg::name(*missing)}},
+                io({{CORE_TEXT("core", "The broker has no permission to create %1 in the log dir.")},
+                    {arg::name(*missing)}},
                    *missing);
             } else if (exists(kCleanShutdownFile)) {
-                io({{CORE_TEXT("core", "The broker may not remove %1 from the log dir.")},
+                io({{CORE_TEXT("core", "The broker has no permission to delete %1 from the log dir.")},
                     {arg::name(kCleanShutdownFile)}},
                    kCleanShutdownFile);
             }
@@ -189,8 +194,9 @@ private:
             return {};
         }
         if (!mayUse(name, Access::Read)) {
-            fail(failureOf({{{CORE_TEXT("core", "The broker may not read %1.")}, {arg::name(name)}}, "2.5", name},
-                           rules_));
+            fail(failureOf(
+                {{{CORE_TEXT("core", "The broker has no permission to read %1.")}, {arg::name(name)}}, "2.5", name},
+                rules_));
             return {};
         }
         const FileContent content = orThrow(overlay_->open(name));
@@ -224,6 +230,13 @@ private:
         std::vector<std::string> dirs;
         std::set<std::pair<std::string, std::int64_t>> seen;
         for (const DirEntry& entry : orThrow(overlay_->list(""))) {
+            if (entry.kind == EntryKind::Directory && overlay_->hasRootFiles() && !isKnownDirName(entry.name, rules_)) {
+                fail({StartFailure::Effect::AbortStart,
+                      {{CORE_TEXT("core", "This Kafka version cannot parse the directory name %1.")},
+                       {arg::path(entry.name)}},
+                      "2.3",
+                      entry.name});
+            }
             if (entry.kind != EntryKind::Directory || entry.name == kRemoteIndexCache) {
                 continue;
             }
@@ -252,7 +265,7 @@ private:
                 std::int64_t{name->partition} * 2 + (name->state == PartitionDirState::Future ? 1 : 0);
             if (counted && !seen.emplace(name->topic, key).second) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "Two directories hold partition %1 of topic %2.")},
+                      {{CORE_TEXT("core", "Duplicate directories for partition %1 of topic %2.")},
                        {arg::number(name->partition), arg::name(name->topic)}},
                       "2.2",
                       entry.name});
@@ -384,13 +397,22 @@ private:
             }
         }
         checkOtherLogDirs(model.dir(), name);
+        if (!identity_.zookeeper && rules_.promotesFutureDirs &&
+            isReplacedByFutureLog(options, others_, name, topicId)) {
+            action.op = StartOp::Rename;
+            action.to = markedDirName(name, "<random>", "-delete");
+            action.reason = {{CORE_TEXT("core", "The replica has moved to another log dir, so this copy is deleted.")}};
+            action.section = kMovedReplicaSection;
+            renameDir(model, markedDirName(name, kRandom, "-delete"));
+            return action;
+        }
         const std::string plain = name.topic + "-" + std::to_string(name.partition);
         if (!identity_.zookeeper && name.state == PartitionDirState::Future && rules_.promotesFutureDirs &&
             isAssignedHere(options, identity_, topicId, name.partition) && !exists(plain)) {
             action.op = StartOp::Rename;
             action.to = plain;
-            action.reason = {
-                {CORE_TEXT("core", "No current log stands beside this future one, so it takes its place.")}};
+            action.reason = {{CORE_TEXT(
+                "core", "The replica is assigned to this log dir, so the future log becomes the current log.")}};
             renameDir(model, plain);
             return action;
         }
@@ -405,7 +427,7 @@ private:
                 if (entry.kind == EntryKind::Directory && there && there->topic == name.topic &&
                     there->partition == name.partition && there->state == name.state) {
                     fail({StartFailure::Effect::AbortStart,
-                          {{CORE_TEXT("core", "Another log dir of the broker holds the partition of %1 too, as %2.")},
+                          {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log dir, as %2.")},
                            {arg::name(escapeName(dir)), arg::name(escapeName(entry.name))}},
                           "2.2f"});
                 }
@@ -413,16 +435,18 @@ private:
         }
     }
 
-    // Releases 3.3 to 3.7.0 look for strays when everything is loaded (10).
+    // Releases 3.0 to 3.7.0 look for strays when everything is loaded (10).
     void cleanUpStrays()
     {
-        if (rules_.strays != ReleaseRules::Strays::DeletedAfterLoading) {
+        const bool kept = rules_.strays == ReleaseRules::Strays::RenamedAfterLoading;
+        const char* const suffix = kept ? "-stray" : "-delete";
+        if (!kept && rules_.strays != ReleaseRules::Strays::DeletedAfterLoading) {
             return;
         }
         if (!withoutTopicId_.empty()) {
             if (rules_.missingTopicId == ReleaseRules::MissingTopicId::StopsStart) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "%1 has no topic id, which this Kafka version requires.")},
+                      {{CORE_TEXT("core", "%1 has no topic ID, which this Kafka version requires.")},
                        {arg::name(escapeName(withoutTopicId_.front()))}},
                       "3.10",
                       kPartitionMetadataFile});
@@ -433,16 +457,16 @@ private:
             PartitionStart& start = prediction_.partitions[at];
             const PartitionDirName name = *parsePartitionDirName(start.dirAfter);
             StartAction action;
-            action.op = StartOp::Rename;
+            action.op = kept ? StartOp::MarkStray : StartOp::Rename;
             action.file = start.dirAfter;
-            action.to = markedDirName(name, "<random>", "-delete");
+            action.to = markedDirName(name, "<random>", suffix);
             action.reason = strayReason(belonging, name.partition);
             action.section = "10";
             start.actions.push_back(std::move(action));
-            const std::string marked = markedDirName(name, kRandom, "-delete");
+            const std::string marked = markedDirName(name, kRandom, suffix);
             orThrow(overlay_->rename(start.dirAfter, marked));
             start.dirAfter = marked;
-            if (start.result) {
+            if (start.result && !kept) {
                 std::uint64_t bytes = 0;
                 for (const auto& segment : start.result->segments) {
                     bytes += segment.bytes;
@@ -465,35 +489,6 @@ private:
     {
         orThrow(overlay_->rename(model.dir(), to));
         model.renamedTo(to);
-    }
-
-    // The ends of lost ranges: the next segment's base, or the log end as it was.
-    std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, const PartitionStart& start) const
-    {
-        auto before = glancePartition(overlay_->baseDirectory(), dir, std::make_shared<const RootState>());
-        if (!before) {
-            return {};
-        }
-        const std::optional<Offset> end = glanceLogEnd(before.value());
-        std::vector<LostRange> lost;
-        for (LostRange range : model.lost()) {
-            const Segment* const segment = before.value().segmentOf(range.from);
-            const std::optional<Offset> next = segment != nullptr ? segment->nextBase : std::nullopt;
-            range.to = std::max(range.from, next ? *next : end.value_or(range.from));
-            lost.push_back(range);
-        }
-        if (lost.empty() && end && start.result && start.result->logEnd < *end && model.splits().empty() &&
-            loadedName(dir).state != PartitionDirState::Delete) {
-            lost.push_back({start.result->logEnd, *end, 0});
-        }
-        if (start.result && start.result->fromSnapshot) {
-            std::erase_if(lost, [&](const LostRange& range) { return range.to <= start.result->logStart; });
-            for (LostRange& range : lost) {
-                range.from = std::max(range.from, start.result->logStart);
-            }
-        }
-        std::ranges::sort(lost, {}, &LostRange::from);
-        return lost;
     }
 
     // 2.4: the checkpoints tell of the logs that were loaded, and the marker is written.
@@ -533,7 +528,7 @@ private:
         if (marker && !exists(kCleanShutdownFile)) {
             StartAction action;
             action.file = kCleanShutdownFile;
-            action.reason = {{CORE_TEXT("core", "A start uses the marker up.")}};
+            action.reason = {{CORE_TEXT("core", "Startup deletes the clean shutdown file.")}};
             action.section = "2.4";
             prediction_.rootActions.push_back(std::move(action));
         }

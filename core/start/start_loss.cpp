@@ -5,6 +5,7 @@
 
 #include "core/format/file_name.h"
 #include "core/segment/walk.h"
+#include "core/start/start_strays.h"
 
 namespace core {
 
@@ -167,7 +168,8 @@ std::uint64_t StartLoss::bytes() const
 const StartAction* strayAction(const PartitionStart& start)
 {
     const auto found = std::ranges::find_if(start.actions, [](const StartAction& action) {
-        return action.op == StartOp::MarkStray || (action.op == StartOp::Rename && action.to.ends_with("-delete"));
+        return action.op == StartOp::MarkStray || (action.op == StartOp::Rename && action.to.ends_with("-delete") &&
+                                                   action.section != kMovedReplicaSection);
     });
     return found == start.actions.end() ? nullptr : &*found;
 }

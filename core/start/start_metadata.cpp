@@ -20,12 +20,12 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
             continue;
         }
         if (name.state == FileState::Partial) {
-            model.unlink(entry.name,
-                         {{{CORE_TEXT("core", "A snapshot that was not written to its end.")}}, kMetadataSection});
+            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot is incomplete.")}}, kMetadataSection});
         } else if (name.state == FileState::Deleted) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "A leftover of a deletion.")}}, kMetadataSection});
+            model.unlink(entry.name,
+                         {{{CORE_TEXT("core", "The file was already marked for deletion.")}}, kMetadataSection});
         } else if (name.state == FileState::Live && *name.base < logStart) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before the log start, %1.")},
+            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before log start offset %1.")},
                                        {arg::offset(logStart.value)}},
                                       kMetadataSection});
         } else if (name.state == FileState::Live) {
@@ -33,9 +33,10 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
         }
     }
     if (!covered) {
-        abortStart({{CORE_TEXT("core", "The metadata log starts at %1 and no snapshot reaches that far.")},
-                    {arg::offset(logStart.value)}},
-                   kMetadataSection);
+        abortStart(
+            {{CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
+             {arg::offset(logStart.value)}},
+            kMetadataSection);
     }
 }
 

@@ -72,7 +72,8 @@ bool StartModel::may(const DirEntry& entry, Access access) const
 void StartModel::requireDirWritable() const
 {
     if (!dirWritable_) {
-        throw BrokerIo{{{CORE_TEXT("core", "The broker may not make or remove files in %1.")}, {arg::name(dir_)}}};
+        throw BrokerIo{
+            {{CORE_TEXT("core", "The broker has no permission to create or delete files in %1.")}, {arg::name(dir_)}}};
     }
 }
 
@@ -86,7 +87,9 @@ void StartModel::requireWritable(const std::string& file) const
     const auto origin = orThrow(overlay().origin(path(file)));
     if (origin && origin->basePath && !may(*entry, Access::Write)) { // what the broker itself has made it may write
         throw BrokerIo{
-            {{CORE_TEXT("core", "The broker may not write %1.")}, {arg::name(escapeName(file))}}, "2.6", file};
+            {{CORE_TEXT("core", "The broker has no permission to write %1.")}, {arg::name(escapeName(file))}},
+            "2.6",
+            file};
     }
 }
 

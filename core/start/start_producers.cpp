@@ -13,7 +13,7 @@ constexpr const char* kProducersSection = "6";
 
 Note outOfRange()
 {
-    return {{{CORE_TEXT("core", "Producer snapshots outside of the range that is needed now are removed.")}},
+    return {{{CORE_TEXT("core", "Producer snapshots outside the offset range being loaded are deleted.")}},
             kProducersSection};
 }
 
@@ -66,7 +66,7 @@ void ProducerStates::takeSnapshot(const char* section)
 {
     if (mapEnd > lastSnapshot) {
         snapshots.write(mapEnd, state,
-                        {{{CORE_TEXT("core", "The state of producers up to here is kept as a snapshot.")}}, section});
+                        {{{CORE_TEXT("core", "The producer state at this offset is saved as a snapshot.")}}, section});
         lastSnapshot = mapEnd;
     }
 }
@@ -79,11 +79,14 @@ void PartitionLoad::loadSnapshot(ProducerStates& states, Offset logStart)
         const auto snapshot = readProducerSnapshot(content.bytes());
         if (!snapshot || !snapshot.value().crcValid()) {
             states.snapshots.unlink(
-                *newest, {{{CORE_TEXT("core", "The producer snapshot is damaged; the next older one is used.")}},
+                *newest, {{{CORE_TEXT("core", "The producer snapshot is corrupt; the next older one is used.")}},
                           kProducersSection});
             continue;
         }
         for (const ProducerEntry& entry : snapshot.value().entries) {
+            if (!rules_.keepsProducersBelowLogStart && entry.lastOffset < logStart) {
+                continue;
+            }
             const bool open = entry.currentTxnFirstOffset >= Offset{0};
             const std::optional<TimestampMs> now = model_.options().now;
             if (open || !now || *now - entry.timestamp < rules_.producerExpirationMs) {

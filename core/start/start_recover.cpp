@@ -32,11 +32,11 @@ Note whyCut(const std::string& file, std::uint64_t pos, Frame::State state)
         return {{{kTornReason}, {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}}, kRecoverSection};
     }
     if (state == Frame::State::BadSize) {
-        return {{{CORE_TEXT("core", "No batch starts at byte %2 of %1: its size field is less than the least.")},
+        return {{{CORE_TEXT("core", "The batch at position %2 of %1 has a size below the minimum.")},
                  {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
                 kRecoverSection};
     }
-    return {{{CORE_TEXT("core", "The batch at byte %2 of %1 is damaged.")},
+    return {{{CORE_TEXT("core", "The batch at position %2 of %1 is corrupt.")},
              {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
             kRecoverSection};
 }
@@ -80,10 +80,10 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
             if (header.isLegacy() || !rules_.producerStates) {
                 continue;
             }
-            if (epochs == Epochs::Learn && header.partitionLeaderEpoch >= 0 &&
+            if (epochs == Epochs::Learn && header.partitionLeaderEpoch >= (rules_.learnsEpochZero ? 0 : 1) &&
                 header.partitionLeaderEpoch > epochs_.latest().value_or(-1)) {
                 epochs_.assign(header.partitionLeaderEpoch, header.baseOffset);
-                learnt = Note{{{CORE_TEXT("core", "The batch at offset %1 has leader epoch %2, which was not known.")},
+                learnt = Note{{{CORE_TEXT("core", "The batch at offset %1 starts the new leader epoch %2.")},
                                {arg::offset(header.baseOffset.value), arg::number(header.partitionLeaderEpoch)}},
                               kRecoverSection};
             }
@@ -133,8 +133,9 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, frame.state));
         model_.noteLost({end, end, size - validBytes});
     }
-    const Note note{{{CORE_TEXT("core", "Recovery of segment %1 builds its indexes anew.")}, {arg::offset(base.value)}},
-                    kRecoverSection};
+    const Note note{
+        {{CORE_TEXT("core", "Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},
+        kRecoverSection};
     segment.holdOffsetEntries(built.offsetIndex.size() / kOffsetEntryBytes);
     model_.noteRebuilt(base, built.offsetIndex.size() / kOffsetEntryBytes);
     model_.write(segment.indexFile(), built.offsetIndex, note);
@@ -159,10 +160,9 @@ void PartitionLoad::writeTxnIndex(const StartSegment& segment, const std::vector
 void PartitionLoad::leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,
                                              const std::vector<std::byte>& txnEntries)
 {
-    const Note note{
-        {{CORE_TEXT("core", "Recovery of segment %1 failed half-way and left its indexes as they were then.")},
-         {arg::offset(segment.base().value)}},
-        kRecoverSection};
+    const Note note{{{CORE_TEXT("core", "Recovery of segment %1 fails and leaves its indexes partly rebuilt.")},
+                     {arg::offset(segment.base().value)}},
+                    kRecoverSection};
     const auto leave = [&](const std::string& file, const std::vector<std::byte>& entries, std::uint64_t maxBytes) {
         const FileContent old = model_.exists(file) ? model_.open(file) : FileContent();
         model_.write(file, overOldBytes(entries, old.bytes(), maxBytes), note);

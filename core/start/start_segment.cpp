@@ -84,8 +84,7 @@ void StartSegment::openOffsetIndex()
     if (!model_->exists(indexFile())) {
         model_->create(
             indexFile(), maxOffsetIndexBytes(model_->settings()),
-            {{{CORE_TEXT("core", "The offset index was missing and is made, pre-allocated, when it is first used.")}},
-             "3.2"});
+            {{{CORE_TEXT("core", "The missing offset index is created and preallocated on first use.")}}, "3.2"});
         heldEntries_ = 0;
     }
 }

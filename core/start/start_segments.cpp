@@ -46,17 +46,17 @@ void PartitionLoad::openSegment(Offset base)
     const std::optional<DirEntry> log = orThrow(model_.overlay().find(model_.dir() + "/" + segment.logFile()));
     if (!log) {
         model_.create(segment.logFile(), 0,
-                      {{{CORE_TEXT("core", "A .log with number %1 is opened under its padded name, which is made.")},
+                      {{{CORE_TEXT("core", "The broker opens segment %1 by its 20-digit name, and creates that file.")},
                         {arg::number(base.value)}},
                        kSegmentsSection});
     }
     model_.requireWritable(segment.logFile());
     if (log && log->size > kMostLogBytes) {
-        abortStart({{CORE_TEXT("core", "%1 has %2 bytes, more than a segment can have.")},
+        abortStart({{CORE_TEXT("core", "%1 has %2 bytes, more than the maximum segment size.")},
                     {arg::name(segment.logFile()), arg::count(static_cast<std::int64_t>(log->size))}},
                    kSegmentsSection, segment.logFile());
     }
-    const Note opened{{{CORE_TEXT("core", "Opening the segment makes index files that are missing.")}},
+    const Note opened{{{CORE_TEXT("core", "Missing index files are created when the segment is opened.")}},
                       kSegmentsSection};
     if (!rules_.indexesOpenedLazily) {
         segment.openIndexes(opened);
@@ -95,7 +95,7 @@ void PartitionLoad::recoverWhileOpening(StartSegment& segment, const Note& why)
         overflowed_ = segment;
         throw;
     } catch (const InvalidOffset&) {
-        abortStart({{CORE_TEXT("core", "An offset of segment %1 goes backwards, so its index cannot be built.")},
+        abortStart({{CORE_TEXT("core", "Offsets in segment %1 are out of order, so its index cannot be rebuilt.")},
                     {arg::offset(segment.base().value)}},
                    kSegmentsSection, segment.base());
     }
@@ -119,7 +119,7 @@ void PartitionLoad::checkIndexes(StartSegment& segment, bool timeIndexIsNew)
         }
     }
     if (timeIndexIsNew) {
-        const Note note{{{CORE_TEXT("core", "The time index of segment %1 is missing; an empty one takes its place.")},
+        const Note note{{{CORE_TEXT("core", "The time index of segment %1 is missing; an empty one is created.")},
                          {arg::offset(segment.base().value)}},
                         kSegmentsSection};
         if (!model_.exists(segment.timeIndexFile())) {

@@ -92,8 +92,8 @@ void PartitionLoad::splitSegment(Offset base)
     overflowed_.reset();
     const Offset end = source.nextOffset();
     if (end <= base || fits(end + -1, base)) {
-        abortStart({{CORE_TEXT("core", "Segment %1 has an offset that does not fit it, but not as its last one, so it "
-                                       "cannot be split.")},
+        abortStart({{CORE_TEXT("core", "Segment %1 has an offset out of range, but its last batch does not overflow, "
+                                       "so it cannot be split.")},
                     {arg::offset(base.value)}},
                    kSplitSection, base);
     }
@@ -123,7 +123,7 @@ void PartitionLoad::splitSegment(Offset base)
     }
 
     const Note note{
-        {{CORE_TEXT("core", "Segment %1 holds offsets that do not fit it and is split.")}, {arg::offset(base.value)}},
+        {{CORE_TEXT("core", "Segment %1 is split because its relative offsets overflow.")}, {arg::offset(base.value)}},
         kSplitSection};
     model_.noteSplit(base, note);
     model_.renameToDeleted(base, note);

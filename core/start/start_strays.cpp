@@ -1,6 +1,8 @@
 #include "core/start/start_strays.h"
 
+#include "core/base/kafka_names.h"
 #include "core/payload/cluster_state.h"
+#include "core/start/start_model.h"
 
 namespace core {
 
@@ -36,7 +38,7 @@ Text strayReason(Belonging belonging, std::int32_t partition)
 {
     switch (belonging) {
     case Belonging::NoTopicId:
-        return {{CORE_TEXT("core", "The directory has no topic id, and the cluster goes by it.")}};
+        return {{CORE_TEXT("core", "The directory has no topic ID, which KRaft needs to identify the replica.")}};
     case Belonging::NoReplica:
         return {{CORE_TEXT("core", "The cluster has no replica of partition %1 of this topic on this broker.")},
                 {arg::number(partition)}};
@@ -44,7 +46,7 @@ Text strayReason(Belonging belonging, std::int32_t partition)
     case Belonging::UnknownTopic:
         break;
     }
-    return {{CORE_TEXT("core", "The cluster does not know the topic id of this directory.")}};
+    return {{CORE_TEXT("core", "The topic ID of this directory is not in the cluster metadata.")}};
 }
 
 bool isAssignedHere(const StartOptions& options, const StartIdentity& broker, const std::string& topicId,
@@ -62,6 +64,26 @@ std::string markedDirName(const PartitionDirName& name, const std::string& uniqu
     const std::string tail = "-" + std::to_string(name.partition) + ".";
     const std::size_t most = kMostNameBytes - tail.size() - kUniqueDigits - std::string_view(suffix).size();
     return name.topic.substr(0, most) + tail + unique + suffix;
+}
+
+bool isReplacedByFutureLog(const StartOptions& options, const std::vector<StartIdentity>& others,
+                           const PartitionDirName& name, const std::string& topicId)
+{
+    for (std::size_t i = 0; i < others.size() && name.state == PartitionDirState::Live; ++i) {
+        if (options.assignedHere || !isAssignedHere(options, others[i], topicId, name.partition)) {
+            continue;
+        }
+        const Directory& other = *options.otherLogDirs[i];
+        for (const DirEntry& entry : orThrow(other.list(""))) {
+            const std::optional<PartitionDirName> there = parsePartitionDirName(entry.name);
+            if (there && there->state == PartitionDirState::Future && there->topic == name.topic &&
+                there->partition == name.partition) {
+                const Result<FileContent> file = other.open(entry.name + '/' + kPartitionMetadataFile);
+                return file && readPartitionMetadata(file.value().bytes()).topicId == topicId;
+            }
+        }
+    }
+    return false;
 }
 
 } // namespace core

@@ -31,4 +31,10 @@ bool isAssignedHere(const StartOptions& options, const StartIdentity& broker, co
 /// TOPIC-N.UNIQUE and the suffix, cut to what a file system takes.
 std::string markedDirName(const PartitionDirName& name, const std::string& unique, const char* suffix);
 
+/// Another log dir has a future log of this live partition, and the metadata already assigns the replica to it.
+/// `others` are the identities of StartOptions::otherLogDirs.
+bool isReplacedByFutureLog(const StartOptions& options, const std::vector<StartIdentity>& others,
+                           const PartitionDirName& name, const std::string& topicId);
+inline constexpr const char* kMovedReplicaSection = "2.9";
+
 } // namespace core

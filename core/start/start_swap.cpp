@@ -17,17 +17,17 @@ constexpr std::string_view kSwap = ".swap";
 
 Note leftover()
 {
-    return {{{CORE_TEXT("core", "A leftover of a deletion.")}}, "3.1"};
+    return {{{CORE_TEXT("core", "The file was already marked for deletion.")}}, "3.1"};
 }
 
 Note unfinished()
 {
-    return {{{CORE_TEXT("core", "A leftover of a cleaning or a split that did not get to its end.")}}, "3.1"};
+    return {{{CORE_TEXT("core", "The file is left over from an interrupted log compaction or segment split.")}}, "3.1"};
 }
 
 Note completes()
 {
-    return {{{CORE_TEXT("core", "The start completes an interrupted swap.")}}, "3.2"};
+    return {{{CORE_TEXT("core", "Startup completes an interrupted segment swap.")}}, "3.2"};
 }
 
 std::string withoutSwap(const std::string& file)
@@ -38,9 +38,10 @@ std::string withoutSwap(const std::string& file)
 void requireReadable(const StartModel& model, const DirEntry& entry)
 {
     if (!model.mayRead(entry)) {
-        throw BrokerIo{{{CORE_TEXT("core", "The broker may not read %1.")}, {arg::name(escapeName(entry.name))}},
-                       "3.1",
-                       entry.name};
+        throw BrokerIo{
+            {{CORE_TEXT("core", "The broker has no permission to read %1.")}, {arg::name(escapeName(entry.name))}},
+            "3.1",
+            entry.name};
     }
 }
 
@@ -97,8 +98,7 @@ void PartitionLoad::finishSwaps(const std::set<std::string>& swaps)
         const auto number = parseJavaInteger<std::int64_t>(entry.name.substr(0, entry.name.find('.')));
         if (!entry.name.ends_with(kSwap) && entry.name.find('.') != std::string::npos && number &&
             Offset{*number} >= low && Offset{*number} < high) {
-            model_.unlink(entry.name, {{{CORE_TEXT("core", "Its number lies in the range that swapped-in segments "
-                                                           "cover, %1 to %2.")},
+            model_.unlink(entry.name, {{{CORE_TEXT("core", "The swapped-in segments replace offsets %1 to %2.")},
                                         {arg::offset(low.value), arg::offset(high.value)}},
                                        "3.2"});
         }

@@ -8531,6 +8531,578 @@
         <source>If the order per key matters, consume the old records first. For a compacted topic, copy the latest value of each key to a new topic.</source>
         <translation>若需保证同一个键的顺序，请先消费旧记录。对于压实主题，请将每个键的最新值复制到新主题。</translation>
     </message>
+    <message>
+        <source>The broker does not trim indexes in a -delete or -stray directory.</source>
+        <translation>Broker 不会裁剪 -delete 或 -stray 目录中的索引。</translation>
+    </message>
+    <message>
+        <source>A clean shutdown trims the indexes of an empty active segment to 0 bytes. Startup preallocates them again.</source>
+        <translation>正常关闭会把空活跃段的索引裁剪为 0 字节。启动时会重新预分配。</translation>
+    </message>
+    <message>
+        <source>Only some of the root files were copied.</source>
+        <translation>只复制了部分根目录文件。</translation>
+    </message>
+    <message>
+        <source>The prediction assumes that the broker has the file.</source>
+        <translation>预测假定 Broker 上有该文件。</translation>
+    </message>
+    <message>
+        <source>Restore bootstrap.checkpoint, or move it away if the metadata log has records: its content is used only for an empty log.</source>
+        <translation>恢复 bootstrap.checkpoint；如果元数据日志已有记录，也可以将其移走：它的内容只用于空日志。</translation>
+    </message>
+    <message>
+        <source>Unsupported metadata.version</source>
+        <translation>不支持的 metadata.version</translation>
+    </message>
+    <message>
+        <source>Each Kafka version supports a range of metadata.version levels. Once the level has been raised, older versions cannot run in the cluster.</source>
+        <translation>每个 Kafka 版本只支持一定范围的 metadata.version。级别提升后，更早的版本就无法在该集群中运行。</translation>
+    </message>
+    <message>
+        <source>Feature level</source>
+        <translation>特性级别</translation>
+    </message>
+    <message>
+        <source>Nearest supported level</source>
+        <translation>最接近的受支持级别</translation>
+    </message>
+    <message>
+        <source>Kafka was downgraded after metadata.version had been raised.</source>
+        <translation>提升 metadata.version 之后又降级了 Kafka。</translation>
+    </message>
+    <message>
+        <source>Go back to Kafka {neededRelease} or newer. Do not delete or reformat the metadata log.</source>
+        <translation>改回 Kafka {neededRelease} 或更新版本。不要删除或重新格式化元数据日志。</translation>
+    </message>
+    <message>
+        <source>A newer Kafka version wrote the log, or unstable feature versions were enabled.</source>
+        <translation>日志由更新的 Kafka 版本写入，或启用了不稳定的特性版本。</translation>
+    </message>
+    <message>
+        <source>Run the Kafka version and settings that wrote this log. Do not delete or reformat it.</source>
+        <translation>使用写入此日志时的 Kafka 版本和配置。不要删除或重新格式化它。</translation>
+    </message>
+    <message>
+        <source>Kafka was upgraded without raising metadata.version first.</source>
+        <translation>升级 Kafka 之前没有先提升 metadata.version。</translation>
+    </message>
+    <message>
+        <source>Start Kafka 3.9, raise metadata.version with kafka-features.sh, and then upgrade.</source>
+        <translation>先启动 Kafka 3.9，用 kafka-features.sh 提升 metadata.version，然后再升级。</translation>
+    </message>
+    <message>
+        <source>Another Kafka version formatted the storage.</source>
+        <translation>存储由另一个 Kafka 版本格式化。</translation>
+    </message>
+    <message>
+        <source>Contradictory metadata log</source>
+        <translation>元数据日志自相矛盾</translation>
+    </message>
+    <message>
+        <source>The metadata log creates a topic twice with different IDs. Since Kafka 3.6 a controller stops on the second record, at every restart.</source>
+        <translation>元数据日志以不同的 ID 两次创建同一主题。从 Kafka 3.6 起，控制器每次重启都会在第二条记录处停止。</translation>
+    </message>
+    <message>
+        <source>First topic ID</source>
+        <translation>第一个主题 ID</translation>
+    </message>
+    <message>
+        <source>Second topic ID</source>
+        <translation>第二个主题 ID</translation>
+    </message>
+    <message>
+        <source>Two quorums wrote this log: controllers were formatted or started separately, and joined later.</source>
+        <translation>两个仲裁组写入了此日志：控制器曾被分别格式化或启动，之后才合并。</translation>
+    </message>
+    <message>
+        <source>Back up all nodes. Keep a controller whose log has only the topic ID found in partition.metadata of {topic}, and let the other nodes fetch the metadata log from it. Never wipe all copies.</source>
+        <translation>备份所有节点。保留日志中只含 {topic} 的 partition.metadata 所记主题 ID 的控制器，让其他节点从它获取元数据日志。切勿清除所有副本。</translation>
+    </message>
+    <message>
+        <source>Two quorums wrote the metadata log: the TopicRecord at offset {offset} (leader {leader}) contradicts the one at offset {firstOffset} (leader {firstLeader}), giving {topic} a different ID.</source>
+        <translation>两个仲裁组写入了元数据日志：偏移量 {offset} 的 TopicRecord（Leader {leader}）与偏移量 {firstOffset} 的（Leader {firstLeader}）矛盾，为 {topic} 指定了不同的 ID。</translation>
+    </message>
+    <message>
+        <source>The partitions here belong to the history of controller {keep}. Back up all nodes, restore a metadata log with only that history, then wipe the metadata log of controller {wipe} and all mixed copies. Topics created only under controller {wipe} are lost.</source>
+        <translation>这里的分区属于控制器 {keep} 的历史。备份所有节点，恢复只含该历史的元数据日志，然后清除控制器 {wipe} 的元数据日志及所有混合副本。仅在控制器 {wipe} 下创建的主题会丢失。</translation>
+    </message>
+    <message>
+        <source>Corrupt KRaft file</source>
+        <translation>KRaft 文件损坏</translation>
+    </message>
+    <message>
+        <source>A KRaft node reads its newest snapshot, quorum-state and bootstrap.checkpoint before it loads any partition. It does not fall back to an older snapshot.</source>
+        <translation>KRaft 节点在加载任何分区之前会读取最新快照、quorum-state 和 bootstrap.checkpoint。它不会改用较旧的快照。</translation>
+    </message>
+    <message>
+        <source>A power failure, a disk error or a faulty copy.</source>
+        <translation>断电、磁盘错误或复制出错。</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot. Move it away only if the metadata log starts at offset 0 or an older snapshot reaches its log start offset. Never reformat a single controller.</source>
+        <translation>恢复该快照。仅当元数据日志从偏移量 0 开始，或较旧的快照覆盖到日志起始偏移量时，才可将其移走。切勿重新格式化唯一的控制器。</translation>
+    </message>
+    <message>
+        <source>Move quorum-state away; the node recreates it. A controller forgets its vote, so let any other controllers elect a leader first.</source>
+        <translation>移走 quorum-state，节点会重新创建它。控制器会忘记自己的投票，因此如有其他控制器，请先让它们选出 Leader。</translation>
+    </message>
+    <message>
+        <source>The file was edited or copied from another partition.</source>
+        <translation>该文件被编辑过，或复制自其他分区。</translation>
+    </message>
+    <message>
+        <source>Move this partition.metadata away; the node recreates it.</source>
+        <translation>移走这个 partition.metadata，节点会重新创建它。</translation>
+    </message>
+    <message>
+        <source>Metadata log is newer than the data</source>
+        <translation>元数据日志比数据更新</translation>
+    </message>
+    <message>
+        <source>Topics exist only as long as the metadata log has them. After it is replaced, the broker treats every existing partition as a stray.</source>
+        <translation>主题只有记录在元数据日志中才存在。元数据日志被替换后，Broker 会把所有现有分区视为游离分区。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The metadata log was created at {created} ({age} ago) and does not know %n older partitions here (topics in it: {topics}).</source>
+        <translation>
+            <numerusform>元数据日志创建于 {created}（{age}前），不包含这里 %n 个更早的分区（其中的主题数：{topics}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The storage was formatted again, or the metadata log was not on a persistent volume.</source>
+        <translation>存储被重新格式化，或元数据日志不在持久卷上。</translation>
+    </message>
+    <message>
+        <source>The broker sets these partitions aside as -stray; Kafka 3.6 and older delete them.</source>
+        <translation>Broker 会将这些分区标记为 -stray；Kafka 3.6 及更早版本会删除它们。</translation>
+    </message>
+    <message>
+        <source>Do not start the broker. Restore the old __cluster_metadata-0 and its meta.properties. Without a backup, copy the partitions to a safe place first.</source>
+        <translation>不要启动 Broker。恢复原来的 __cluster_metadata-0 及其 meta.properties。如果没有备份，请先把分区复制到安全的位置。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The metadata log is empty, but there are %n partitions with records here.</source>
+        <translation>
+            <numerusform>元数据日志为空，但这里有 %n 个分区含有记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start this node only if other controllers still have the metadata. Otherwise restore the old __cluster_metadata-0 first.</source>
+        <translation>仅当其他控制器仍保有元数据时才启动此节点。否则请先恢复原来的 __cluster_metadata-0。</translation>
+    </message>
+    <message>
+        <source>Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties, and rename them back to TOPIC-PARTITION.</source>
+        <translation>保留 -stray 目录。停止 Broker，恢复原来的 __cluster_metadata-0 及其 meta.properties，再把这些目录改回 TOPIC-PARTITION。</translation>
+    </message>
+    <message>
+        <source>Controller is no longer a voter</source>
+        <translation>控制器不再是投票者</translation>
+    </message>
+    <message>
+        <source>A dynamic quorum identifies a voter by node ID and directory ID. With another directory ID the controller is only an observer.</source>
+        <translation>动态仲裁组通过节点 ID 和目录 ID 识别投票者。目录 ID 不同时，控制器只是观察者。</translation>
+    </message>
+    <message>
+        <source>Voter {node} has directory ID {voterDirectoryId} in the quorum, but meta.properties has {directoryId}.</source>
+        <translation>投票者 {node} 在仲裁组中的目录 ID 为 {voterDirectoryId}，但 meta.properties 中为 {directoryId}。</translation>
+    </message>
+    <message>
+        <source>The disk was replaced or formatted again.</source>
+        <translation>磁盘被更换或重新格式化。</translation>
+    </message>
+    <message>
+        <source>The controller runs as an observer, so the quorum has one vote less.</source>
+        <translation>控制器以观察者身份运行，仲裁组因此少一票。</translation>
+    </message>
+    <message>
+        <source>Use kafka-metadata-quorum.sh: remove-controller with the old directory ID, then add-controller.</source>
+        <translation>使用 kafka-metadata-quorum.sh：先用旧目录 ID 执行 remove-controller，再执行 add-controller。</translation>
+    </message>
+    <message>
+        <source>The quorum cannot elect a leader without this voter, so no broker becomes ready.</source>
+        <translation>缺少此投票者，仲裁组无法选出 Leader，因此没有 Broker 能就绪。</translation>
+    </message>
+    <message>
+        <source>If this is the complete metadata log of the voter, set directory.id back to {voterDirectoryId}.</source>
+        <translation>如果这是该投票者完整的元数据日志，请把 directory.id 改回 {voterDirectoryId}。</translation>
+    </message>
+    <message>
+        <source>Old registration blocks an upgrade</source>
+        <translation>旧的注册信息阻止升级</translation>
+    </message>
+    <message>
+        <source>metadata.version can be raised only to a level that all registered nodes support. A node stays registered after it is shut down.</source>
+        <translation>metadata.version 只能提升到所有已注册节点都支持的级别。节点关闭后仍保持注册。</translation>
+    </message>
+    <message>
+        <source>Node {node} is registered with metadata.version up to {level}, which blocks an upgrade to {newestLevel}.</source>
+        <translation>节点 {node} 注册的 metadata.version 最高为 {level}，阻止了升级到 {newestLevel}。</translation>
+    </message>
+    <message>
+        <source>A rolling upgrade is unfinished, or a node was removed without being unregistered.</source>
+        <translation>滚动升级尚未完成，或节点被移除但未注销。</translation>
+    </message>
+    <message>
+        <source>The controller rejects a higher metadata.version.</source>
+        <translation>控制器会拒绝更高的 metadata.version。</translation>
+    </message>
+    <message>
+        <source>Upgrade broker {node}. If it is gone for good, run kafka-cluster.sh unregister --id {node}.</source>
+        <translation>升级 Broker {node}。如果它已永久移除，请运行 kafka-cluster.sh unregister --id {node}。</translation>
+    </message>
+    <message>
+        <source>Start controller {node} with the new Kafka version, so that it registers again.</source>
+        <translation>用新的 Kafka 版本启动控制器 {node}，使其重新注册。</translation>
+    </message>
+    <message>
+        <source>Invalid meta.properties</source>
+        <translation>meta.properties 无效</translation>
+    </message>
+    <message>
+        <source>A KRaft node validates meta.properties of all its log dirs before it loads any log.</source>
+        <translation>KRaft 节点在加载任何日志之前会校验所有日志目录的 meta.properties。</translation>
+    </message>
+    <message>
+        <source>This Kafka version rejects meta.properties of the log dir.</source>
+        <translation>此 Kafka 版本不接受该日志目录的 meta.properties。</translation>
+    </message>
+    <message>
+        <source>The file is corrupt, was edited, or is from another Kafka version.</source>
+        <translation>文件已损坏、被编辑过，或来自其他 Kafka 版本。</translation>
+    </message>
+    <message>
+        <source>Correct or restore the file. Never reformat a log dir that contains data.</source>
+        <translation>更正或恢复该文件。切勿重新格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>Directory from a newer Kafka version</source>
+        <translation>来自较新 Kafka 版本的目录</translation>
+    </message>
+    <message>
+        <source>Kafka knows -delete directories since 0.10.2, -future since 1.1, remote-log-index-cache since 3.5 and -stray since 3.6.1. Older versions fail to start on them.</source>
+        <translation>Kafka 从 0.10.2 起识别 -delete 目录，从 1.1 起识别 -future，从 3.5 起识别 remote-log-index-cache，从 3.6.1 起识别 -stray。更早的版本遇到它们会启动失败。</translation>
+    </message>
+    <message>
+        <source>{file} was created by a newer Kafka version.</source>
+        <translation>{file} 由较新的 Kafka 版本创建。</translation>
+    </message>
+    <message>
+        <source>Kafka was downgraded.</source>
+        <translation>Kafka 被降级。</translation>
+    </message>
+    <message>
+        <source>Move the directory out of the log dir before the downgrade.</source>
+        <translation>降级之前把该目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Check again with the Kafka version that the broker runs</source>
+        <translation>用 Broker 实际运行的 Kafka 版本重新检查</translation>
+    </message>
+    <message>
+        <source>The metadata log was not read: feature levels, the quorum and replica assignments were not checked.</source>
+        <translation>未读取元数据日志：特性级别、仲裁组和副本分配未经检查。</translation>
+    </message>
+    <message>
+        <source>The files are intact.</source>
+        <translation>文件完好。</translation>
+    </message>
+    <message>
+        <source>Needs another Kafka version</source>
+        <translation>需要其他 Kafka 版本</translation>
+    </message>
+    <message numerus="yes">
+        <source>Soon after startup, retention deletes at least %n segments (%1), unless the broker has other retention settings.</source>
+        <translation>
+            <numerusform>启动后不久，保留策略会删除至少 %n 个日志段（%1），除非 Broker 使用其他保留配置。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After startup, the coordinator aborts open transactions in %n partitions once they have timed out.</source>
+        <translation>
+            <numerusform>启动后，%n 个分区中未结束的事务一旦超时，协调器就会中止它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker will start if its KRaft metadata is intact. It skips log recovery because the last shutdown was clean.</source>
+        <translation>只要 KRaft 元数据完好，Broker 就会启动。由于上次是正常关闭，将跳过日志恢复。</translation>
+    </message>
+    <message>
+        <source>The broker will start if its KRaft metadata is intact. It runs log recovery because the last shutdown was unclean.</source>
+        <translation>只要 KRaft 元数据完好，Broker 就会启动。由于上次是非正常关闭，将执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>The transaction marker at offset %1 has an old producer or coordinator epoch, which Kafka 2.4.0 and older reject.</source>
+        <translation>偏移量 %1 处的事务标记带有过期的生产者或协调器 Epoch，Kafka 2.4.0 及更早版本会拒绝它。</translation>
+    </message>
+    <message>
+        <source>No log dir has a readable meta.properties.</source>
+        <translation>没有任何日志目录含有可读的 meta.properties。</translation>
+    </message>
+    <message>
+        <source>Two log dirs contain %1.</source>
+        <translation>两个日志目录都包含 %1。</translation>
+    </message>
+    <message>
+        <source>This Kafka version requires identical meta.properties in all log dirs. Remove the directory.id lines with seglens repair --downgrade.</source>
+        <translation>此 Kafka 版本要求所有日志目录的 meta.properties 完全相同。请用 seglens repair --downgrade 删除 directory.id 行。</translation>
+    </message>
+    <message>
+        <source>meta.properties has the reserved directory.id %1.</source>
+        <translation>meta.properties 使用了保留的 directory.id %1。</translation>
+    </message>
+    <message>
+        <source>The missing checkpoint file is created.</source>
+        <translation>创建缺失的检查点文件。</translation>
+    </message>
+    <message>
+        <source>Offsets in segment %1 are out of order, so the segment is emptied.</source>
+        <translation>日志段 %1 中的偏移量乱序，因此该段被清空。</translation>
+    </message>
+    <message>
+        <source>The disk is full during recovery of segment %1. The broker treats this as an invalid offset and empties the segment.</source>
+        <translation>恢复日志段 %1 时磁盘已满。Broker 将其视为无效偏移量并清空该段。</translation>
+    </message>
+    <message>
+        <source>A write is denied during recovery of segment %1. The broker treats this as an invalid offset and empties the segment.</source>
+        <translation>恢复日志段 %1 时写入被拒绝。Broker 将其视为无效偏移量并清空该段。</translation>
+    </message>
+    <message>
+        <source>Log end offset %1 is below log start offset %2 in log-start-offset-checkpoint.</source>
+        <translation>日志末端偏移量 %1 小于 log-start-offset-checkpoint 中的日志起始偏移量 %2。</translation>
+    </message>
+    <message>
+        <source>No segment is left, so an empty one is created at offset %1.</source>
+        <translation>没有剩余的日志段，因此在偏移量 %1 处创建空段。</translation>
+    </message>
+    <message>
+        <source>The indexes of the active segment are preallocated to segment.index.bytes.</source>
+        <translation>活跃段的索引被预分配到 segment.index.bytes。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 bytes of entries, more than segment.index.bytes (%3).</source>
+        <translation>%1 的索引项占 %2 字节，超过了 segment.index.bytes（%3）。</translation>
+    </message>
+    <message>
+        <source>Leader epochs are truncated to the range from the log start offset to log end offset %1.</source>
+        <translation>Leader Epoch 被截断到日志起始偏移量至日志末端偏移量 %1 的范围内。</translation>
+    </message>
+    <message>
+        <source>The shutdown was unclean, and segment %1 may have unflushed records (recovery point %2).</source>
+        <translation>上次为非正常关闭，日志段 %1 可能含有未刷盘的记录（恢复点 %2）。</translation>
+    </message>
+    <message>
+        <source>Segment %1 was truncated, so all later segments are deleted.</source>
+        <translation>日志段 %1 被截断，因此其后的所有日志段都被删除。</translation>
+    </message>
+    <message>
+        <source>The last batch of %1, at position %2, is incomplete.</source>
+        <translation>%1 的最后一个批次（物理位置 %2）不完整。</translation>
+    </message>
+    <message>
+        <source>%1 fails the sanity check.</source>
+        <translation>%1 未通过完整性检查。</translation>
+    </message>
+    <message>
+        <source>Orphaned index: %1 does not exist.</source>
+        <translation>孤立的索引：%1 不存在。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to read the log dir.</source>
+        <translation>Broker 无权读取日志目录。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to write %1.</source>
+        <translation>Broker 无权写入 %1。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to create %1 in the log dir.</source>
+        <translation>Broker 无权在日志目录中创建 %1。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to delete %1 from the log dir.</source>
+        <translation>Broker 无权从日志目录中删除 %1。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to read %1.</source>
+        <translation>Broker 无权读取 %1。</translation>
+    </message>
+    <message>
+        <source>This Kafka version cannot parse the directory name %1.</source>
+        <translation>此 Kafka 版本无法解析目录名 %1。</translation>
+    </message>
+    <message>
+        <source>Duplicate directories for partition %1 of topic %2.</source>
+        <translation>主题 %2 的分区 %1 有重复的目录。</translation>
+    </message>
+    <message>
+        <source>The replica has moved to another log dir, so this copy is deleted.</source>
+        <translation>副本已移至另一个日志目录，因此这份旧副本将被删除。</translation>
+    </message>
+    <message>
+        <source>The replica is assigned to this log dir, so the future log becomes the current log.</source>
+        <translation>副本已分配到此日志目录，因此 future 日志成为当前日志。</translation>
+    </message>
+    <message>
+        <source>Duplicate partition: %1 also exists in another log dir, as %2.</source>
+        <translation>重复的分区：%1 也存在于另一个日志目录中，名为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has no topic ID, which this Kafka version requires.</source>
+        <translation>%1 没有主题 ID，而此 Kafka 版本要求必须有。</translation>
+    </message>
+    <message>
+        <source>Startup deletes the clean shutdown file.</source>
+        <translation>启动时会删除正常关闭文件。</translation>
+    </message>
+    <message>
+        <source>The snapshot is incomplete.</source>
+        <translation>快照不完整。</translation>
+    </message>
+    <message>
+        <source>The file was already marked for deletion.</source>
+        <translation>该文件已被标记为待删除。</translation>
+    </message>
+    <message>
+        <source>The snapshot ends before log start offset %1.</source>
+        <translation>快照在日志起始偏移量 %1 之前结束。</translation>
+    </message>
+    <message>
+        <source>The metadata log starts at offset %1, and no snapshot covers the earlier records.</source>
+        <translation>元数据日志从偏移量 %1 开始，且没有快照覆盖更早的记录。</translation>
+    </message>
+    <message>
+        <source>The broker has no permission to create or delete files in %1.</source>
+        <translation>Broker 无权在 %1 中创建或删除文件。</translation>
+    </message>
+    <message>
+        <source>This log dir is from ZooKeeper mode and has no KRaft metadata. Kafka %1 cannot serve it unless the cluster was migrated to KRaft with Kafka 3.9 or older.</source>
+        <translation>此日志目录来自 ZooKeeper 模式，没有 KRaft 元数据。除非集群已用 Kafka 3.9 或更早版本迁移到 KRaft，否则 Kafka %1 无法使用它。</translation>
+    </message>
+    <message>
+        <source>The files appear to be from Kafka %1 or older. Kafka %1 starts on them and discards no records.</source>
+        <translation>这些文件似乎来自 Kafka %1 或更早版本。Kafka %1 可以启动，且不会丢弃记录。</translation>
+    </message>
+    <message>
+        <source>The files appear to be from Kafka %1 or older. Kafka %1 fails to load them.</source>
+        <translation>这些文件似乎来自 Kafka %1 或更早版本。Kafka %1 无法加载它们。</translation>
+    </message>
+    <message>
+        <source>The files appear to be from Kafka %1 or older. Kafka %1 starts on them, but loses records.</source>
+        <translation>这些文件似乎来自 Kafka %1 或更早版本。Kafka %1 可以启动，但会丢失记录。</translation>
+    </message>
+    <message>
+        <source>metadata.version %1 requires Kafka %2 or newer: an older version fails at startup.</source>
+        <translation>metadata.version %1 需要 Kafka %2 或更新版本：更早的版本会启动失败。</translation>
+    </message>
+    <message>
+        <source>The metadata log has metadata.version {level}, but Kafka {release} supports at most {limit}.</source>
+        <translation>元数据日志的 metadata.version 为 {level}，但 Kafka {release} 最高只支持 {limit}。</translation>
+    </message>
+    <message>
+        <source>The metadata log has metadata.version {level}, but Kafka {release} requires at least {limit}.</source>
+        <translation>元数据日志的 metadata.version 为 {level}，但 Kafka {release} 至少需要 {limit}。</translation>
+    </message>
+    <message>
+        <source>bootstrap.checkpoint has metadata.version {level}, which Kafka {release} does not know.</source>
+        <translation>bootstrap.checkpoint 的 metadata.version 为 {level}，Kafka {release} 无法识别。</translation>
+    </message>
+    <message>
+        <source>Duplicate TopicRecord: offset {offset} of the metadata log creates {topic} again, with a different ID.</source>
+        <translation>重复的 TopicRecord：元数据日志的偏移量 {offset} 以不同的 ID 再次创建了 {topic}。</translation>
+    </message>
+    <message>
+        <source>{name} is corrupt or incomplete, and a KRaft node reads it at every startup.</source>
+        <translation>{name} 已损坏或不完整，而 KRaft 节点每次启动都会读取它。</translation>
+    </message>
+    <message>
+        <source>partition.metadata of the metadata log has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.</source>
+        <translation>元数据日志的 partition.metadata 中主题 ID 为 {topicId}，而不是 AAAAAAAAAAAAAAAAAAAAAQ。</translation>
+    </message>
+    <message>
+        <source>Producer snapshots outside the offset range being loaded are deleted.</source>
+        <translation>删除正在加载的偏移量范围之外的生产者快照。</translation>
+    </message>
+    <message>
+        <source>The producer state at this offset is saved as a snapshot.</source>
+        <translation>此偏移量处的生产者状态被保存为快照。</translation>
+    </message>
+    <message>
+        <source>The producer snapshot is corrupt; the next older one is used.</source>
+        <translation>生产者快照已损坏，改用前一个快照。</translation>
+    </message>
+    <message>
+        <source>The batch at position %2 of %1 has a size below the minimum.</source>
+        <translation>%1 中物理位置 %2 处的批次大小低于最小值。</translation>
+    </message>
+    <message>
+        <source>The batch at position %2 of %1 is corrupt.</source>
+        <translation>%1 中物理位置 %2 处的批次已损坏。</translation>
+    </message>
+    <message>
+        <source>The batch at offset %1 starts the new leader epoch %2.</source>
+        <translation>偏移量 %1 处的批次开始了新的 Leader Epoch %2。</translation>
+    </message>
+    <message>
+        <source>Log recovery rebuilds the indexes of segment %1.</source>
+        <translation>日志恢复会重建日志段 %1 的索引。</translation>
+    </message>
+    <message>
+        <source>Recovery of segment %1 fails and leaves its indexes partly rebuilt.</source>
+        <translation>日志段 %1 恢复失败，其索引只重建了一部分。</translation>
+    </message>
+    <message>
+        <source>The missing offset index is created and preallocated on first use.</source>
+        <translation>缺失的偏移量索引在首次使用时被创建并预分配。</translation>
+    </message>
+    <message>
+        <source>The broker opens segment %1 by its 20-digit name, and creates that file.</source>
+        <translation>Broker 按 20 位数字的文件名打开日志段 %1，并创建该文件。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 bytes, more than the maximum segment size.</source>
+        <translation>%1 有 %2 字节，超过了日志段大小上限。</translation>
+    </message>
+    <message>
+        <source>Missing index files are created when the segment is opened.</source>
+        <translation>打开日志段时会创建缺失的索引文件。</translation>
+    </message>
+    <message>
+        <source>Offsets in segment %1 are out of order, so its index cannot be rebuilt.</source>
+        <translation>日志段 %1 中的偏移量乱序，因此无法重建其索引。</translation>
+    </message>
+    <message>
+        <source>The time index of segment %1 is missing; an empty one is created.</source>
+        <translation>日志段 %1 的时间索引缺失，将创建一个空索引。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has an offset out of range, but its last batch does not overflow, so it cannot be split.</source>
+        <translation>日志段 %1 含有超出范围的偏移量，但其最后一个批次未溢出，因此无法拆分。</translation>
+    </message>
+    <message>
+        <source>Segment %1 is split because its relative offsets overflow.</source>
+        <translation>日志段 %1 的相对偏移量溢出，因此被拆分。</translation>
+    </message>
+    <message>
+        <source>The directory has no topic ID, which KRaft needs to identify the replica.</source>
+        <translation>该目录没有主题 ID，而 KRaft 需要用它来识别副本。</translation>
+    </message>
+    <message>
+        <source>The topic ID of this directory is not in the cluster metadata.</source>
+        <translation>此目录的主题 ID 不在集群元数据中。</translation>
+    </message>
+    <message>
+        <source>The file is left over from an interrupted log compaction or segment split.</source>
+        <translation>该文件是日志压实或日志段拆分中断后的残留。</translation>
+    </message>
+    <message>
+        <source>Startup completes an interrupted segment swap.</source>
+        <translation>启动时会完成被中断的日志段替换。</translation>
+    </message>
+    <message>
+        <source>The swapped-in segments replace offsets %1 to %2.</source>
+        <translation>换入的日志段取代偏移量 %1 至 %2。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

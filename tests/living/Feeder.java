@@ -16,7 +16,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -53,7 +53,7 @@ public class Feeder {
             "retention.ms", "-1", "retention.bytes", "-1", "file.delete.delay.ms", "3600000");
         Properties properties = new Properties();
         properties.put("bootstrap.servers", bootstrap);
-        try (Admin admin = Admin.create(properties)) {
+        try (AdminClient admin = AdminClient.create(properties)) {
             List<NewTopic> made = new ArrayList<>();
             for (Topic topic : topics) {
                 made.add(new NewTopic(topic.name, 1, (short) 1).configs(config));

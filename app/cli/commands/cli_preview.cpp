@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding.h"
 #include "core/report/tables/start_rows.h"
+#include "core/start/start_node.h"
 
 namespace app {
 
@@ -24,8 +25,7 @@ std::optional<core::Severity> severityOf(const core::StartPrediction& prediction
     }
     std::optional<core::Severity> worst;
     for (const core::PartitionStart& partition : prediction.partitions) {
-        const bool stray = !partition.actions.empty() && partition.actions.front().op == core::StartOp::MarkStray;
-        if (stray) {
+        if (std::ranges::count(partition.actions, core::StartOp::MarkStray, &core::StartAction::op) > 0) {
             return core::Severity::Offline;
         }
         if (std::ranges::any_of(partition.lost, [](const core::LostRange& lost) { return lost.to > lost.from; })) {
@@ -35,11 +35,37 @@ std::optional<core::Severity> severityOf(const core::StartPrediction& prediction
     return worst;
 }
 
-void show(core::DocumentWriter& document, const core::StartPrediction& prediction)
+std::vector<core::Text> versionNotes(const std::shared_ptr<const core::Directory>& logDir, core::StartOptions options,
+                                     const core::StartPrediction& prediction, const core::RunContext& context)
+{
+    std::vector<core::Text> notes{options.onlyDir ? prediction.incompatible
+                                                  : core::downgradeNote(options.cluster.get())};
+    if (const auto writer = core::olderWriterOf(*logDir, options.cluster.get(), prediction.release)) {
+        options.settings.release = *writer;
+        if (const auto older = core::predictStart(logDir, options, context)) {
+            notes.push_back(core::olderWriterNote(*writer, older.value().failure.has_value(),
+                                                  severityOf(older.value()).has_value()));
+        }
+    }
+    std::erase_if(notes, [](const core::Text& note) { return note.empty(); });
+    return notes;
+}
+
+void show(core::DocumentWriter& document, const core::StartPrediction& prediction, const std::vector<core::Text>& notes)
 {
     document.members([&](core::JsonWriter& json) { core::writeStart(json, prediction); });
     for (const core::StartLine& line : core::startLines(prediction)) {
         document.line(line.text, line.tone);
+    }
+    document.member("notes", [&](core::JsonWriter& json) {
+        json.beginArray();
+        for (const core::Text& note : notes) {
+            json.value(core::english(note));
+        }
+        json.endArray();
+    });
+    for (const core::Text& note : notes) {
+        document.line(core::english(note));
     }
     document.beginRows("partitions");
     for (const core::PartitionStart& partition : prediction.partitions) {
@@ -82,13 +108,15 @@ void runPreview(Session& session)
     if (!addLogDirs(session, *path, *options)) {
         return;
     }
+    options->checksNode = true;
     const core::Result<core::StartPrediction> prediction =
         core::predictStart(path->opened.directory, *options, session.context());
     if (!prediction) {
         session.fail(prediction.error());
         return;
     }
-    show(session.document(), prediction.value());
+    show(session.document(), prediction.value(),
+         versionNotes(path->opened.directory, *options, prediction.value(), session.context()));
     const std::optional<core::Severity> failOn = core::parseSeverity(session.arguments().failOn);
     const std::optional<core::Severity> severity = severityOf(prediction.value());
     if (failOn && severity && *severity <= *failOn) {

@@ -16,7 +16,8 @@ const std::vector<CheckRow>& allRows()
         for (const std::span<const CheckRow> family :
              {offsetIndexRows(), timeIndexRows(), txnIndexRows(), logRows(), offsetRows(), batchShapeRows(),
               recordRows(), timestampRows(), producerRows(), segmentSetRows(), snapshotRows(), leaderEpochRows(),
-              partitionMetadataRows(), rootRows(), leftoverRows(), deploymentRows(), readingRows(), topicRows()}) {
+              partitionMetadataRows(), rootRows(), leftoverRows(), deploymentRows(), startupRows(), readingRows(),
+              topicRows()}) {
             joined.insert(joined.end(), family.begin(), family.end());
         }
         return joined;

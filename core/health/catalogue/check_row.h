@@ -67,6 +67,7 @@ std::span<const CheckRow> recordRows();
 std::span<const CheckRow> partitionMetadataRows();
 std::span<const CheckRow> rootRows();
 std::span<const CheckRow> deploymentRows();
+std::span<const CheckRow> startupRows();
 std::span<const CheckRow> leftoverRows();
 std::span<const CheckRow> offsetRows();
 std::span<const CheckRow> batchShapeRows();

@@ -131,8 +131,7 @@ const CheckRow kOffsetIndexRows[] = {
            .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
            .effect = BrokerEffect::Normal},
           {.variant = "deleted-dir",
-           .cause =
-               CORE_TEXT("core", "The broker does not trim indexes in a directory that is marked for deletion.")}}},
+           .cause = CORE_TEXT("core", "The broker does not trim indexes in a -delete or -stray directory.")}}},
     {.info = {"idx-zero-tail-inactive", Depth::Glance, CORE_TEXT("core", "Offset index ends in zeros"),
               CORE_TEXT("core", "The broker trims an index when it rolls the segment. Remaining zeros count as entries "
                                 "and make fetches scan the segment from the beginning."),
@@ -387,26 +386,15 @@ const CheckRow kOffsetIndexRows[] = {
                    .message = {CORE_TEXT("core", "Index too large: {file} is {fileSize}, but segment.index.bytes is "
                                                  "{segmentIndexBytes} (default). The broker cannot resize it.")}}}},
     {.info = {"idx-full-empty-segment", Depth::Glance, CORE_TEXT("core", "Empty index of an empty active segment"),
-              CORE_TEXT("core",
-                        "A clean shutdown trims the indexes of an empty active segment to 0 bytes. Some old Kafka "
-                        "versions treat such an index as full and then fail to roll the segment (KAFKA-6388)."),
+              CORE_TEXT("core", "A clean shutdown trims the indexes of an empty active segment to 0 bytes. Startup "
+                                "preallocates them again."),
               kOffsetIndexSection},
      .facts = {kIdxFileSize},
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.")},
               .cause = CORE_TEXT("core", "The broker stopped before any record was written to the segment."),
-              .effect = BrokerEffect::Normal},
-     .variants =
-         {{.variant = "blocks-appends",
-           .message =
-               {CORE_TEXT("core", "The offset index of the empty active segment {segment} has no room for an entry. "
-                                  "This Kafka version can treat it as full and fail to roll the segment.")},
-           .effect = BrokerEffect::LeavesIt,
-           .inService = CORE_TEXT("core", "The partition accepts no new records while the roll fails."),
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "Delete the empty segment's index files and force log recovery at the next startup.")}}}},
+              .effect = BrokerEffect::Normal}},
 };
 
 } // namespace

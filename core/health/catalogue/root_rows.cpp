@@ -253,7 +253,11 @@ const CheckRow kRootRows[] = {
               .cause = CORE_TEXT("core", "The wrong volume is mounted, or the file was not copied."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Restore the file. Never reformat a log dir that contains data.")}}},
+                      CORE_TEXT("core", "Restore the file. Never reformat a log dir that contains data.")}},
+     .variants = {{.variant = "partial-copy",
+                   .cause = CORE_TEXT("core", "Only some of the root files were copied."),
+                   .effect = BrokerEffect::LeavesIt,
+                   .inService = CORE_TEXT("core", "The prediction assumes that the broker has the file.")}}},
     {.info = {"meta-mismatch", Depth::Glance, CORE_TEXT("core", "Log dirs belong to different brokers"),
               CORE_TEXT("core", "All log dirs of a broker must have the same cluster ID and node ID. Otherwise the "
                                 "broker fails to start."),

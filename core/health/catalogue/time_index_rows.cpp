@@ -146,8 +146,7 @@ const CheckRow kTimeIndexRows[] = {
            .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
            .effect = BrokerEffect::Normal},
           {.variant = "deleted-dir",
-           .cause =
-               CORE_TEXT("core", "The broker does not trim indexes in a directory that is marked for deletion.")}}},
+           .cause = CORE_TEXT("core", "The broker does not trim indexes in a -delete or -stray directory.")}}},
     {.info = {"tidx-zero-tail-inactive", Depth::Walk, CORE_TEXT("core", "Time index ends in zeros"),
               CORE_TEXT("core",
                         "The broker takes a segment's largest timestamp from its last time index entry. Zeros mean "

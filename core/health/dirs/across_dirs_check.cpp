@@ -9,6 +9,7 @@
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_state.h"
+#include "core/start/start_identity.h"
 
 namespace core {
 
@@ -80,7 +81,12 @@ private:
             if (isThere) {
                 continue; // it could not be read
             }
-            sink_(i, draftOfLogDir("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile).finish());
+            FindingDraft finding = draftOfLogDir("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile);
+            if (!others && identityOf(*logDirs_[i].directory, options_.settings.release).isPartialCopy()) {
+                finding.severity = Severity::Info;
+                finding.variant("partial-copy");
+            }
+            sink_(i, std::move(finding).finish());
         }
     }
 
@@ -246,7 +252,7 @@ private:
             return;
         }
         const Release& release = options_.settings.release;
-        const bool stray = rulesOf(release).strays == ReleaseRules::Strays::Renamed;
+        const bool stray = rulesOf(release).strays >= ReleaseRules::Strays::RenamedAfterLoading;
         FindingDraft finding = draftOfLogDir("pmeta-id-mismatch", stray ? Severity::Loss : Severity::Wrong,
                                              partition.dir, kPartitionMetadataFile);
         finding.fact("topicId", id).fact("topic", escapeName(partition.name->topic));

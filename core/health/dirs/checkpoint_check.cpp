@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
+#include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/start/start_metadata.h"
 
@@ -162,7 +163,9 @@ void Checkpoints::marker(bool tailDamaged)
         finding.severity = Severity::Loss;
     } else if (zeroTail) {
         finding.severity =
-            glance.timeZeroTail > 0 && context_.timeRetentionApplies() ? Severity::Loss : Severity::Wrong;
+            glance.timeZeroTail > 0 && context_.timeRetentionApplies() && !rejectsZeroTails(context_, active)
+                ? Severity::Loss
+                : Severity::Wrong;
         finding.variant("preallocated");
     } else if (pointKnown && point != end_) {
         finding.variant("recovery-point");

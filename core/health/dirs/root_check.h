@@ -55,6 +55,10 @@ std::string shownTopicPartition(const std::string& topic, std::int32_t partition
 void checkRootFiles(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, const RootSink& sink);
 void checkAcrossDirs(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, const RootSink& sink);
 
+/// The KRaft files, and the directory names that the Kafka version does not know.
+void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, TimestampMs now,
+               const RootSink& sink);
+
 /// The topic id that other partitions of the topic have, when they agree.
 std::optional<std::string> siblingTopicId(const std::vector<LogDirFacts>& logDirs, const std::string& topic);
 

@@ -61,9 +61,11 @@ public:
     /// A log without .index is recovered at load; 1.1 to 2.2 make an empty index instead (start-up 10).
     bool startRecoversMissingIndex() const;
     bool isMarkedDelete() const;
+    /// The broker loads a -stray directory, but never closes it or applies retention to it.
+    bool isStray() const { return partition_.name && partition_.name->state == PartitionDirState::Stray; }
     /// The marker vouches for this log: it was closed, and a start derives its end without looking further. An orderly
     /// stop does not close a directory marked for deletion, and a start takes it for empty.
-    bool wasClosed() const { return start_ == StartKind::Clean && !isMarkedDelete(); }
+    bool wasClosed() const { return start_ == StartKind::Clean && !isMarkedDelete() && !isStray(); }
 
     /// Where the log may end by the recovery point and the high watermark.
     std::vector<Offset> knownLogEnds() const;

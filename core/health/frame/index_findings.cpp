@@ -15,7 +15,7 @@ void reportPreallocated(CheckContext& context, FindingDraft finding)
 {
     finding.severity = Severity::Info;
     finding.variant("preallocated");
-    if (context.isMarkedDelete()) {
+    if (context.isMarkedDelete() || context.isStray()) {
         finding.variant("deleted-dir");
     }
     context.report(std::move(finding));
@@ -25,6 +25,16 @@ void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint6
 {
     finding.places = {{fileBytes - trailingBytes, trailingBytes, {}}};
     finding.fact("fileSize", fileBytes).fact("surplusBytes", trailingBytes);
+}
+
+bool rejectsZeroTails(const CheckContext& context, const Segment& segment)
+{
+    if (!context.startChecksIndexes()) {
+        return false;
+    }
+    const SegmentGlance glance = glanceSegment(context.partition(), segment);
+    return (glance.timeEntries > 0 && glance.timeZeroTail > 0) ||
+           (glance.offsetZeroTail > 0 && !context.rules().lastEntryMayEqualBase);
 }
 
 } // namespace core

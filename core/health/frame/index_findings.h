@@ -15,6 +15,9 @@ void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraf
 /// Reports trailing zeros as normal, for the active segment of a log that was not closed.
 void reportPreallocated(CheckContext& context, FindingDraft finding);
 
+/// The sanity check of Kafka 2.2 and older fails on the segment's zero-filled indexes, so retention never sees them.
+bool rejectsZeroTails(const CheckContext& context, const Segment& segment);
+
 /// Adds the place and the facts of an incomplete last entry.
 void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint64_t trailingBytes);
 

@@ -10,13 +10,8 @@ namespace {
 
 void reportFullEmpty(CheckContext& context, const Segment& segment, std::uint64_t indexBytes)
 {
-    const bool blocksAppends = context.rules().rollsEmptySegment;
-    FindingDraft finding = offsetIndexFinding(context, "idx-full-empty-segment",
-                                              blocksAppends ? Severity::Degraded : Severity::Info, segment);
+    FindingDraft finding = offsetIndexFinding(context, "idx-full-empty-segment", Severity::Info, segment);
     finding.fact("fileSize", indexBytes);
-    if (blocksAppends) {
-        finding.variant("blocks-appends");
-    }
     context.report(std::move(finding));
 }
 

@@ -113,7 +113,7 @@ void reportTimeZeroTail(CheckContext& context, const Segment& segment, const Tim
         reportPreallocated(context, std::move(finding));
         return;
     }
-    if (context.timeRetentionApplies()) {
+    if (context.timeRetentionApplies() && !rejectsZeroTails(context, segment)) {
         finding.severity = Severity::Loss;
         finding.variant("expired");
     }

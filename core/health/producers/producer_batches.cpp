@@ -43,7 +43,7 @@ void ProducerBatches::before(const BatchHeader& header)
 {
     const ProducerState::Producer* const known = replay_.state().find(header.producerId);
     if (known != nullptr && header.producerEpoch < known->entry.producerEpoch) {
-        add(EpochBackwards, header, known->entry.producerEpoch);
+        add(EpochBackwards, header, known->entry.producerEpoch, header.isControl());
     }
     if (header.isControl()) {
         return;
@@ -139,7 +139,7 @@ void ProducerBatches::reportProducers()
     if (Fault& fault = faults_[EpochBackwards]; !fault.places.empty()) {
         FindingDraft finding = draft("pid-epoch-backwards", Severity::Wrong, fault);
         finding.fact("producerEpochBefore", fault.was);
-        if (context_.rules().oldMarkerEpochThrows) {
+        if (context_.rules().oldMarkerEpochThrows && fault.graver) {
             failIfRecovered(finding);
         }
         context_.report(std::move(finding));

@@ -153,6 +153,11 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("sentence", english(startup.sentence));
     json.member("reason", englishOrNothing(startup.reason));
     json.member("remainingProblems", startup.remaining);
+    json.key("notes").beginArray();
+    for (const Text& note : startup.notes) {
+        json.value(english(note));
+    }
+    json.endArray();
     json.endObject();
     json.key("loss").beginObject();
     json.member("offsets", startup.lostOffsets);

@@ -461,7 +461,7 @@ void TestHealthOffsetIndex::emptyIndexOfEmptyActive()
     const Checked now = run(files);
     QCOMPARE(text(now.ids()), text(""));
     QVERIFY(now.only("idx-full-empty-segment").harmless);
-    QCOMPARE(text(run(files, optionsOf("1.0")).serious()), text("idx-full-empty-segment:degraded"));
+    QCOMPARE(text(run(files, optionsOf("1.0")).serious()), text("")); // Kafka 1.0.2 accepted records
     QCOMPARE(run(files, unclean()).findings.size(), std::size_t{0});
 }
 

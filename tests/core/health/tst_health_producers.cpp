@@ -202,11 +202,9 @@ void TestHealthProducers::epochBackwards()
     QCOMPARE(result.only("pid-epoch-backwards").severity, Severity::Wrong);
     QCOMPARE(text(english(result.only("pid-epoch-backwards").sentence)),
              text("The epoch of producer 3 decreases from 1 to 0 at offset 1398."));
-    // Old releases refuse such a batch, where they read it.
-    QCOMPARE(real.check(optionsOf("2.4")).only("pid-epoch-backwards").severity, Severity::Wrong);
+    // Log recovery checks the epoch of transaction markers only.
     real.unclean();
-    QCOMPARE(real.check(optionsOf("2.4")).only("pid-epoch-backwards").severity, Severity::Fatal);
-    QCOMPARE(real.check(optionsOf("2.5")).only("pid-epoch-backwards").severity, Severity::Wrong);
+    QCOMPARE(real.check(optionsOf("2.4.0")).only("pid-epoch-backwards").severity, Severity::Wrong);
 }
 
 void TestHealthProducers::withoutSequence()

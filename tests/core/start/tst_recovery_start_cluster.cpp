@@ -80,6 +80,7 @@ private Q_SLOTS:
     void aPartitionInTwoLogDirs();
     void futureDirsGoByTheDirectory();
     void topicsHaveTheirSettings();
+    void aFinishedMoveDeletesTheOldCopy();
 };
 
 void TestRecoveryStartCluster::theMetadataLogIsLoadedByItself()
@@ -123,7 +124,8 @@ void TestRecoveryStartCluster::aMetadataLogWithoutItsSnapshot()
     });
     const StartPrediction prediction = predict(files, startOptions("3.9.2"));
     QVERIFY(prediction.outcome == Outcome::StartAborted);
-    QCOMPARE(reasonOf(prediction), std::string("The metadata log starts at 321 and no snapshot reaches that far."));
+    QCOMPARE(reasonOf(prediction),
+             std::string("The metadata log starts at offset 321, and no snapshot covers the earlier records."));
     QVERIFY(isThere(prediction, kMarker) && prediction.partitions.size() == 1); // nothing else was looked at
 }
 
@@ -138,9 +140,10 @@ void TestRecoveryStartCluster::straysByRelease_data()
         QTest::addRow("%s, no id", release) << QString::fromLatin1(release) << false << QString::fromLatin1(without);
     };
     rows("2.8.2", "", "");
+    rows("3.2.3", "-delete", "orders-0 has no topic ID, which this Kafka version requires.");
     rows("3.3.2", "-delete", "");
     rows("3.6.2", "-delete", "");
-    rows("3.7.0", "-delete", "orders-0 has no topic id, which this Kafka version requires.");
+    rows("3.7.0", "-stray", "orders-0 has no topic ID, which this Kafka version requires.");
     rows("3.7.1", "-stray", "-stray");
     rows("4.4.0", "-stray", "-stray");
 }
@@ -222,7 +225,7 @@ void TestRecoveryStartCluster::aPartitionInTwoLogDirs()
     const StartPrediction twice = predict(files, asked);
     QVERIFY(twice.outcome == Outcome::StartAborted);
     QCOMPARE(reasonOf(twice),
-             std::string("Another log dir of the broker holds the partition of orders-0 too, as orders-0."));
+             std::string("Duplicate partition: orders-0 also exists in another log dir, as orders-0."));
     // One of them may be a future one.
     const std::string future = "orders-0.0123456789abcdef0123456789abcdef-future/00000000000000000000.log";
     asked.otherLogDirs = {core::memoryDirectory({{future, {}}})};
@@ -260,6 +263,22 @@ void TestRecoveryStartCluster::topicsHaveTheirSettings()
     QVERIFY(core::setSetting(asked.settings, "segment.index.bytes", "4096"));
     QCOMPARE(sizeAfter(predict(files, asked), kActiveIndex), std::uint64_t{4096});
     QCOMPARE(sizeAfter(predict(files, startOptions()), kActiveIndex), std::uint64_t{10'485'760});
+}
+
+void TestRecoveryStartCluster::aFinishedMoveDeletesTheOldCopy()
+{
+    const Files files = orders(true);
+    const auto after = [&](const char* release, const std::string& assigned) {
+        StartOptions asked = startOptions(release);
+        asked.cluster = clusterOf(kTopicId, {1}, {assigned});
+        asked.otherLogDirs = {
+            core::memoryDirectory({{"meta.properties", test::meta("1", kCluster, kOther)},
+                                   {"orders-0.0123456789abcdef0123456789abcdef-future/partition.metadata",
+                                    files.at("orders-0/partition.metadata")}})};
+        return predict(files, asked).partitions.at(0);
+    };
+    QVERIFY(after("3.7.1", kOther).dirAfter.ends_with("-delete") && after("3.7.1", kOther).lost.empty());
+    QVERIFY(after("3.7.1", kDirectory).dirAfter == "orders-0" && after("3.7.0", kOther).dirAfter == "orders-0");
 }
 
 QTEST_APPLESS_MAIN(TestRecoveryStartCluster)

@@ -1,0 +1,210 @@
+// Catalogue rows of what a node reads at startup besides its partitions.
+
+#include "core/health/catalogue/check_row.h"
+#include "core/start/start_node.h"
+
+namespace core {
+
+namespace {
+
+constexpr const char* kNodeSection = "health checks 10";
+constexpr const char* kReplaceBootstrap =
+    CORE_TEXT("core", "Restore bootstrap.checkpoint, or move it away if the metadata log has records: its content is "
+                      "used only for an empty log.");
+
+const CheckRow kStartupRows[] = {
+    {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
+              CORE_TEXT("core", "Each Kafka version supports a range of metadata.version levels. Once the level has "
+                                "been raised, older versions cannot run in the cluster."),
+              kNodeSection},
+     .facts = {{"level", FactKind::Number, CORE_TEXT("core", "Feature level")},
+               {"limit", FactKind::Number, CORE_TEXT("core", "Nearest supported level")},
+               {"release", FactKind::Name},
+               {"neededRelease", FactKind::Name}},
+     .text = {.message = {kLevelTooNew},
+              .cause = CORE_TEXT("core", "Kafka was downgraded after metadata.version had been raised."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT(
+                          "core",
+                          "Go back to Kafka {neededRelease} or newer. Do not delete or reformat the metadata log.")}},
+     .variants =
+         {{.variant = "unknown-level",
+           .cause =
+               CORE_TEXT("core", "A newer Kafka version wrote the log, or unstable feature versions were enabled."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Run the Kafka version and settings that wrote this log. Do not delete or reformat it.")}},
+          {.variant = "too-old",
+           .message = {kLevelTooOld},
+           .cause = CORE_TEXT("core", "Kafka was upgraded without raising metadata.version first."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Start Kafka 3.9, raise metadata.version with kafka-features.sh, and then upgrade.")}},
+          {.variant = "bootstrap",
+           .message = {kBootstrapLevelUnknown},
+           .cause = CORE_TEXT("core", "Another Kafka version formatted the storage."),
+           .fix = {RepairVerb::Propose, false, kReplaceBootstrap}}}},
+    {.info = {"kraft-duplicate-topic", Depth::Glance, CORE_TEXT("core", "Contradictory metadata log"),
+              CORE_TEXT("core", "The metadata log creates a topic twice with different IDs. Since Kafka 3.6 a "
+                                "controller stops on the second record, at every restart."),
+              kNodeSection},
+     .facts = {{"topic", FactKind::Name},
+               {"offset", FactKind::LogOffset},
+               {"firstOffset", FactKind::LogOffset},
+               {"firstLeader"},
+               {"leader"},
+               {"keep"},
+               {"wipe"},
+               {"firstTopicId", FactKind::Name, CORE_TEXT("core", "First topic ID")},
+               {"topicId", FactKind::Name, CORE_TEXT("core", "Second topic ID")}},
+     .text =
+         {.message = {kDuplicateTopicRecord},
+          .cause = CORE_TEXT(
+              "core",
+              "Two quorums wrote this log: controllers were formatted or started separately, and joined later."),
+          .effect = BrokerEffect::WillNotStart,
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Back up all nodes. Keep a controller whose log has only the topic ID found in partition.metadata "
+                   "of {topic}, and let the other nodes fetch the metadata log from it. Never wipe all copies.")}},
+     .variants =
+         {{.variant = "two-leaders",
+           .message = {CORE_TEXT(
+               "core",
+               "Two quorums wrote the metadata log: the TopicRecord at offset {offset} (leader {leader}) contradicts "
+               "the one at offset {firstOffset} (leader {firstLeader}), giving {topic} a different ID.")}},
+          {.variant = "side-known",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "The partitions here belong to the history of controller {keep}. Back up all nodes, "
+                             "restore a metadata log with only that history, then wipe the metadata log of controller "
+                             "{wipe} and all mixed copies. Topics created only under controller {wipe} are lost.")}}}},
+    {.info = {"kraft-file-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt KRaft file"),
+              CORE_TEXT("core", "A KRaft node reads its newest snapshot, quorum-state and bootstrap.checkpoint before "
+                                "it loads any partition. It does not fall back to an older snapshot."),
+              kNodeSection},
+     .facts = {{"name", FactKind::Name}, {"topicId", FactKind::Name}},
+     .text = {.message = {kNodeFileCorrupt},
+              .cause = CORE_TEXT("core", "A power failure, a disk error or a faulty copy."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Restore the snapshot. Move it away only if the metadata log starts at offset 0 or an "
+                                "older snapshot reaches its log start offset. Never reformat a single controller.")}},
+     .variants = {{.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
+                  {.variant = "quorum-state",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "Move quorum-state away; the node recreates it. A controller forgets its "
+                                             "vote, so let any other controllers elect a leader first.")}},
+                  {.variant = "topic-id",
+                   .message = {kMetadataTopicIdWrong},
+                   .cause = CORE_TEXT("core", "The file was edited or copied from another partition."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "Move this partition.metadata away; the node recreates it.")}}}},
+    {.info = {"kraft-metadata-reset", Depth::Glance, CORE_TEXT("core", "Metadata log is newer than the data"),
+              CORE_TEXT("core", "Topics exist only as long as the metadata log has them. After it is replaced, the "
+                                "broker treats every existing partition as a stray."),
+              kNodeSection},
+     .facts = {{"created", FactKind::Time}, {"age", FactKind::Duration}, {"topics", FactKind::Count}},
+     .text = {.message = {CORE_TEXT_N("core", "The metadata log was created at {created} ({age} ago) and does not know "
+                                              "%n older partitions here (topics in it: {topics})."),
+                          "The metadata log was created at {created} ({age} ago) and does not know %n older partition "
+                          "here (topics in it: {topics})."},
+              .cause = CORE_TEXT(
+                  "core", "The storage was formatted again, or the metadata log was not on a persistent volume."),
+              .effect = BrokerEffect::MakesWorse,
+              .inService = CORE_TEXT(
+                  "core", "The broker sets these partitions aside as -stray; Kafka 3.6 and older delete them."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Do not start the broker. Restore the old __cluster_metadata-0 and its "
+                                "meta.properties. Without a backup, copy the partitions to a safe place first.")}},
+     .variants =
+         {{.variant = "empty",
+           .message =
+               {CORE_TEXT_N("core", "The metadata log is empty, but there are %n partitions with records here."),
+                "The metadata log is empty, but there is %n partition with records here."},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Start this node only if other controllers still have the metadata. Otherwise "
+                                     "restore the old __cluster_metadata-0 first.")}},
+          {.variant = "set-aside",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT(
+                       "core",
+                       "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
+                       "its meta.properties, and rename them back to TOPIC-PARTITION.")}}}},
+    {.info = {"kraft-voter-replaced", Depth::Glance, CORE_TEXT("core", "Controller is no longer a voter"),
+              CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. With another "
+                                "directory ID the controller is only an observer."),
+              kNodeSection},
+     .facts = {{"node"}, {"directoryId", FactKind::Name}, {"voterDirectoryId", FactKind::Name}},
+     .text =
+         {.message = {CORE_TEXT("core", "Voter {node} has directory ID {voterDirectoryId} in the quorum, but "
+                                        "meta.properties has {directoryId}.")},
+          .cause = CORE_TEXT("core", "The disk was replaced or formatted again."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "The controller runs as an observer, so the quorum has one vote less."),
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Use kafka-metadata-quorum.sh: remove-controller with the old directory ID, then add-controller.")}},
+     .variants = {{.variant = "no-majority",
+                   .inService = CORE_TEXT(
+                       "core", "The quorum cannot elect a leader without this voter, so no broker becomes ready."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "If this is the complete metadata log of the voter, set directory.id back "
+                                             "to {voterDirectoryId}.")}}}},
+    {.info = {"kraft-old-registration", Depth::Glance, CORE_TEXT("core", "Old registration blocks an upgrade"),
+              CORE_TEXT("core", "metadata.version can be raised only to a level that all registered nodes support. A "
+                                "node stays registered after it is shut down."),
+              kNodeSection},
+     .facts = {{"node"}, {"level"}, {"newestLevel"}},
+     .text =
+         {.message = {CORE_TEXT("core", "Node {node} is registered with metadata.version up to {level}, which blocks "
+                                        "an upgrade to {newestLevel}.")},
+          .cause =
+              CORE_TEXT("core", "A rolling upgrade is unfinished, or a node was removed without being unregistered."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "The controller rejects a higher metadata.version."),
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Upgrade broker {node}. If it is gone for good, run kafka-cluster.sh unregister --id {node}.")}},
+     .variants = {{.variant = "controller",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT(
+                               "core",
+                               "Start controller {node} with the new Kafka version, so that it registers again.")}}}},
+    {.info = {"meta-invalid", Depth::Glance, CORE_TEXT("core", "Invalid meta.properties"),
+              CORE_TEXT("core", "A KRaft node validates meta.properties of all its log dirs before it loads any log."),
+              kNodeSection},
+     .text = {.message = {CORE_TEXT("core", "This Kafka version rejects meta.properties of the log dir.")},
+              .cause = CORE_TEXT("core", "The file is corrupt, was edited, or is from another Kafka version."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Correct or restore the file. Never reformat a log dir that contains data.")}}},
+    {.info = {"dir-unknown-to-version", Depth::Glance, CORE_TEXT("core", "Directory from a newer Kafka version"),
+              CORE_TEXT("core",
+                        "Kafka knows -delete directories since 0.10.2, -future since 1.1, remote-log-index-cache since "
+                        "3.5 and -stray since 3.6.1. Older versions fail to start on them."),
+              kNodeSection},
+     .text = {.message = {CORE_TEXT("core", "{file} was created by a newer Kafka version.")},
+              .cause = CORE_TEXT("core", "Kafka was downgraded."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Move the directory out of the log dir before the downgrade.")}}},
+};
+
+} // namespace
+
+std::span<const CheckRow> startupRows()
+{
+    return kStartupRows;
+}
+
+} // namespace core

@@ -1,0 +1,214 @@
+// What a node reads at startup besides its partitions (start-up 2.3 and 2.8).
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/health/dirs/root_check.h"
+#include "core/payload/cluster_state.h"
+#include "core/start/start_node.h"
+
+namespace core {
+
+namespace {
+
+class KraftCheck {
+public:
+    KraftCheck(const std::vector<LogDirFacts>& logDirs, std::size_t metadataDir, const ClusterState& cluster,
+               const RootSink& sink)
+        : logDirs_(logDirs)
+        , metadataDir_(metadataDir)
+        , cluster_(cluster)
+        , quorum_(cluster.quorum)
+        , sink_(sink)
+    {
+    }
+
+    void faults(const Release& release) const
+    {
+        for (const NodeFault& fault : nodeFaults(cluster_, release)) {
+            if (fault.check == kLevelCheck && !logDirs_[metadataDir_].whole) {
+                continue; // the verdict on a single partition has it as a note
+            }
+            FindingDraft finding(fault.check, Severity::Fatal);
+            finding.dir = fault.file == kBootstrapFile ? "" : kClusterMetadataDir;
+            finding.file = fault.file;
+            for (const TextArg& value : fault.reason.args) {
+                value.kind == FactKind::Name ? finding.fact(value.key, value.text)
+                                             : finding.fact(value.key, value.number);
+            }
+            if (!fault.variant.empty()) {
+                finding.variant(fault.variant);
+            }
+            if (fault.check == kDuplicateTopicCheck) {
+                addSides(finding, *quorum_.duplicateTopic);
+            }
+            report(std::move(finding));
+        }
+    }
+
+    /// Most of the data is older than the metadata log and unknown to it. A single such partition beside known
+    /// topics is more likely a copy from another cluster.
+    void reset(TimestampMs now) const
+    {
+        const bool empty = cluster_.asOf == Offset{0};
+        if (cluster_.skippedCount > 0 || (!empty && !quorum_.created)) {
+            return;
+        }
+        const std::int64_t live = countOlder(PartitionDirState::Live, false);
+        const std::int64_t unknown = live + countOlder(PartitionDirState::Stray, false);
+        if (unknown < (cluster_.topics.empty() ? 1 : 2) || countOlder(PartitionDirState::Live, true) > 0) {
+            return;
+        }
+        FindingDraft finding = draftOfLogDir("kraft-metadata-reset", Severity::Offline, kClusterMetadataDir, {});
+        finding.plural(unknown).fact("topics", cluster_.topics.size());
+        if (empty) {
+            finding.variant("empty");
+        } else {
+            finding.fact("created", *quorum_.created).fact("age", std::max<std::int64_t>(0, now - *quorum_.created));
+        }
+        if (live == 0) {
+            finding.variant("set-aside");
+        }
+        report(std::move(finding));
+    }
+
+    void voter(const StartIdentity& identity) const
+    {
+        const auto own = quorum_.voters.find(identity.nodeId.value_or(-1));
+        if (own == quorum_.voters.end() || own->second.empty() || own->second == kMigratingDirectory ||
+            identity.directoryId.empty() || own->second == identity.directoryId) {
+            return;
+        }
+        FindingDraft finding = draftOfLogDir("kraft-voter-replaced", Severity::Degraded, {}, kMetaPropertiesFile);
+        finding.fact("node", own->first).fact("voterDirectoryId", own->second);
+        finding.fact("directoryId", escapeName(identity.directoryId));
+        if (quorum_.voters.size() <= 2) {
+            finding.severity = Severity::Offline;
+            finding.variant("no-majority");
+        }
+        report(std::move(finding));
+    }
+
+    void registrations() const
+    {
+        int newest = 0;
+        for (const auto* const nodes : {&quorum_.brokers, &quorum_.controllers}) {
+            for (const auto& node : *nodes) {
+                newest = std::max(newest, node.second.newestLevel);
+            }
+        }
+        for (const auto& [id, broker] : quorum_.brokers) {
+            oldRegistration(id, broker, newest, false);
+        }
+        for (const auto& [id, controller] : quorum_.controllers) {
+            oldRegistration(id, controller, newest, true);
+        }
+    }
+
+private:
+    void report(FindingDraft finding) const { sink_(metadataDir_, std::move(finding).finish()); }
+
+    void oldRegistration(std::int32_t id, const NodeRegistration& node, int newest, bool controller) const
+    {
+        if (node.newestLevel == 0 || node.newestLevel >= newest) {
+            return;
+        }
+        // An active node with an older version is normal during a rolling upgrade.
+        const bool gone = controller ? !quorum_.voters.empty() && !quorum_.voters.contains(id) : node.fenced;
+        FindingDraft finding = draftOfLogDir("kraft-old-registration", gone ? Severity::Degraded : Severity::Info,
+                                             kClusterMetadataDir, {});
+        finding.fact("node", id).fact("level", node.newestLevel).fact("newestLevel", newest);
+        if (controller) {
+            finding.variant("controller");
+        }
+        report(std::move(finding));
+    }
+
+    bool hasPartitionOf(const std::string& topicId) const
+    {
+        return std::ranges::any_of(logDirs_, [&](const LogDirFacts& logDir) {
+            return std::ranges::count(logDir.partitions, topicId, &PartitionFacts::topicId) > 0;
+        });
+    }
+
+    void addSides(FindingDraft& finding, const DuplicateTopic& duplicate) const
+    {
+        const TopicCreation& first = duplicate.first;
+        const TopicCreation& second = duplicate.second;
+        finding.fact("firstTopicId", first.id).fact("topicId", second.id);
+        if (!first.leader || !second.leader || first.leader == second.leader) {
+            return;
+        }
+        finding.variant("two-leaders").fact("firstOffset", first.offset);
+        finding.fact("firstLeader", *first.leader).fact("leader", *second.leader);
+        if (const bool keepFirst = hasPartitionOf(first.id); keepFirst != hasPartitionOf(second.id)) {
+            finding.variant("side-known").fact("keep", keepFirst ? *first.leader : *second.leader);
+            finding.fact("wipe", keepFirst ? *second.leader : *first.leader);
+        }
+    }
+
+    bool predatesMetadata(const LogDirFacts& logDir, const std::string& dir) const
+    {
+        const Result<PartitionDir> partition = glancePartition(logDir.directory, dir, logDir.root);
+        if (!partition || partition.value().segments.empty()) {
+            return false;
+        }
+        const auto first = glanceSegment(partition.value(), partition.value().segments.front()).firstTimestamp;
+        return first && (!quorum_.created || *first < *quorum_.created);
+    }
+
+    /// Partitions with records from before the metadata log, whose topic ID it does or does not know.
+    std::int64_t countOlder(PartitionDirState state, bool known) const
+    {
+        std::int64_t count = 0;
+        for (const LogDirFacts& logDir : logDirs_) {
+            count += std::ranges::count_if(logDir.partitions, [&](const PartitionFacts& partition) {
+                const std::string& id = partition.topicId;
+                return partition.name && partition.name->state == state && partition.dir != kClusterMetadataDir &&
+                       known == (cluster_.topics.contains(id) || quorum_.deletedTopicIds.contains(id)) &&
+                       (!id.empty() || cluster_.topicNamed(partition.name->topic) == nullptr) &&
+                       predatesMetadata(logDir, partition.dir);
+            });
+        }
+        return count;
+    }
+
+    const std::vector<LogDirFacts>& logDirs_;
+    std::size_t metadataDir_;
+    const ClusterState& cluster_;
+    const QuorumFacts& quorum_;
+    const RootSink& sink_;
+};
+
+} // namespace
+
+void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& options, TimestampMs now,
+               const RootSink& sink)
+{
+    const Release& release = options.settings.release;
+    const ReleaseRules rules = rulesOf(release);
+    bool kraftChecked = options.cluster == nullptr;
+    for (std::size_t i = 0; i < logDirs.size(); ++i) {
+        const Result<std::vector<DirEntry>> entries = logDirs[i].directory->list("");
+        if (!entries) {
+            continue;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            if (logDirs[i].root->known && entry.kind == EntryKind::Directory && !isKnownDirName(entry.name, rules)) {
+                sink(i, draftOfLogDir("dir-unknown-to-version", Severity::Fatal, {}, entry.name).finish());
+            }
+        }
+        const StartIdentity identity = identityOf(*logDirs[i].directory, release);
+        if (!kraftChecked && identity.metadataLog && !identity.zookeeper) {
+            kraftChecked = true;
+            const KraftCheck check(logDirs, i, *options.cluster, sink);
+            check.faults(release);
+            check.reset(now);
+            check.voter(identity);
+            check.registrations();
+        }
+    }
+}
+
+} // namespace core

@@ -1,0 +1,128 @@
+#include "core/health/node_outlook.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/health/verdict.h"
+#include "core/insight/retention.h"
+#include "core/start/start_node.h"
+
+namespace core {
+
+namespace {
+
+/// The retention forecast reads the active segment again; a larger one is left out.
+constexpr std::uint64_t kMostForecastBytes = std::uint64_t{4} << 20;
+
+bool isAbortedByCoordinator(const Finding& finding)
+{
+    return finding.id == "txn-open-hanging" &&
+           std::ranges::any_of(checkRow(finding.id).variants, [&](const FindingText& text) {
+               return std::string_view(text.variant) == "times-out" && text.inService == finding.broker.sentence.many;
+           });
+}
+
+bool blamesMetaProperties(const std::vector<Finding>& findings)
+{
+    return std::ranges::any_of(findings, [](const Finding& finding) {
+        return finding.effect <= BrokerEffect::DirOffline && finding.file == kMetaPropertiesFile;
+    });
+}
+
+} // namespace
+
+CheckOptions NodeOutlook::writerOptions() const
+{
+    CheckOptions options = options_;
+    options.settings.release = *writer_;
+    return options;
+}
+
+Status NodeOutlook::addRoot(const std::vector<LogDirFacts>& logDirs, std::size_t index, const StartCache& starts,
+                            std::vector<std::vector<Finding>>& findings)
+{
+    const LogDirFacts& own = logDirs[index];
+    std::vector<std::shared_ptr<const Directory>> others;
+    for (const LogDirFacts& other : logDirs) {
+        if (&other != &own && other.root->known) {
+            others.push_back(other.directory);
+        }
+    }
+    const Result<StartPrediction> prediction = starts.ofRoot(options_, context_, others);
+    if (!prediction) {
+        return prediction.error();
+    }
+    const std::optional<StartFailure>& failure = prediction.value().failure;
+    if (failure && failure->file == kMetaPropertiesFile && std::ranges::none_of(findings, blamesMetaProperties)) {
+        findings[index].push_back(draftOfLogDir("meta-invalid", Severity::Offline, {}, kMetaPropertiesFile).finish());
+    }
+    agreeOnRoot(findings[index], prediction.value());
+    outlook_.add(startOutlook(prediction.value()));
+
+    const Release& release = options_.settings.release;
+    if (own.whole) {
+        outlook_.wholeLogDir = true;
+        outlook_.metadataUnread = options_.cluster == nullptr && usesKraftBy(*own.root, release) == Tri::Yes;
+        outlook_.downgrade = downgradeNote(options_.cluster.get());
+    }
+    if (index == 0 && options_.depth != Depth::Glance) {
+        writer_ = olderWriterOf(*own.directory, options_.cluster.get(), release);
+    }
+    if (writer_) {
+        const Result<StartPrediction> older = starts.ofRoot(writerOptions(), context_, others);
+        if (!older) {
+            return older.error();
+        }
+        withWriter_.add(startOutlook(older.value()));
+    }
+    return Done{};
+}
+
+void NodeOutlook::addPartition(const PartitionDir& partition, const Settings& settings,
+                               std::span<const Finding> findings, const StartOutlook& predicted)
+{
+    if (!predicted.known) {
+        return;
+    }
+    const bool unchanged = !predicted.failure && predicted.lostRecords == 0 && predicted.stray.empty();
+    // Every version loads a healthy partition, so only the others are read again.
+    if (writer_ && (!unchanged || std::ranges::any_of(findings, isProblem))) {
+        if (const auto start = StartCache(partition.directory).ofPartition(partition, writerOptions(), context_)) {
+            withWriter_.add(startOutlook(*start.value(), partition.highWatermark));
+        } else {
+            writer_.reset();
+        }
+    }
+    if (unchanged && partition.name && partition.name->state == PartitionDirState::Live) {
+        outlook_.timedOutTransactions += std::ranges::any_of(findings, isAbortedByCoordinator) ? 1U : 0U;
+        addRetention(partition, settings);
+    }
+}
+
+void NodeOutlook::addRetention(PartitionDir partition, const Settings& settings)
+{
+    if (partition.logBytes() == 0 || options_.depth == Depth::Glance) {
+        return;
+    }
+    if (partition.segments.back().log.size > kMostForecastBytes) {
+        partition.segments.pop_back();
+    }
+    const TimestampMs now = options_.now.value_or(context_.clock());
+    if (const auto forecast = retentionForecast(partition, settings, now, {.stop = context_.stop, .threads = 1},
+                                                options_.uploads.get())) {
+        outlook_.expiredSegments += forecast.value().going;
+        outlook_.expiredBytes += forecast.value().goingBytes;
+    }
+}
+
+StartOutlook NodeOutlook::outlook() const
+{
+    StartOutlook all = outlook_;
+    if (writer_) {
+        all.olderWriter = olderWriterNote(*writer_, withWriter_.failure || !withWriter_.incompatible.empty(),
+                                          withWriter_.lostRecords > 0 || !withWriter_.stray.empty());
+    }
+    return all;
+}
+
+} // namespace core

@@ -1,0 +1,50 @@
+#pragma once
+// What can stop a node apart from loading its logs (start-up 2.8), and which Kafka version wrote a log dir.
+
+#include "core/start/start_identity.h"
+
+namespace core {
+
+// The prediction and the catalogue of findings share these sentences.
+inline constexpr const char* kLevelTooNew =
+    CORE_TEXT("core", "The metadata log has metadata.version {level}, but Kafka {release} supports at most {limit}.");
+inline constexpr const char* kLevelTooOld =
+    CORE_TEXT("core", "The metadata log has metadata.version {level}, but Kafka {release} requires at least {limit}.");
+inline constexpr const char* kBootstrapLevelUnknown =
+    CORE_TEXT("core", "bootstrap.checkpoint has metadata.version {level}, which Kafka {release} does not know.");
+inline constexpr const char* kDuplicateTopicRecord = CORE_TEXT(
+    "core", "Duplicate TopicRecord: offset {offset} of the metadata log creates {topic} again, with a different ID.");
+inline constexpr const char* kNodeFileCorrupt =
+    CORE_TEXT("core", "{name} is corrupt or incomplete, and a KRaft node reads it at every startup.");
+inline constexpr const char* kMetadataTopicIdWrong = CORE_TEXT(
+    "core", "partition.metadata of the metadata log has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.");
+
+inline constexpr std::string_view kLevelCheck = "kraft-metadata-version";
+inline constexpr std::string_view kDuplicateTopicCheck = "kraft-duplicate-topic";
+
+/// A fault that stops a KRaft node, with the finding that reports it.
+struct NodeFault {
+    std::string_view check;
+    std::string_view variant; // may be empty
+    std::string file;         // may be empty
+    Text reason;              // its arguments are the finding's facts
+};
+std::vector<NodeFault> nodeFaults(const ClusterState& cluster, const Release& release);
+
+struct NodeStart {
+    std::optional<StartFailure> failure = {};
+    Text incompatible = {}; // as in StartPrediction
+};
+NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& others, const StartOptions& options);
+
+/// Whether this Kafka version can parse the name of a directory in a log dir. Newer versions added suffixes.
+bool isKnownDirName(const std::string& dir, const ReleaseRules& rules);
+inline constexpr const char* kRemoteIndexCache = "remote-log-index-cache";
+
+/// The newest Kafka version that fits the files, if that is older than `assumed`. `cluster` may be null.
+std::optional<Release> olderWriterOf(const Directory& logDir, const ClusterState* cluster, const Release& assumed);
+Text olderWriterNote(const Release& writer, bool fails, bool losesData);
+/// How far the cluster can be downgraded; empty if that is not known.
+Text downgradeNote(const ClusterState* cluster);
+
+} // namespace core
