@@ -35,6 +35,9 @@ void addChecked(LogDirsChecked& sum, const LogDirsChecked& one)
     coverage.rootFiles = coverage.rootFiles && one.coverage.rootFiles;
     coverage.filtered = coverage.filtered || one.coverage.filtered;
     coverage.live = coverage.live || one.coverage.live;
+    coverage.undecodedPartitions += one.coverage.undecodedPartitions;
+    coverage.undecodedBytes += one.coverage.undecodedBytes;
+    coverage.decodeLimitBytes = std::max(coverage.decodeLimitBytes, one.coverage.decodeLimitBytes);
     std::ranges::copy(one.coverage.unreadable, std::back_inserter(coverage.unreadable));
 }
 

@@ -20,14 +20,13 @@ void protectData(const LogDirFacts& facts, Finding& finding)
         return;
     }
     if (const auto nested = facts.nestedLogDirs.find(finding.dir); nested != facts.nestedLogDirs.end()) {
-        finding.repair = {RepairVerb::Propose,
-                          false,
-                          sentence(CORE_TEXT("core", "Do not delete this directory: %1 contains other partitions. Copy "
-                                                     "them to a safe place before the broker starts."),
-                                   {arg::name(nested->second)}),
-                          {}};
+        FindingDraft draft(std::move(finding));
+        draft.variant("holds-partitions").fact("nested", nested->second);
+        finding = std::move(draft).finish();
     } else if (finding.id == "dir-delete" && !facts.root->known) {
-        finding.repair = {RepairVerb::None, false, sentence(CORE_TEXT("core", "Nothing to do.")), {}};
+        FindingDraft draft(std::move(finding));
+        draft.variant("outside-log-dir");
+        finding = std::move(draft).finish();
     }
 }
 
@@ -196,6 +195,22 @@ private:
         return one;
     }
 
+    /// The depth for a partition of this size, which counts against the decode limit.
+    Depth takeDepth(std::uint64_t logBytes)
+    {
+        if (options_.depth != Depth::Decode || !options_.decodeLimitBytes) {
+            return options_.depth;
+        }
+        if (logBytes <= *options_.decodeLimitBytes - decodedBytes_) {
+            decodedBytes_ += logBytes;
+            return Depth::Decode;
+        }
+        ++checked_.coverage.undecodedPartitions;
+        checked_.coverage.undecodedBytes += logBytes;
+        checked_.coverage.decodeLimitBytes = *options_.decodeLimitBytes;
+        return Depth::Walk;
+    }
+
     void checkDir(std::size_t logDir, const std::string& dir)
     {
         const LogDirFacts& facts = logDirs_[logDir];
@@ -206,6 +221,7 @@ private:
         }
         std::vector<Finding> findings;
         CheckOptions own = options_;
+        own.depth = takeDepth(partition.value().logBytes());
         if (options_.cluster != nullptr && partition.value().name) {
             const std::optional<MetaProperties>& meta = facts.root->meta;
             own.settings = settingsOfTopic(own.settings, *options_.cluster, partition.value().name->topic,
@@ -284,6 +300,7 @@ private:
     TopicChecks topics_;
     LogDirsChecked checked_;
     NodeOutlook node_{options_, context_};
+    std::uint64_t decodedBytes_ = 0;
     bool ended_ = false;
 };
 

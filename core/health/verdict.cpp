@@ -60,6 +60,14 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
         CORE_TEXT("core", "Batches were not read, only file names, sizes and the ends of files."));
     add(done && coverage.depth == Depth::Walk,
         CORE_TEXT("core", "Records were not decoded, only batch headers and checksums were read."));
+    if (coverage.undecodedPartitions > 0) {
+        gaps.push_back({{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the limit is %2. "
+                                             "Use --depth decode to decode all."),
+                         "Records in %n partition (%1) were not decoded, because the limit is %2. Use --depth decode "
+                         "to decode all."},
+                        {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
+                        static_cast<std::int64_t>(coverage.undecodedPartitions)});
+    }
     add(!coverage.rootFiles,
         CORE_TEXT(
             "core",
@@ -82,38 +90,55 @@ const char* titleWithoutFindings(const Coverage& coverage)
                                  : CORE_TEXT("core", "No problems found in a partial check");
 }
 
+void nameCause(Problem& problem, const Finding& cause, const Coverage& coverage)
+{
+    const CheckInfo* const info = findCheck(cause.id);
+    problem.title = info != nullptr ? sentence(info->title) : cause.sentence;
+    problem.id = cause.id;
+    problem.dir = coverage.partitions > 1 ? (cause.dir.empty() ? cause.lineOf : cause.dir) : std::string();
+    problem.rootFile = cause.dir.empty() ? cause.file : std::string();
+    problem.segment = cause.segment;
+    problem.details = {cause.sentence};
+}
+
+/// Nothing is worse than a notice, so the verdict names it.
+bool leadsWithNotice(const Verdict& verdict)
+{
+    return verdict.complete && verdict.startup.rating >= Rating::Healthy && !verdict.incidents.empty() &&
+           verdict.incidents.front().kind == Incident::Kind::Notice;
+}
+
+/// A notice may be about lost or skipped records, so only what startup does is certain.
+void withdrawAllClear(NextStartup& startup)
+{
+    const Text certain = sentence(CORE_TEXT("core", "The next startup discards no records."));
+    std::ranges::replace(startup.details, startup.lossSentence, certain);
+    startup.lossSentence = certain;
+    startup.consumersSentence = sentence(CORE_TEXT("core", "Consumers may be affected."));
+}
+
 Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, const Coverage& coverage)
 {
-    std::vector<const Finding*> problems;
-    for (const Finding& finding : findings) {
-        if (isProblem(finding)) {
-            problems.push_back(&finding);
-        }
-    }
-    // Among equally severe findings, one in a partition is the cause and one in a root file its symptom.
-    std::ranges::stable_sort(problems, [](const Finding* a, const Finding* b) {
-        return a->severity == b->severity && a->dir.empty() != b->dir.empty() ? b->dir.empty() : isListedBefore(*a, *b);
-    });
+    const std::int64_t problems = std::ranges::count_if(findings, isProblem);
     Problem problem;
-    problem.informational = std::ssize(findings) - std::ssize(problems);
-    if (!problems.empty()) {
-        const Finding& worst = *problems.front();
-        const CheckInfo* const info = findCheck(worst.id);
+    problem.informational = std::ssize(findings) - problems;
+    if (problems > 0) {
+        const Incident& worst = verdict.incidents.front();
+        const auto counts = [&](std::size_t i) { return isProblem(findings[i]); };
+        nameCause(problem, findings[worst.cause], coverage);
         problem.rating = ratingOf(worst.severity);
         problem.severity = worst.severity;
-        problem.title = info != nullptr ? sentence(info->title) : worst.sentence;
-        problem.id = worst.id;
-        problem.dir = coverage.partitions > 1 ? (worst.dir.empty() ? worst.lineOf : worst.dir) : std::string();
-        problem.rootFile = worst.dir.empty() ? worst.file : std::string();
-        problem.segment = worst.segment;
-        problem.more = std::ssize(problems) - 1;
+        problem.more = problems - std::ranges::count_if(worst.related, counts) - (counts(worst.cause) ? 1 : 0);
         problem.provisional = coverage.progress == Coverage::Progress::Reading;
-        problem.details = {worst.sentence};
         if (!verdict.complete && !problem.provisional) {
             problem.details.push_back(verdict.notChecked.front());
         } else if (problem.more > 0) {
-            problem.details.push_back(problems[1]->sentence);
+            problem.details.push_back(findings[verdict.incidents[1].cause].sentence);
+        } else if (problems > 1) {
+            problem.details.push_back(findings[worst.fix != worst.cause ? worst.fix : worst.related.front()].sentence);
         }
+    } else if (leadsWithNotice(verdict)) {
+        nameCause(problem, findings[verdict.incidents.front().cause], coverage);
     } else if (verdict.startup.rating < Rating::Healthy) {
         problem.rating = verdict.startup.rating;
         problem.title = sentence(problem.rating == Rating::Blocked ? CORE_TEXT("core", "Startup failure")
@@ -202,17 +227,18 @@ Advice localAdvice(const NeededFixes& fixes, const NextStartup& startup, const S
     return Advice::NothingToDo;
 }
 
-Recommendation recommend(std::span<const Finding> findings, const NextStartup& startup, const StartOutlook& outlook,
+Recommendation recommend(std::span<const Finding> findings, const Verdict& verdict, const StartOutlook& outlook,
                          const Coverage& coverage)
 {
     NeededFixes fixes;
+    fixes.unfixable = leadsWithNotice(verdict);
     for (const Finding& finding : findings) {
         if (isProblem(finding)) {
             fixes.add(finding);
         }
     }
     Recommendation action;
-    const Advice local = localAdvice(fixes, startup, outlook, coverage);
+    const Advice local = localAdvice(fixes, verdict.startup, outlook, coverage);
     action.withoutReplica = local;
     action.advice = mustFetchFirst(findings, outlook.belowHighWatermark) ? Advice::FetchFirst : local;
     action.repairable = !coverage.live && coverage.progress != Coverage::Progress::Reading &&
@@ -263,17 +289,14 @@ Rating ratingOf(Severity severity)
 
 bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark)
 {
-    return truncatesBelowHighWatermark || std::ranges::any_of(findings, [](const Finding& finding) {
-               const std::string& id = finding.id;
-               return finding.severity == Severity::Loss && !finding.harmless &&
-                      (id == "ck-hw-beyond-leo" || id == "seg-missing" || id == "seg-gap" || id == "batch-offset-gap" ||
-                       id == "kraft-log-behind-hw");
-           });
+    return truncatesBelowHighWatermark || std::ranges::any_of(findings, provesMissingRecords);
 }
 
-Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage)
+Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage,
+                  std::span<const std::size_t> logDirs)
 {
     Verdict verdict;
+    verdict.incidents = incidentsOf(findings, logDirs);
     verdict.complete = coverage.isComplete();
     verdict.notChecked = notCheckedOf(coverage);
     for (const Finding& finding : findings) {
@@ -287,8 +310,11 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
             "The metadata log was not read: feature levels, the quorum and replica assignments were not checked.")));
     }
     verdict.startup = nextStartupOf(findings, outlook, coverage);
+    if (leadsWithNotice(verdict)) {
+        withdrawAllClear(verdict.startup);
+    }
     verdict.problem = problemOf(findings, verdict, coverage);
-    verdict.action = recommend(findings, verdict.startup, outlook, coverage);
+    verdict.action = recommend(findings, verdict, outlook, coverage);
     return verdict;
 }
 
@@ -318,7 +344,7 @@ Text headlineOf(const Problem& problem, const Translate& translate)
 Text sentenceOf(const Problem& problem, const Translate& translate)
 {
     const TextArg headline = arg::words(translate(headlineOf(problem, translate)));
-    if (!problem.severity && problem.informational > 0) {
+    if (!problem.severity && problem.id.empty() && problem.informational > 0) {
         return {{CORE_TEXT_N("core", "%1 (%n informational findings)."), "%1 (%n informational finding)."},
                 {headline},
                 problem.informational};

@@ -6,6 +6,7 @@
 
 #include "core/health/broker_agreement.h"
 #include "core/health/check.h"
+#include "core/health/incident.h"
 
 namespace core {
 
@@ -19,24 +20,27 @@ struct Coverage {
     bool filtered = false; // only some checks or files were asked for
     bool live = false;     // a running broker holds the log dir
     std::vector<Text> unreadable = {};
+    std::size_t undecodedPartitions = 0; // beyond CheckOptions::decodeLimitBytes
+    std::uint64_t undecodedBytes = 0;
+    std::uint64_t decodeLimitBytes = 0;
 
     void addUnreadable(const Error& error);
     /// Every batch was read and its checksum verified.
     bool isComplete() const;
 };
 
-/// Worst first. Healthy requires that everything was read and no problem is left.
+/// Worst first. Healthy requires that everything was read and no problem or notice is left.
 enum class Rating : std::uint8_t { Blocked, Loss, Wrong, Degraded, Healthy, Unknown };
 
 struct Problem {
     Rating rating = Rating::Unknown;
     std::optional<Severity> severity = {}; // of the worst finding; nothing if all are informational
-    Text title = {};                       // its catalogue title, or the overall state if there is no such finding
+    Text title = {};                       // of the cause of the first problem or notice, or else the overall state
     std::string id = {};
     std::string dir = {}; // only if several partitions were checked
     std::string rootFile = {};
     std::optional<Offset> segment = {};
-    std::int64_t more = 0; // other problems
+    std::int64_t more = 0; // problems outside that incident
     std::int64_t informational = 0;
     bool provisional = false;       // still reading
     std::vector<Text> details = {}; // at most two
@@ -90,6 +94,7 @@ struct Recommendation {
 };
 
 struct Verdict {
+    std::vector<Incident> incidents;
     Problem problem;
     NextStartup startup;
     Recommendation action;
@@ -105,8 +110,9 @@ Rating ratingOf(Severity severity);
 /// them from another replica takes precedence over all other advice.
 bool mustFetchFirst(std::span<const Finding> findings, bool truncatesBelowHighWatermark);
 
-/// The findings may be in any order.
-Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook = {}, const Coverage& coverage = {});
+/// The findings may be in any order. For `logDirs` see incidentsOf().
+Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook = {}, const Coverage& coverage = {},
+                  std::span<const std::size_t> logDirs = {});
 NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook& outlook, const Coverage& coverage);
 /// For another Kafka version or kind of shutdown than the findings were checked with.
 NextStartup whatIfStartup(std::span<const Finding> findings, const PredictedStart& start,

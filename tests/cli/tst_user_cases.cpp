@@ -4,6 +4,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <array>
 #include <functional>
 #include <set>
 
@@ -22,6 +23,9 @@ using test::runCli;
 namespace {
 
 using Words = std::vector<std::string>;
+
+/// The answer to these cases is a normal state, which `check` only counts unless it is verbose.
+constexpr std::array kNormalStates{9, 14, 22, 38, 49, 50};
 
 struct Question {
     std::vector<int> cases; // their numbers
@@ -154,7 +158,7 @@ std::vector<Question> aboutIndexes()
          "a time index that falls",
          timeIndexThatFalls,
          check(),
-         finding("wrong", "tidx-offset-decreasing", at("0", ".timeindex") + " byte 24"),
+         finding("wrong", "tidx-offset-decreasing", at("0", ".timeindex") + " position 24"),
          {"Corrupt time index: offset 9 follows offset 14"}},
         {{22},
          "an empty active segment without index",
@@ -207,7 +211,7 @@ std::vector<Question> aboutDamage()
          "garbage in recovery-point-offset-checkpoint",
          garbageRecoveryPoints,
          check(),
-         finding("degraded", "ck-malformed", "recovery-point-offset-checkpoint byte "),
+         finding("degraded", "ck-malformed", "recovery-point-offset-checkpoint position "),
          {"Malformed line 3 in recovery-point-offset-checkpoint: ", "1#7"}},
         {{32},
          "partition.metadata is gone",
@@ -234,7 +238,7 @@ std::vector<Question> aboutDamage()
          withoutIndexes,
          check(),
          finding("degraded", "copy-without-indexes", "orders-0"),
-         {"3 of 3 segments have no offset index (log size: 2166 bytes)."}},
+         {"3 of 3 segments have no offset index (log size: 2,166 bytes)."}},
         {{37},
          "a full disk",
          withDeletedSegment,
@@ -419,6 +423,10 @@ void TestUserCases::answers()
         if (word.starts_with("DIR")) {
             word.replace(0, 3, dir);
         }
+    }
+    if (std::ranges::count(kNormalStates, question.cases.front()) > 0) {
+        QVERIFY(runCli(command).out.find(" normal state") != std::string::npos);
+        command.emplace_back("--verbose");
     }
     const CliRun run = runCli(command);
     QCOMPARE(run.err, std::string());

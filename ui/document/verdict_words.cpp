@@ -30,7 +30,7 @@ VerdictWords wordVerdict(const core::Verdict& verdict, bool canPlan)
     words.look = lookOf(verdict.problem.rating);
     words.headline = wordProblem(verdict.problem);
     words.details = localizedAll(verdict.problem.details);
-    words.hasFinding = verdict.problem.severity.has_value();
+    words.hasFinding = verdict.problem.severity || !verdict.problem.id.empty();
     words.notChecked = localizedAll(verdict.notChecked);
     words.start = wordStart(verdict.startup);
     words.advice = action.advice;

@@ -11,12 +11,14 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/health/check_log_dir.h"
-#include "core/report/tables/finding_rows.h"
+#include "core/report/tables/check_text.h"
 #include "core/report/tables/setting_rows.h"
 
 namespace app {
 
 namespace {
+
+constexpr std::uint64_t kDefaultDecodeBytes = std::uint64_t{256} << 20;
 
 struct CheckWanted {
     core::CheckOptions options;
@@ -34,6 +36,10 @@ std::optional<CheckWanted> checkWantedOf(Session& session)
     CheckWanted wanted;
     wanted.options.settings = *settings;
     wanted.options.depth = depthOf(arguments.depth);
+    if (arguments.depth.empty()) {
+        wanted.options.depth = core::Depth::Decode;
+        wanted.options.decodeLimitBytes = kDefaultDecodeBytes;
+    }
     for (const std::string& id : arguments.only) {
         if (core::findCheck(id) == nullptr) {
             session.failUsage("--only: there is no finding " + core::escapeName(id));
@@ -65,7 +71,7 @@ public:
         document_.beginRows("findings");
         openPaths();
         check();
-        if (session_.format() != core::OutputFormat::Jsonl) {
+        if (session_.format() != core::OutputFormat::Jsonl && !showsIncidents()) {
             writeAll();
         }
         document_.endRows();
@@ -179,6 +185,7 @@ private:
             }
             findings_.push_back(finding);
             origins_.emplace_back(originOf(path.path, finding));
+            findingLogDirs_.push_back(logDir);
             told();
         }
     }
@@ -242,9 +249,7 @@ private:
             --left_;
             document_.object([&](core::JsonWriter& json) { core::writeFinding(json, origins_[i], findings_[i]); });
             if (document_.isText()) {
-                for (const core::TonedLine& line : core::findingLines(origins_[i], findings_[i])) {
-                    document_.line(line.text, line.tone);
-                }
+                writeLines(core::findingLines(origins_[i], findings_[i]));
             }
         }
     }
@@ -260,7 +265,7 @@ private:
             coverage.filtered = true;
             coverage.partitions = std::max<std::size_t>(coverage.partitions, 1); // a root file belongs to none
         }
-        const core::Verdict verdict = core::verdictOf(findings_, checked_.outlook, coverage);
+        const core::Verdict verdict = core::verdictOf(findings_, checked_.outlook, coverage, findingLogDirs_);
         const bool judged = !session_.failed() || !findings_.empty();
         document_.member("verdict",
                          [&](core::JsonWriter& json) { judged ? core::writeVerdict(json, verdict) : json.null(); });
@@ -270,18 +275,23 @@ private:
         if (!judged) {
             return; // that nothing was found in what could be read would be taken for a clean bill
         }
-        document_.line(core::english(core::sentenceOf(verdict.problem)), core::Tone::Strong);
-        for (const core::Text& text : core::verdictSentences(verdict)) {
-            document_.line(core::english(text));
+        if (showsIncidents()) {
+            writeLines(core::incidentLines(verdict, findings_, origins_, session_.arguments().limit));
         }
-        for (const core::Text& text : verdict.notChecked) {
-            document_.line("not checked: " + core::english(text),
-                           verdict.complete ? core::Tone::Dim : core::Tone::Warning);
+        writeLines(core::verdictLines(verdict, checked_.scanned));
+    }
+
+    /// Findings that were asked for by id are all listed.
+    bool showsIncidents() const
+    {
+        return document_.isText() && !session_.arguments().verbose && wanted_.options.only.empty();
+    }
+
+    void writeLines(const std::vector<core::TonedLine>& lines)
+    {
+        for (const core::TonedLine& line : lines) {
+            document_.line(line.text, line.tone);
         }
-        document_.line("read: bytes " + std::to_string(checked_.scanned.bytes) + ", batches " +
-                           std::to_string(checked_.scanned.batches) + ", records " +
-                           std::to_string(checked_.scanned.records),
-                       core::Tone::Dim);
     }
 
     /// What each partition was judged by, where it is not Kafka's defaults.
@@ -319,6 +329,7 @@ private:
     std::uint64_t left_;
     std::vector<core::Finding> findings_;
     std::vector<core::FindingOrigin> origins_; // one a finding
+    std::vector<std::size_t> findingLogDirs_;
     std::vector<Path> paths_;
     std::vector<core::LogDirToCheck> logDirs_;
     std::optional<core::Severity> worst_;

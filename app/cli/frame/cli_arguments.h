@@ -53,7 +53,8 @@ struct Arguments {
     // Settings and judging.
     std::string release = {};
     std::vector<std::string> config = {};
-    std::string depth = "walk";
+    std::string depth = {};
+    bool verbose = false;
     std::vector<std::string> only = {};
     std::string failOn = "degraded";
     std::string now = {};

@@ -362,8 +362,8 @@ Options judging()
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = "How much to read: glance (no log scan), walk (batch headers and checksums; default) or decode (every "
-                 "record)",
+         .help = "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). "
+                 "Default: walk, but check also decodes up to 256 MiB",
          .choices = {"glance", "walk", "decode"}},
         {.name = "now",
          .value = "T",
@@ -375,6 +375,7 @@ Options judging()
 CommandSpec checkSpec()
 {
     const Options own = {
+        {.name = "verbose", .target = &Arguments::verbose, .help = "List every finding, including normal states"},
         {.name = "only",
          .value = "IDS",
          .target = &Arguments::only,

@@ -17,6 +17,12 @@ constexpr FactSpec kRootOtherDir = {"other", FactKind::Name};
 constexpr const char* kRootNestedDirs =
     CORE_TEXT("core", "A broker loads only the partitions directly in its log directory. It treats any directory named "
                       "TOPIC-PARTITION there as a partition, and may rename or delete it.");
+constexpr FactSpec kRootNested = {"nested", FactKind::Name};
+constexpr FindingText kRootHoldsPartitions = {
+    .variant = "holds-partitions",
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "Do not delete this directory: {nested} contains other partitions. Copy them to a safe "
+                              "place before the broker starts.")}};
 
 const CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
@@ -307,7 +313,8 @@ const CheckRow kRootRows[] = {
               CORE_TEXT("core",
                         "A broker can have only one current log per partition. It fails to start if it finds two."),
               kRootSection},
-     .facts = {kRootTopicPartition,
+     .facts = {kRootNested,
+               kRootTopicPartition,
                kRootOtherDir,
                {"logEndHere", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")},
                {"logEndThere", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the duplicate")},
@@ -319,18 +326,20 @@ const CheckRow kRootRows[] = {
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Keep the directory with the cluster's topic ID and the higher log end offset. "
-                                        "Move the other out of the log dir.")}}},
+                                        "Move the other out of the log dir.")}},
+     .variants = {kRootHoldsPartitions}},
     {.info = {"dir-copied-partition", Depth::Glance, CORE_TEXT("core", "Partition copied under another name"),
               CORE_TEXT("core", "The broker identifies replicas by topic ID and partition number, so it does not treat "
                                 "the copy as a stray. The copy uses disk space, and no client can read it."),
               kRootSection},
-     .facts = {kRootTopicId, kRootOtherDir, {"topic", FactKind::Name}},
+     .facts = {kRootNested, kRootTopicId, kRootOtherDir, {"topic", FactKind::Name}},
      .text = {.message = {CORE_TEXT(
                   "core", "{dir} appears to be a copy of {other}: both have the same topic ID and partition number.")},
               .cause = CORE_TEXT("core", "A backup copy was made inside the log dir."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The broker keeps it open as a log of topic {topic}."),
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Move the copy out of the log dir.")}}},
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Move the copy out of the log dir.")}},
+     .variants = {kRootHoldsPartitions}},
     {.info = {"dir-future", Depth::Glance, CORE_TEXT("core", "Future replica"),
               CORE_TEXT("core", "A replica that moves between log dirs is copied to a -future directory. It replaces "
                                 "the current log once it has caught up."),
@@ -345,7 +354,7 @@ const CheckRow kRootRows[] = {
               CORE_TEXT("core", "The broker removes a -delete directory after a delay. It still loads the directory at "
                                 "startup, so corruption in it can make startup fail."),
               kRootSection},
-     .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
+     .facts = {kRootNested, kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
      .text = {.message = {CORE_TEXT("core", "This replica of {topicPartition} is marked for deletion ({allocated}).")},
               .cause = CORE_TEXT("core", "The topic was deleted, or the replica was reassigned."),
               .effect = BrokerEffect::LeavesIt,
@@ -353,12 +362,14 @@ const CheckRow kRootRows[] = {
               .fix = {RepairVerb::Clean, false,
                       CORE_TEXT("core",
                                 "If you need the space, delete the directory by hand while the broker is stopped."),
-                      CORE_TEXT("core", "The records of the deleted replica.")}}},
+                      CORE_TEXT("core", "The records of the deleted replica.")}},
+     .variants = {kRootHoldsPartitions,
+                  {.variant = "outside-log-dir", .fix = {.how = CORE_TEXT("core", "Nothing to do.")}}}},
     {.info = {"dir-stray", Depth::Glance, CORE_TEXT("core", "Stray replica"),
               CORE_TEXT("core", "The broker renames a directory to -stray if the cluster metadata does not assign that "
                                 "replica to it. The directory stays on disk until you remove it."),
               kRootSection},
-     .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
+     .facts = {kRootNested, kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
      .text =
          {.message = {CORE_TEXT("core", "The broker marked this replica of {topicPartition} as stray ({allocated}).")},
           .cause = CORE_TEXT(
@@ -368,7 +379,8 @@ const CheckRow kRootRows[] = {
           .inService = CORE_TEXT("core", "The broker does not serve these records, and retention never deletes them."),
           .fix = {RepairVerb::Propose, false,
                   CORE_TEXT("core", "If you need the records, write the correct topic ID and rename the directory "
-                                    "back. Otherwise delete it.")}}},
+                                    "back. Otherwise delete it.")}},
+     .variants = {kRootHoldsPartitions}},
     {.info = {"dir-empty", Depth::Glance, CORE_TEXT("core", "Partition without log segments"),
               CORE_TEXT("core", "The directory has no .log file, so the broker creates an empty log. Either the "
                                 "partition was being created or its segments were deleted."),

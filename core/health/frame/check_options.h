@@ -32,6 +32,8 @@ struct CheckOptions {
     /// (CheckScanned), where checks of the walk know more at this depth.
     bool recordsOnly = false;
     std::optional<TimestampMs> now = {}; // reference time; nothing: the newest time that the files tell of
+    /// checkLogDirs() decodes at most this many bytes of log. A partition that no longer fits is read at Depth::Walk.
+    std::optional<std::uint64_t> decodeLimitBytes = {};
 };
 
 /// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole

@@ -28,6 +28,5 @@ struct TonedLine {
     std::string text;
     Tone tone = Tone::Plain;
 };
-std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding);
 
 } // namespace core

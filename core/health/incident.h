@@ -1,0 +1,32 @@
+#pragma once
+// Groups the findings that have one cause into an incident.
+
+#include <span>
+#include <vector>
+
+#include "core/health/catalogue/finding.h"
+
+namespace core {
+
+/// Refers to findings by their index in the list that it was built from.
+struct Incident {
+    enum class Kind : std::uint8_t {
+        Problem, // worse than info
+        Notice,  // informational, but may explain what the user saw
+        Routine, // informational and common in healthy log dirs
+    };
+    Kind kind = Kind::Problem;
+    Severity severity = Severity::Info; // the worst of its findings
+    std::size_t cause = 0;
+    std::size_t fix = 0;                   // the finding whose fix comes first
+    std::vector<std::size_t> related = {}; // the other findings, worst first
+};
+
+/// Worst first. Every finding that is not harmless belongs to exactly one incident.
+/// `logDirs` numbers the log dir of each finding; it may be empty if there is only one.
+std::vector<Incident> incidentsOf(std::span<const Finding> findings, std::span<const std::size_t> logDirs = {});
+
+/// The finding shows that records are missing which only another replica or a backup can supply.
+bool provesMissingRecords(const Finding& finding);
+
+} // namespace core

@@ -1,0 +1,261 @@
+#include "core/report/tables/check_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <tuple>
+
+#include "core/base/escape.h"
+#include "core/report/text/readable.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kScreenLines = 40;
+constexpr std::size_t kHealthyScreenLines = 15;
+constexpr std::size_t kListedExamples = 3; // of related findings, repeats, titles and informational incidents
+
+/// What the broker's sentence is about, for people.
+std::string_view brokerLabel(BrokerEffect effect)
+{
+    switch (effect) {
+    case BrokerEffect::WillNotStart:
+        return "broker does not start: ";
+    case BrokerEffect::DirOffline:
+        return "broker takes the log dir offline: ";
+    case BrokerEffect::MakesWorse:
+        return "broker makes it worse: ";
+    case BrokerEffect::DoesNotNotice:
+        return "broker does not notice: ";
+    case BrokerEffect::LeavesIt:
+        return "broker leaves it: ";
+    case BrokerEffect::Repairs:
+        return "broker repairs it: ";
+    case BrokerEffect::Normal:
+        break;
+    }
+    return "broker: ";
+}
+
+std::string countedNoun(std::uint64_t count, const char* one, const char* many)
+{
+    return readableCount(count) + ' ' + (count == 1 ? one : many);
+}
+
+std::string findingPath(const FindingOrigin& origin, const Finding& finding)
+{
+    std::string path;
+    for (const std::string& part : {origin.path, finding.dir.empty() ? "" : origin.dir, escapeName(finding.file)}) {
+        path += path.empty() || part.empty() ? "" : "/";
+        path += part;
+    }
+    return path;
+}
+
+TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, Severity severity)
+{
+    std::string text = fmt::format("{:8}  {}  {}", severityName(severity), finding.id, findingPath(origin, finding));
+    if (!finding.places.empty()) {
+        const FindingPlace& place = finding.places.front();
+        text += fmt::format(" position {}", place.filePos);
+        text += place.offset ? fmt::format(" offset {}", place.offset->value) : "";
+    }
+    if (finding.count > 1) {
+        text += fmt::format(" ({} times)", readableCount(finding.count));
+    }
+    return {text, toneOf(severity)};
+}
+
+void addDetailLine(std::vector<TonedLine>& lines, std::string_view label, const std::string& text,
+                   Tone tone = Tone::Dim)
+{
+    if (!text.empty()) {
+        lines.push_back({fmt::format("          {}{}", label, text), tone});
+    }
+}
+
+void addExplanationLines(std::vector<TonedLine>& lines, const Finding& finding)
+{
+    addDetailLine(lines, "likely cause: ", finding.harmless ? "" : readable(finding.cause));
+    addDetailLine(lines, brokerLabel(finding.effect), readable(finding.broker));
+}
+
+void addFixLines(std::vector<TonedLine>& lines, const Finding& finding)
+{
+    addDetailLine(lines, "fix: ", finding.harmless ? "" : readable(finding.repair.how), Tone::Plain);
+    for (const Evidence& evidence : finding.evidence) {
+        if (std::string_view(evidence.key) == "command") {
+            addDetailLine(lines, "", evidence.value.text, Tone::Plain);
+        }
+    }
+}
+
+class IncidentScreen {
+public:
+    IncidentScreen(std::span<const Finding> findings, std::span<const FindingOrigin> origins)
+        : findings_(findings)
+        , origins_(origins)
+    {
+    }
+
+    std::vector<TonedLine> lines(const Verdict& verdict, std::optional<std::uint64_t> limit) const
+    {
+        const std::size_t reserved = verdictLines(verdict, {}).size() + 2; // the counts, and a note on the input
+        const std::size_t screen = verdict.problem.id.empty() ? kHealthyScreenLines : kScreenLines;
+        std::vector<TonedLine> out;
+        std::vector<const Finding*> unlisted;
+        std::size_t listed = 0;
+        std::size_t informational = 0;
+        for (const Repeats& repeats : repeatsOf(verdict.incidents)) {
+            const std::vector<TonedLine> block = blockOf(repeats);
+            informational += repeats.front()->severity == Severity::Info ? 1U : 0U;
+            const bool required = out.empty() && repeats.front()->kind != Incident::Kind::Routine;
+            const bool fits = informational <= kListedExamples && out.size() + block.size() + reserved <= screen;
+            if (unlisted.empty() && (limit ? listed < *limit : required || fits)) {
+                out.insert(out.end(), block.begin(), block.end());
+                ++listed;
+                continue;
+            }
+            for (const Incident* incident : repeats) {
+                unlisted.insert(unlisted.end(), 1 + incident->related.size(), &findings_[incident->cause]);
+            }
+        }
+        addCounts(out, unlisted);
+        return out;
+    }
+
+private:
+    /// Incidents that differ only in their location and numbers.
+    using Repeats = std::vector<const Incident*>;
+
+    std::vector<Repeats> repeatsOf(const std::vector<Incident>& incidents) const
+    {
+        std::vector<Repeats> all;
+        std::map<std::tuple<Severity, BrokerEffect, std::string_view, std::string_view>, std::size_t> known;
+        for (const Incident& incident : incidents) {
+            const Finding& cause = findings_[incident.cause];
+            const auto [at, isNew] = known.try_emplace({incident.severity, cause.effect, cause.sentence.sentence.many,
+                                                        findings_[incident.fix].repair.how.sentence.many},
+                                                       all.size());
+            if (isNew) {
+                all.emplace_back();
+            }
+            all[at->second].push_back(&incident);
+        }
+        return all;
+    }
+
+    std::vector<TonedLine> blockOf(const Repeats& repeats) const
+    {
+        const Incident& incident = *repeats.front();
+        const Finding& cause = findings_[incident.cause];
+        const bool brief = incident.kind == Incident::Kind::Routine;
+        std::vector<TonedLine> block{findingHeading(origins_[incident.cause], cause, incident.severity)};
+        if (repeats.size() > 1) {
+            block.front().text += fmt::format(", and {} more like it", readableCount(repeats.size() - 1));
+        }
+        addDetailLine(block, "", readable(cause.sentence), Tone::Plain);
+        if (!brief) {
+            addRelated(block, incident);
+            addExplanationLines(block, cause);
+        }
+        addFixLines(block, findings_[incident.fix]);
+        for (std::size_t i = 1; !brief && i < std::min(repeats.size(), kListedExamples); ++i) {
+            const std::size_t other = repeats[i]->cause;
+            addDetailLine(block, fmt::format("also {}: ", findingPath(origins_[other], findings_[other])),
+                          readable(findings_[other].sentence));
+        }
+        return block;
+    }
+
+    void addRelated(std::vector<TonedLine>& block, const Incident& incident) const
+    {
+        std::size_t shown = 0;
+        for (const std::size_t i : incident.related) {
+            if (i == incident.fix || (shown < kListedExamples && isProblem(findings_[i]))) {
+                addDetailLine(block, "related: ", readable(findings_[i].sentence));
+                ++shown;
+            }
+        }
+        if (shown < incident.related.size()) {
+            addDetailLine(block,
+                          "related: ", countedNoun(incident.related.size() - shown, "more finding", "more findings"));
+        }
+    }
+
+    static std::string titlesOf(const std::vector<const Finding*>& findings)
+    {
+        std::vector<std::string_view> ids;
+        std::string titles;
+        for (const Finding* finding : findings) {
+            if (std::ranges::find(ids, finding->id) != ids.end()) {
+                continue;
+            }
+            if (ids.size() == kListedExamples) {
+                return titles + "; ...";
+            }
+            titles += ids.empty() ? "" : "; ";
+            titles += checkRow(finding->id).info.title;
+            ids.emplace_back(finding->id);
+        }
+        return titles;
+    }
+
+    void addCounts(std::vector<TonedLine>& out, const std::vector<const Finding*>& unlisted) const
+    {
+        std::string counts;
+        if (!unlisted.empty()) {
+            counts = fmt::format("{} ({})", countedNoun(unlisted.size(), "finding", "findings"), titlesOf(unlisted));
+        }
+        if (const auto normal = std::ranges::count_if(findings_, &Finding::harmless); normal > 0) {
+            counts += counts.empty() ? "" : " and ";
+            counts += countedNoun(static_cast<std::uint64_t>(normal), "normal state", "normal states");
+        }
+        if (!counts.empty()) {
+            out.push_back({"not listed: " + counts + ". Use --verbose to list every finding.",
+                           toneOf(unlisted.empty() ? Severity::Info : unlisted.front()->severity)});
+        }
+    }
+
+    std::span<const Finding> findings_;
+    std::span<const FindingOrigin> origins_;
+};
+
+} // namespace
+
+std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding)
+{
+    std::vector<TonedLine> lines{findingHeading(origin, finding, finding.severity)};
+    addDetailLine(lines, "", readable(finding.sentence), Tone::Plain);
+    addExplanationLines(lines, finding);
+    addFixLines(lines, finding);
+    return lines;
+}
+
+std::vector<TonedLine> incidentLines(const Verdict& verdict, std::span<const Finding> findings,
+                                     std::span<const FindingOrigin> origins, std::optional<std::uint64_t> limit)
+{
+    return IncidentScreen(findings, origins).lines(verdict, limit);
+}
+
+std::vector<TonedLine> verdictLines(const Verdict& verdict, const CheckScanned& scanned)
+{
+    std::vector<TonedLine> lines;
+    for (const Text& text : verdictSentences(verdict, readable)) {
+        lines.push_back({readable(text)});
+    }
+    for (const Text& text : verdict.notChecked) {
+        lines.push_back({"not checked: " + readable(text), verdict.complete ? Tone::Dim : Tone::Warning});
+    }
+    lines.push_back(
+        {fmt::format("read: {}, {}, {}", readableSize(scanned.bytes), countedNoun(scanned.batches, "batch", "batches"),
+                     countedNoun(scanned.records, "record", "records")),
+         Tone::Dim});
+    const bool allClear = verdict.problem.id.empty() && verdict.problem.rating >= Rating::Healthy;
+    lines.insert(allClear ? lines.begin() : lines.end(),
+                 TonedLine{readable(sentenceOf(verdict.problem, readable)), Tone::Strong});
+    return lines;
+}
+
+} // namespace core
