@@ -214,8 +214,9 @@ const CheckRow kLeftoverRows[] = {
                       CORE_TEXT("core", "Let the broker run log recovery. First remove any checkpoint entries that are "
                                         "beyond the log end offset.")}},
      .variants = {{.variant = "checkpoints-ahead",
-                   .message = {CORE_TEXT("core", "Checkpoints are ahead of the log in {aheadOfLog} of {partitions} "
-                                                 "partitions. The broker crashed or was copied while running.")},
+                   .message = {CORE_TEXT(
+                       "core", "Checkpoints or producer snapshots are ahead of the log in {aheadOfLog} of {partitions} "
+                               "partitions. The broker crashed or was copied while running.")},
                    .effect = BrokerEffect::DoesNotNotice,
                    .inService = CORE_TEXT(
                        "core", "The broker serves the segments below the recovery points without validating them.")}}},

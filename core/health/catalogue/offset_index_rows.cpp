@@ -145,7 +145,12 @@ const CheckRow kOffsetIndexRows[] = {
               "An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxScans,
-          .fix = kIdxRebuild}},
+          .fix = kIdxRebuild},
+     .variants = {{.variant = "no-entries",
+                   .message = {CORE_TEXT("core", "Normal: the offset index of segment {segment} is still preallocated "
+                                                 "({indexSize}). The segment has too few batches to need an entry.")},
+                   .cause = "",
+                   .effect = BrokerEffect::Normal}}},
     {.info = {"idx-all-zero", Depth::Walk, CORE_TEXT("core", "Offset index contains only zeros"),
               CORE_TEXT("core", "The log is large enough to need index entries, but the index has none. Fetches scan "
                                 "the segment from the beginning."),

@@ -98,10 +98,12 @@ const CheckRow kOffsetRows[] = {
                                 "can hold different records for the same offset."),
               "health checks 5"},
      .facts = {kLogEpoch,
+               {"firstOverlap", FactKind::LogOffset, CORE_TEXT("core", "First overlapping offset")},
                {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")},
                {"nextBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the next segment")}},
-     .text = {.message = {CORE_TEXT("core", "Overlapping segments: segment {segment} ends at offset {lastOffset}, but "
-                                            "the next segment starts at {nextBase}.")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
+                          "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
               .cause = CORE_TEXT("core",
                                  "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
@@ -136,7 +138,8 @@ const CheckRow kOffsetRows[] = {
                    .message =
                        {CORE_TEXT_N("core", "Lost records: segment {segment} has %n offset gaps ({missingInAll} "
                                             "offsets in total), the first from {firstMissing} to {lastMissing}."),
-                        "Lost records: segment {segment} has an offset gap from {firstMissing} to {lastMissing}."}},
+                        "Lost records: segment {segment} has an offset gap from {firstMissing} to {lastMissing}."},
+                   .cause = CORE_TEXT("core", "A batch or segment was lost.")},
                   {.variant = "compacted",
                    .message =
                        {CORE_TEXT_N("core", "Normal: compacted segment {segment} has %n offset gaps ({missingInAll} "

@@ -385,12 +385,22 @@ const CheckRow kRootRows[] = {
               CORE_TEXT("core", "The directory has no .log file, so the broker creates an empty log. Either the "
                                 "partition was being created or its segments were deleted."),
               kRootSection},
-     .facts = {{"logStart", FactKind::LogOffset}},
+     .facts = {{"logStart", FactKind::LogOffset},
+               {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
+               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")}},
      .text = {.message = {CORE_TEXT("core", "The partition directory has no .log file.")},
               .cause = CORE_TEXT("core", "The partition was just created, or its files were deleted or not copied."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The replica continues with an empty log at offset {logStart}."),
-              .fix = {.how = CORE_TEXT("core", "If the partition had data, restore it before startup.")}}},
+              .fix = {.how = CORE_TEXT("core", "If the partition had data, restore it before startup.")}},
+     .variants = {{.variant = "lost",
+                   .message = {CORE_TEXT("core", "All .log files are missing. The remaining files show that the log "
+                                                 "held offsets {firstMissing} to at least {lastMissing}.")},
+                   .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
+                                              "filter or .gitignore dropped *.log."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "If this is a copy, copy it again with the .log files. Otherwise restore "
+                                             "them from a replica or a backup before starting the broker.")}}}},
 };
 
 } // namespace

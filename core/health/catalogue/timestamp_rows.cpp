@@ -14,6 +14,7 @@ constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, CORE_TEXT("core",
 constexpr FactSpec kAgeNow{"now", FactKind::Time, CORE_TEXT("core", "Reference time")};
 constexpr FactSpec kAgeRetention{"retention", FactKind::Duration};
 constexpr FactSpec kAgeIntended{"intended", FactKind::Time};
+constexpr const char* kAgeWrongUnit = CORE_TEXT("core", "A producer sends timestamps in the wrong unit.");
 constexpr FindingText kAgeLoss{.variant = "loss", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kAgeExpired{.variant = "expired",
                                   .inService =
@@ -42,8 +43,7 @@ const CheckRow kTimestampRows[] = {
                {"year", FactKind::Number}},
      .text = {.message = {CORE_TEXT("core",
                                     "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
-              .cause = CORE_TEXT("core", "A producer has a wrong clock, or sends microseconds or nanoseconds instead "
-                                         "of milliseconds. Kafka before 4.0 accepts this by default."),
+              .cause = CORE_TEXT("core", "A producer has a wrong clock. Kafka before 4.0 accepts this by default."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT(
                   "core", "Time-based retention does not apply to this partition, but segments can roll early."),
@@ -54,11 +54,13 @@ const CheckRow kTimestampRows[] = {
      .variants = {{.variant = "microseconds",
                    .message = {CORE_TEXT(
                        "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                               "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")}},
+                               "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")},
+                   .cause = kAgeWrongUnit},
                   {.variant = "nanoseconds",
                    .message = {CORE_TEXT(
                        "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                               "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")}},
+                               "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
+                   .cause = kAgeWrongUnit},
                   {.variant = "blocks",
                    .inService = CORE_TEXT("core", "With retention.ms = {retention}, this segment and all later ones "
                                                   "are not deleted by age until {deletableFrom}.")},
@@ -94,8 +96,7 @@ const CheckRow kTimestampRows[] = {
                                       "newest record (offset {offset}) has timestamp {maxTimestamp}."),
                           "Segment {segment} is past the retention time. Its newest record (offset {offset}) has "
                           "timestamp {maxTimestamp}."},
-              .cause = CORE_TEXT("core", "Old data, records replayed with their original timestamps, or a producer "
-                                         "that sends seconds instead of milliseconds."),
+              .cause = CORE_TEXT("core", "Old data, or records replayed with their original timestamps."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "To keep the records, increase retention.ms before starting the broker.")}},
@@ -109,7 +110,8 @@ const CheckRow kTimestampRows[] = {
                            "Timestamps from 1970 in %n segments, starting with segment {segment}: {maxTimestampValue} "
                            "at offset {offset} looks like seconds instead of milliseconds ({intended})."),
                        "Timestamps from 1970 in segment {segment}: {maxTimestampValue} at offset {offset} looks like "
-                       "seconds instead of milliseconds ({intended})."}},
+                       "seconds instead of milliseconds ({intended})."},
+           .cause = kAgeWrongUnit},
           {.variant = "blocked",
            .message = {CORE_TEXT_N("core", "Segment {blocker} blocks the deletion of %n expired segments, starting "
                                            "with segment {segment} (largest timestamp {maxTimestamp})."),

@@ -18,11 +18,12 @@ constexpr std::int64_t kMarkerSlackMs = 60'000;
 
 class Checkpoints {
 public:
-    Checkpoints(CheckContext& context, Offset end)
+    Checkpoints(CheckContext& context, Offset end, bool tailDamaged)
         : context_(context)
         , partition_(context.partition())
         , root_(*context.partition().root)
         , end_(end)
+        , tailDamaged_(tailDamaged)
     {
     }
 
@@ -33,7 +34,7 @@ public:
         cleanerPoint();
     }
 
-    void marker(bool tailDamaged);
+    void marker();
 
 private:
     const NamedFile* file(FileKind kind) const
@@ -53,6 +54,16 @@ private:
         return finding;
     }
 
+    /// Names the active segment if its corrupt tail is the reason, which makes both findings one incident.
+    FindingDraft draftOfLogEnd(const char* id, Severity severity, const char* file) const
+    {
+        FindingDraft finding = draft(id, severity, file);
+        if (tailDamaged_) {
+            finding.segment = partition_.segments.back().base;
+        }
+        return finding;
+    }
+
     void recoveryPoint(const std::vector<const Segment*>& damaged);
     void highWatermark();
     void cleanerPoint();
@@ -62,6 +73,7 @@ private:
     const PartitionDir& partition_;
     const RootState& root_;
     Offset end_;
+    bool tailDamaged_;
 };
 
 void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
@@ -75,7 +87,7 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
     }
     const Offset point = *partition_.recoveryPoint;
     if (point > end_) {
-        FindingDraft finding = draft("ck-rp-beyond-leo", Severity::Loss, kRecoveryPointFile);
+        FindingDraft finding = draftOfLogEnd("ck-rp-beyond-leo", Severity::Loss, kRecoveryPointFile);
         finding.fact("recoveryPoint", point);
         context_.report(std::move(finding));
     }
@@ -120,7 +132,7 @@ void Checkpoints::highWatermark()
     if (*mark <= end_) {
         return;
     }
-    FindingDraft finding = draft("ck-hw-beyond-leo", Severity::Loss, kHighWatermarkFile);
+    FindingDraft finding = draftOfLogEnd("ck-hw-beyond-leo", Severity::Loss, kHighWatermarkFile);
     finding.fact("highWatermark", *mark);
     finding.fact("missing", static_cast<std::uint64_t>(mark->value) - static_cast<std::uint64_t>(end_.value));
     context_.report(std::move(finding));
@@ -140,7 +152,7 @@ void Checkpoints::cleanerPoint()
     context_.report(std::move(finding));
 }
 
-void Checkpoints::marker(bool tailDamaged)
+void Checkpoints::marker()
 {
     const NamedFile* const marker = file(FileKind::CleanShutdown);
     if (marker == nullptr || partition_.name->state != PartitionDirState::Live) {
@@ -157,9 +169,9 @@ void Checkpoints::marker(bool tailDamaged)
     const bool pointKnown = file(FileKind::RecoveryPointCheckpoint) != nullptr && !root_.recoveryPoints.fault;
     const Offset point = partition_.recoveryPoint.value_or(Offset{0});
     const bool zeroTail = active.log.size > 0 && (glance.offsetZeroTail > 0 || glance.timeZeroTail > 0);
-    FindingDraft finding = draft("marker-present-but-dirty", Severity::Wrong, kCleanShutdownFile);
+    FindingDraft finding = draftOfLogEnd("marker-present-but-dirty", Severity::Wrong, kCleanShutdownFile);
     finding.fact("recoveryPoint", point);
-    if (tailDamaged) {
+    if (tailDamaged_) {
         finding.severity = Severity::Loss;
     } else if (zeroTail) {
         finding.severity =
@@ -170,6 +182,8 @@ void Checkpoints::marker(bool tailDamaged)
     } else if (pointKnown && point != end_) {
         finding.variant("recovery-point");
     } else if (newer != partition_.files.end()) {
+        // A slow copy also leaves logs newer than the file, and a matching recovery point shows that none grew.
+        finding.severity = pointKnown ? Severity::Info : Severity::Wrong;
         finding.variant("modified").fact("log", escapeName(newer->entry.name));
         finding.fact("modified", newer->entry.mtimeMs).fact("shutdown", marker->entry.mtimeMs);
     } else {
@@ -235,15 +249,30 @@ public:
         if (segment_->isActive()) {
             end_ = summary.nextOffset.value_or(segment_->base);
             tailDamaged_ = endsInDamage_;
+            if (uncheckedEnd_ > end_) {
+                end_ = uncheckedEnd_;
+                tailDamaged_ = end_ != context_.partition().recoveryPoint;
+            }
         }
     }
     void startSegment(const Segment& segment) override
     {
         segment_ = &segment;
         endsInDamage_ = false;
+        uncheckedEnd_.reset();
     }
-    void batch(const WalkedBatch& batch, bool /*inSequence*/) { endsInDamage_ = !batch.crcValid(); }
-    void damage(const DamagedRange& /*range*/) override { endsInDamage_ = true; }
+    void batch(const WalkedBatch& batch, bool /*inSequence*/)
+    {
+        endsInDamage_ = !batch.crcValid();
+        uncheckedEnd_ = endsInDamage_ && context_.recovers(*segment_) == Tri::No
+                            ? std::optional(batch.header.nextOffset())
+                            : std::nullopt;
+    }
+    void damage(const DamagedRange& /*range*/) override
+    {
+        endsInDamage_ = true;
+        uncheckedEnd_.reset();
+    }
     void endPartition() override
     {
         if (!end_) {
@@ -255,9 +284,9 @@ public:
         if (!applies(context_)) {
             return;
         }
-        Checkpoints checkpoints(context_, *end_);
+        Checkpoints checkpoints(context_, *end_, tailDamaged_);
         checkpoints.run(damaged_);
-        checkpoints.marker(tailDamaged_);
+        checkpoints.marker();
     }
 
 private:
@@ -265,6 +294,8 @@ private:
     const Segment* segment_ = nullptr;
     std::vector<const Segment*> damaged_;
     std::optional<Offset> end_;
+    /// Without log recovery the broker takes the log end offset from the last batch, even if its CRC is wrong.
+    std::optional<Offset> uncheckedEnd_;
     bool endsInDamage_ = false; // the last thing seen of the segment
     bool tailDamaged_ = false;
 };
@@ -287,9 +318,9 @@ void glanceCheckpoints(CheckContext& context)
         compareSnapshots(context, *end);
     }
     if (applies(context)) {
-        Checkpoints checkpoints(context, *end);
+        Checkpoints checkpoints(context, *end, false);
         checkpoints.run({});
-        checkpoints.marker(false);
+        checkpoints.marker();
     }
 }
 

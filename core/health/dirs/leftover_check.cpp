@@ -192,7 +192,7 @@ private:
         bool noTimes;
         bool legacy;
     };
-    FindingDraft draft(const std::vector<Counting>& affected) const;
+    FindingDraft draft(const std::vector<Counting>& affected, Severity severity) const;
 
     CheckContext& context_;
     std::vector<Counting> counting_;
@@ -214,16 +214,16 @@ void ModifiedTimeCheck::endPartition()
         }
     }
     if (!future.empty()) {
-        context_.report(draft(future));
+        context_.report(draft(future, Severity::Degraded));
     } else if (counting_.size() > 1 && times.size() == 1 && *times.begin() != 0) {
-        context_.report(draft(counting_).variant("identical"));
+        context_.report(draft(counting_, Severity::Info).variant("identical"));
     }
 }
 
-FindingDraft ModifiedTimeCheck::draft(const std::vector<Counting>& affected) const
+FindingDraft ModifiedTimeCheck::draft(const std::vector<Counting>& affected, Severity severity) const
 {
     const Segment* const first = affected.front().segment;
-    FindingDraft finding = context_.draft("fs-mtime-anomaly", Severity::Degraded, first, first->log.name);
+    FindingDraft finding = context_.draft("fs-mtime-anomaly", severity, first, first->log.name);
     finding.count = affected.size();
     finding.fact("modified", first->log.mtimeMs).fact("segments", affected.size());
     return finding;

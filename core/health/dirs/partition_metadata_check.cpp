@@ -75,10 +75,52 @@ void reportState(CheckContext& context, const char* id)
     context.report(std::move(finding));
 }
 
-void reportEmpty(CheckContext& context)
+/// The offset after the last entry of an index file, or the offset in the name of any other file.
+Offset endShownBy(CheckContext& context, const NamedFile& file)
 {
-    FindingDraft finding = context.draft("dir-empty", Severity::Info, nullptr, {});
-    finding.fact("logStart", context.partition().logStartCheckpoint.value_or(Offset{0}));
+    const Offset base = *file.name.base;
+    const bool offsets = file.name.kind == FileKind::OffsetIndex;
+    const auto content =
+        offsets || file.name.kind == FileKind::TimeIndex ? context.open(file.entry.name) : std::nullopt;
+    if (!content) {
+        return base;
+    }
+    const auto endOf = [&](const auto& view) {
+        return view.entries() == 0 ? base : view.at(view.entries() - 1).offset + 1;
+    };
+    return offsets ? endOf(OffsetIndexView(content->bytes(), base)) : endOf(TimeIndexView(content->bytes(), base));
+}
+
+void reportIfEmpty(CheckContext& context)
+{
+    const PartitionDir& partition = context.partition();
+    const bool anyLog = std::ranges::any_of(partition.files, [](const NamedFile& file) {
+        return file.name.kind == FileKind::Log && file.name.state != FileState::Deleted;
+    });
+    if (anyLog || context.isMetadataLog()) {
+        return;
+    }
+    const Offset logStart = partition.logStartCheckpoint.value_or(Offset{0});
+    Offset end = std::max(partition.highWatermark, partition.recoveryPoint).value_or(Offset{0});
+    std::optional<Offset> firstBase;
+    for (const NamedFile& file : partition.files) {
+        if (!file.name.base || file.name.state != FileState::Live || file.name.kind == FileKind::KraftSnapshot) {
+            continue;
+        }
+        end = std::max(end, endShownBy(context, file));
+        if (file.name.kind != FileKind::ProducerSnapshot) {
+            firstBase = std::min(firstBase.value_or(*file.name.base), *file.name.base);
+        }
+    }
+    if (!firstBase && partition.leaderEpochs && !partition.leaderEpochs->entries.empty()) {
+        firstBase = partition.leaderEpochs->entries.front().startOffset;
+    }
+    const Offset first = std::max(logStart, firstBase.value_or(logStart));
+    FindingDraft finding = context.draft("dir-empty", end > first ? Severity::Loss : Severity::Info, nullptr, {});
+    finding.fact("logStart", logStart);
+    if (end > first) {
+        finding.variant("lost").fact("firstMissing", first).fact("lastMissing", end + -1);
+    }
     context.report(std::move(finding));
 }
 
@@ -116,7 +158,8 @@ void glancePartitionMetadata(CheckContext& context)
 void glanceDirState(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
-    if (!partition.name) {
+    if (!partition.name || partition.name->state == PartitionDirState::Live) {
+        reportIfEmpty(context);
         return;
     }
     switch (partition.name->state) {
@@ -131,13 +174,6 @@ void glanceDirState(CheckContext& context)
         break;
     case PartitionDirState::Live:
         break;
-    }
-    const bool counted = partition.name->state == PartitionDirState::Live && !context.isMetadataLog();
-    const bool anyLog = std::ranges::any_of(partition.files, [](const NamedFile& file) {
-        return file.name.kind == FileKind::Log && file.name.state != FileState::Deleted;
-    });
-    if (counted && !anyLog) {
-        reportEmpty(context);
     }
 }
 

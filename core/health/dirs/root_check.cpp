@@ -18,7 +18,6 @@ namespace {
 constexpr std::uint64_t kSlackBytes = std::uint64_t{16} << 20;
 constexpr std::uint64_t kUnknownRoom = std::numeric_limits<std::uint64_t>::max();
 constexpr std::size_t kMany = 3;
-constexpr std::int64_t kOneMinuteMs = 60'000;
 
 struct CheckpointFile {
     FileKind kind;
@@ -221,8 +220,7 @@ private:
     {
         std::size_t zeroTailed = 0;
         std::size_t ahead = 0;
-        std::int64_t oldest = 0;
-        std::int64_t newest = 0;
+        std::size_t withData = 0;
         std::size_t live = 0;
         for (const PartitionFacts& partition : facts_.partitions) {
             if (!partition.name || partition.name->state != PartitionDirState::Live || partition.logs == 0) {
@@ -231,11 +229,11 @@ private:
             ++live;
             zeroTailed += partition.zeroTailed ? 1 : 0;
             ahead += partition.aheadOfLog ? 1 : 0;
-            oldest = live == 1 ? partition.modifiedMs : std::min(oldest, partition.modifiedMs);
-            newest = live == 1 ? partition.modifiedMs : std::max(newest, partition.modifiedMs);
+            withData += partition.activeHasData ? 1 : 0;
         }
-        if (!root_.known || root_.cleanMarker || root_.lock == LockState::Held || zeroTailed < kMany ||
-            zeroTailed * 2 <= live || newest - oldest > kOneMinuteMs) {
+        const bool widespread = live >= kMany && zeroTailed * 2 > withData;
+        const bool inconsistent = zeroTailed > 0 && ahead > 0;
+        if (!root_.known || root_.cleanMarker || root_.lock == LockState::Held || !(widespread || inconsistent)) {
             return;
         }
         FindingDraft finding = draftOfLogDir("fs-live-copy", ahead > 0 ? Severity::Wrong : Severity::Info, {}, {});

@@ -20,8 +20,8 @@ struct PartitionFacts {
     std::string topicId = {}; // empty: none that could be read
     std::optional<Offset> logEnd = {};
     bool zeroTailed = false; // the active segment's index ends in zeros
-    bool aheadOfLog = false; // its recovery point or its high watermark lies beyond its log end
-    std::int64_t modifiedMs = 0;
+    bool aheadOfLog = false; // its recovery point, high watermark or a producer snapshot lies beyond its log end
+    bool activeHasData = false;
     std::uint64_t logs = 0;
     std::uint64_t logsWithoutIndex = 0;
     std::uint64_t indexRoom = 0; // bytes that a start allocates for the active segment's indexes

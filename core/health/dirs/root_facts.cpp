@@ -44,10 +44,16 @@ PartitionFacts factsOfPartition(const PartitionDir& partition, const Settings& s
         return facts;
     }
     const Segment& active = partition.segments.back();
-    facts.modifiedMs = active.log.mtimeMs;
+    facts.activeHasData = active.log.size > 0;
     facts.logEnd = glanceLogEnd(partition);
-    facts.zeroTailed = active.log.size > 0 && endsInZeros(partition, active.index);
-    for (const std::optional<Offset>& known : {partition.recoveryPoint, partition.highWatermark}) {
+    facts.zeroTailed = endsInZeros(partition, active.index);
+    std::optional<Offset> snapshot;
+    for (const NamedFile& file : partition.files) {
+        if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live) {
+            snapshot = std::max(snapshot, file.name.base);
+        }
+    }
+    for (const std::optional<Offset>& known : {partition.recoveryPoint, partition.highWatermark, snapshot}) {
         facts.aheadOfLog = facts.aheadOfLog || (known && facts.logEnd && *known > *facts.logEnd);
     }
     const auto full = static_cast<std::uint64_t>(std::max(0, settings.segmentIndexBytes));

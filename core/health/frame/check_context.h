@@ -94,6 +94,8 @@ public:
             now_ = std::max(now_, timestamp);
         }
     }
+    /// No file was written after this.
+    TimestampMs latestPossibleTime() const { return options_.now.value_or(TimestampMs{wallClock_}); }
     std::int64_t wallClockMs() const { return wallClock_; }
 
     void sawRecordTimestamp(TimestampMs timestamp)

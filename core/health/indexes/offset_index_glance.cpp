@@ -224,6 +224,11 @@ void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetI
         reportPreallocated(context, std::move(finding));
         return;
     }
+    if (!allZero && faults.entries() == 0 && !segment.isActive()) {
+        finding.severity = Severity::Info;
+        context.report(finding.variant("no-entries"));
+        return;
+    }
     const bool seenByOld = !allZero && !context.rules().lastEntryMayEqualBase;
     reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }

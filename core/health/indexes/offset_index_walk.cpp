@@ -254,9 +254,8 @@ void OffsetIndexCheck::endSegment(const WalkSummary& summary)
         return;
     }
     if (at_.faults->zeroTail() > 0 && at_.faults->entries() == 0) {
-        const bool mayBeNew = at_.segment->isActive() && !context_.wasClosed();
-        const bool due =
-            mayBeNew ? at_.batchPos.value_or(0) > kUnindexedIntervals * interval_ : at_.segment->log.size > interval_;
+        // An entry points at the start of a batch, so the size of the last batch does not count.
+        const bool due = at_.batchPos.value_or(0) > kUnindexedIntervals * interval_;
         reportZeroTail(context_, *at_.segment, at_.view, *at_.faults, due);
     }
     reportEntries(summary);

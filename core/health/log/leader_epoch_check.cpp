@@ -103,6 +103,9 @@ void LeaderEpochCheck::batch(const WalkedBatch& batch, bool inSequence)
 {
     const BatchHeader& header = batch.header;
     if (!batch.crcValid()) {
+        if (end_ == header.baseOffset && context_.recovers(*segment_) == Tri::No) {
+            end_ = std::max(header.baseOffset, header.nextOffset()); // the broker keeps the corrupt batch
+        }
         return;
     }
     if (inSequence) {

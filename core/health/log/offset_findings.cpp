@@ -103,6 +103,7 @@ void reportOverlap(CheckContext& context, const Segment& segment, const Segment&
     finding.places = {{static_cast<std::uint64_t>(first.pos.value),
                        segment.log.size - std::min(segment.log.size, static_cast<std::uint64_t>(first.pos.value)),
                        first.baseOffset}};
+    finding.fact("firstOverlap", std::max(first.baseOffset, next.base));
     finding.fact("lastOffset", last).fact("nextBase", next.base).fact("leaderEpoch", first.partitionLeaderEpoch);
     context.report(std::move(finding));
 }

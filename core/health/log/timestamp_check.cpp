@@ -155,8 +155,7 @@ void TimestampCheck::reportPast(const Group& group, bool seconds)
         return;
     }
     const SegmentAge& age = *group.first;
-    const bool loses = seconds || context_.isRetentionGiven();
-    FindingDraft finding = draft("ts-far-past", loses ? Severity::Loss : Severity::Info, age, group.count);
+    FindingDraft finding = draft("ts-far-past", seconds ? Severity::Loss : Severity::Info, age, group.count);
     if (seconds) {
         finding.variant("seconds").fact("intended", inUnit(age.largest, TimeUnit::Seconds));
     }
@@ -200,7 +199,7 @@ void TimestampCheck::reportMissing(const Group& group, bool expired)
     }
     const SegmentAge& age = *group.first;
     const bool loses = expired && context_.isRetentionGiven();
-    FindingDraft finding = draft("ts-missing", loses ? Severity::Loss : Severity::Degraded, age, group.count);
+    FindingDraft finding = draft("ts-missing", loses ? Severity::Loss : Severity::Info, age, group.count);
     if (const std::optional<TimestampMs> modified = age.retentionTime()) {
         finding.fact("logModified", *modified).fact("deletableFrom", deletableFrom(*modified));
     }

@@ -182,7 +182,10 @@ void SnapshotWalk::lookForMissing(const SnapshotFile& file, const ProducerSnapsh
         const TimestampMs last = std::min(entry.timestamp, replay_.trace(producer).dataTimestamp);
         const bool open = entry.currentTxnFirstOffset > kNoTransaction;
         const bool dataGone = entry.lastOffset < logStart;
-        const bool idle = file.mtimeMs - last.value >= expirationMs_;
+        // A file time long before the records was reset by a copy, and the broker may have run at any time since.
+        const TimestampMs modified{file.mtimeMs};
+        const TimestampMs written = last - modified > kShortestExpirationMs ? context_.latestPossibleTime() : modified;
+        const bool idle = written - last >= expirationMs_;
         if (!open && (dataGone || idle)) {
             forgotten = true;
             continue;

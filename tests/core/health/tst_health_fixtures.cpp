@@ -44,16 +44,12 @@ std::string hangingIn(const std::string& name, const std::string& dir)
     return open.contains({name, dir}) ? "txn-open-hanging:degraded" : "";
 }
 
-/// What is wrong with the timestamps of healthy files: about.json of the fixtures tells of these. Data of 0.9 has none.
-std::string oddTimes(const std::string& fixtureName, const std::string& dir)
+/// What is wrong with the timestamps of healthy files: about.json of the fixtures tells of these.
+std::string oddTimes(const std::string& dir)
 {
     const auto isAny = [](const std::string& word, std::initializer_list<const char*> words) {
         return std::ranges::find(words, word) != words.end();
     };
-    if (fixtureName == "partitions/magic0-0.9.0.1" || dir == "ts-none-0" ||
-        (fixtureName == "internal/0.9.0.1-groups" && dir != "__consumer_offsets-0")) {
-        return "ts-missing:degraded";
-    }
     if (isAny(dir, {"ts-future-0", "ts-micros-0", "ts-nanos-0"})) {
         return "ts-far-future:degraded";
     }
@@ -104,6 +100,23 @@ Checked run(const std::string& fixtureDir, const std::string& dir, const core::C
     return checked(glanced(fixtureDir, dir), options);
 }
 
+/// As after a restore that gave every file the same modification time.
+Checked runRestored(const Where& where, std::int64_t mtimeMs)
+{
+    core::PartitionDir partition = glanced(where.logDir, where.dir);
+    const auto root = std::make_shared<core::RootState>(*partition.root);
+    partition.root = root;
+    for (std::vector<core::NamedFile>* files : {&partition.files, &root->files}) {
+        for (core::NamedFile& file : *files) {
+            file.entry.mtimeMs = mtimeMs;
+        }
+    }
+    for (core::Segment& segment : partition.segments) {
+        segment.log.mtimeMs = mtimeMs;
+    }
+    return checked(partition, {}, [] { return core::TimestampMs{1'798'156'800'000}; });
+}
+
 FileMap loaded(const std::string& name, const std::string& dir)
 {
     return loadLogDir(fixture(name) + "/data", dir);
@@ -144,14 +157,20 @@ void TestHealthFixtures::healthyDataIsHealthy()
     for (const Where& where : partitions) {
         const Checked result = run(where.logDir, where.dir);
         const std::string hanging = hangingIn(name.toStdString(), where.dir);
-        const std::string odd =
-            unexpected(result.serious(), hanging.empty() ? oddTimes(name.toStdString(), where.dir) : hanging);
+        const std::string odd = unexpected(result.serious(), hanging.empty() ? oddTimes(where.dir) : hanging);
         QVERIFY2(odd.empty(), (where.dir + ": " + odd).c_str());
         QVERIFY2(result.rootSerious().empty(), (where.dir + ": " + result.rootSerious()).c_str());
         core::CheckOptions decode;
         decode.depth = core::Depth::Decode;
         const Checked read = run(where.logDir, where.dir, decode);
         QVERIFY2(read.serious() == result.serious(), (where.dir + ": " + read.serious()).c_str());
+        for (const std::int64_t restoredAt : {0LL, 315'532'800'000LL, 1'798'070'400'000LL}) { // 1970, 1980, 2026-12-24
+            const Checked restored = runRestored(where, restoredAt);
+            for (const core::Finding& finding : restored.findings) {
+                QVERIFY2(!isProblem(finding) || result.serious().find(finding.id) != std::string::npos,
+                         (where.dir + ": " + finding.id).c_str());
+            }
+        }
         batches += result.scanned.batches;
         core::CheckOptions glance;
         glance.depth = core::Depth::Glance;

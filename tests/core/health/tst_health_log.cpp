@@ -538,12 +538,11 @@ void TestHealthLog::legacyMessages()
                 segment.records(5, 400);
             }
             FileMap files = partition.files();
-            const std::string noTimes = magic == 0 ? "ts-missing:degraded" : "";
-            QCOMPARE(text(checked(files, kDir).serious()), text(noTimes));
+            QCOMPARE(text(checked(files, kDir).serious()), text(""));
             const PlacedBatch hit = segment.batches()[7];
             flipBit(files.at(partition.path(0, ".log")), hit.end() - 2);
             const Checked result = checked(files, kDir);
-            QCOMPARE(text(result.serious()), text("batch-crc-mismatch:wrong" + (noTimes.empty() ? "" : " " + noTimes)));
+            QCOMPARE(text(result.serious()), text("batch-crc-mismatch:wrong"));
             QCOMPARE(result.only("batch-crc-mismatch").places.at(0).filePos, static_cast<std::uint64_t>(hit.pos));
             QCOMPARE(text(evidence(result.only("batch-crc-mismatch"), "flippedByte")),
                      text(std::to_string(hit.end() - 2)));

@@ -211,8 +211,8 @@ void TestHealthOffsets::overlapWithTheNextSegment()
     const core::Finding& finding = result.only("batch-overlaps-next-segment");
     QCOMPARE(finding.segment->value, std::int64_t{0});
     QCOMPARE(finding.places.at(0).filePos, static_cast<std::uint64_t>(logs.places[0][3].end()));
-    QCOMPARE(text(english(finding.sentence)),
-             text("Overlapping segments: segment 0 ends at offset 24, but the next segment starts at 20."));
+    QCOMPARE(text(english(finding.sentence)), text("Segments overlap from offset 20: segment 0 continues to offset 24, "
+                                                   "but a fetch at offset 20 reads segment 20."));
 }
 
 void TestHealthOffsets::gapInsideASegment()

@@ -376,7 +376,7 @@ void TestHealthTimeIndex::lastTooHighWithoutTimestamps()
     FileMap files = partition.files();
     putTimeEntry(files.at(partition.path(0, ".timeindex")), kStart, 4);
     const Checked result = run(files);
-    QCOMPARE(text(result.serious()), text("tidx-last-too-high:degraded ts-missing:degraded"));
+    QCOMPARE(text(result.serious()), text("tidx-last-too-high:degraded"));
     QVERIFY(english(result.only("tidx-last-too-high").sentence)
                 .ends_with("but no valid batch of segment 0 has a timestamp."));
 }

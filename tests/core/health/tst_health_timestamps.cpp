@@ -154,7 +154,8 @@ void TestHealthTimestamps::olderThanRetention()
     QCOMPARE(byDefault.findings[0].count, std::uint64_t{2});
     QCOMPARE(checked(files, kDir, at(kStart + 8 * kDay)).findings[0].count, std::uint64_t{1}); // exactly 7 d: stays
     const Checked given = checked(files, kDir, at(kStart + 9 * kDay, {{"log.retention.hours", "24"}}));
-    QCOMPARE(text(given.serious()), text("ts-far-past:loss"));
+    QCOMPARE(given.only("ts-far-past").severity, core::Severity::Info); // retention is doing its job
+    QVERIFY(english(given.only("ts-far-past").cause).find("seconds") == std::string::npos);
     QCOMPARE(text(checked(files, kDir, at(kStart + 9 * kDay, {{"retention.ms", "-1"}})).ids()), text(""));
 }
 
@@ -162,7 +163,7 @@ void TestHealthTimestamps::onlyTheOldestGo()
 {
     const FileMap files = segmentsOf({kStart, kStart + 20 * kDay, kStart + kDay, kStart + 2 * kDay});
     const Checked result = checked(files, kDir, at(kStart + 21 * kDay, {{"retention.ms", "604800000"}}));
-    QCOMPARE(text(result.serious()), text("ts-far-past:loss"));
+    QCOMPARE(text(result.serious()), text(""));
     QCOMPARE(result.findings.size(), std::size_t{2});
     QCOMPARE(result.findings[0].segment->value, std::int64_t{0});
     const core::Finding& waits = result.findings[1];
@@ -189,7 +190,7 @@ void TestHealthTimestamps::compactedTopicsKeepThem()
 void TestHealthTimestamps::withoutTimestamps()
 {
     const Checked result = checked(segmentsOf({-1, kStart, -1}), kDir, at(kStart));
-    QCOMPARE(text(result.serious()), text("ts-missing:degraded"));
+    QCOMPARE(text(result.serious()), text(""));
     QCOMPARE(result.only("ts-missing").count, std::uint64_t{2});
     QCOMPARE(text(checked(segmentsOf({-1}), kDir, at(kStart, {{"cleanup.policy", "compact"}})).ids()), text(""));
 }

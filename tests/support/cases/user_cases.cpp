@@ -78,7 +78,7 @@ UserCase expiredOnArrival()
             partition.files(),
             at(kStart, {{"retention.ms", "604800000"}}),
             "ts-far-past",
-            "loss",
+            "info",
             "Segment 0 is past the retention time. Its newest record (offset 9) has timestamp 2023-08-16",
             log(0)};
 }
