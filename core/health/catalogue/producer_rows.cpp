@@ -30,6 +30,7 @@ const CheckRow kProducerRows[] = {
                kPidProducerId,
                kPidProducerEpoch,
                {"sequenceBefore", FactKind::Number, CORE_TEXT("core", "Previous sequence number")},
+               {"missingRecords", FactKind::Count, CORE_TEXT("core", "Missing records")},
                kPidBaseSequence},
      .text = {.message = {CORE_TEXT_N(
                               "core",
@@ -41,14 +42,59 @@ const CheckRow kProducerRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
               .fix = {.how = CORE_TEXT("core", "Compare the partition with another replica.")}},
-     .variants = {{.variant = "lost-batch",
-                   .message = {CORE_TEXT_N(
-                                   "core",
+     .variants =
+         {{.variant = "lost-batch",
+           .message = {CORE_TEXT_N("core",
                                    "Missing records before offset {offset}: producer {producerId} jumps from sequence "
                                    "{sequenceBefore} to {baseSequence} across an offset gap (%n batches affected)."),
-                               "Missing records before offset {offset}: producer {producerId} jumps from sequence "
-                               "{sequenceBefore} to {baseSequence} across an offset gap."},
-                   .cause = CORE_TEXT("core", "A batch or segment was lost.")}}},
+                       "Missing records before offset {offset}: producer {producerId} jumps from sequence "
+                       "{sequenceBefore} to {baseSequence} across an offset gap."},
+           .cause = CORE_TEXT("core", "A batch or segment was lost.")},
+          {.variant = "policy-inferred",
+           .message = {CORE_TEXT("core", "Producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} "
+                                         "across the offset gap before offset {offset}. The loss is inferred: "
+                                         "cleanup.policy is unknown, but the log shows no sign of compaction.")}}}},
+    {.info =
+         {"pid-first-records-missing", Depth::Walk, CORE_TEXT("core", "A producer's first records are missing"),
+          CORE_TEXT(
+              "core",
+              "An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 "
+              "and the producer starts at a higher sequence number, its earlier records are not in this log."),
+          kProducerSection},
+     .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch, kPidBaseSequence},
+     .text = {.message = {CORE_TEXT_N(
+                              "core",
+                              "%n records of producer {producerId} never arrived in this log: its first batch, at "
+                              "offset {offset}, has sequence {baseSequence}, and no earlier offset was deleted."),
+                          "%n record of producer {producerId} never arrived in this log: its first batch, at offset "
+                          "{offset}, has sequence {baseSequence}, and no earlier offset was deleted."},
+              .cause = CORE_TEXT(
+                  "core", "The first request failed while the partition was being created and a later one was accepted "
+                          "(KAFKA-15591), or the log was recreated or truncated while the producer was running."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kPidServed,
+              .fix = {.how = CORE_TEXT("core", "Check the producer's log for failed sends and resend those records. "
+                                               "Create topics before their producers start.")}}},
+    {.info = {"batch-likely-retried", Depth::Walk, CORE_TEXT("core", "Likely duplicate from a producer retry"),
+              CORE_TEXT("core", "Two batches without a producer ID have the same CRC and timestamp. The broker cannot "
+                                "deduplicate the retries of a producer that is not idempotent."),
+              kProducerSection},
+     .facts = {kPidOffset,
+               {"producerId"},
+               {"producerEpoch"},
+               {"originalOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the original batch")}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "The batch at offset {offset} has the same CRC and timestamp as the batch at "
+                                          "offset {originalOffset}, which suggests a retry (%n batches affected)."),
+                      "The batch at offset {offset} has the same CRC and timestamp as the batch at offset "
+                      "{originalOffset}, which suggests a retry."},
+          .cause = CORE_TEXT("core", "A producer without idempotence resent a request, or the application sent "
+                                     "identical records with the same timestamp."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kPidServed,
+          .fix = {.how = CORE_TEXT(
+                      "core",
+                      "Set enable.idempotence=true on the producer, and deduplicate these records in the consumer.")}}},
     {.info = {"pid-duplicate", Depth::Walk, CORE_TEXT("core", "Duplicate batch"),
               CORE_TEXT("core", "Two batches of one producer have the same sequence numbers, so a retry was not "
                                 "deduplicated. Consumers read the records twice."),
@@ -165,40 +211,48 @@ const CheckRow kProducerRows[] = {
           .fix = {RepairVerb::Propose, false,
                   CORE_TEXT("core", "Abort it only if kafka-transactions.sh find-hanging lists it on the running "
                                     "cluster. Aborting discards its records, even if the producer committed them.")}},
-     .variants =
-         {{.variant = "no-find-hanging",
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Abort it only if it is also open on the running leader and __transaction_state "
+     .variants = {{.variant = "no-find-hanging",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core",
+                                     "Abort it only if it is also open on the running leader and __transaction_state "
                                      "no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting "
                                      "discards its records, even if the producer committed them.")}},
-          {.variant = "in-progress",
-           .message = {CORE_TEXT("core", "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
+                  {.variant = "in-progress",
+                   .message = {CORE_TEXT("core",
+                                         "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
                                          "offset {firstOffset}; read_committed consumers wait until it ends.")},
-           .cause =
-               CORE_TEXT("core", "The transaction was in progress when the broker stopped or the files were read."),
-           .fix = {.how = CORE_TEXT("core", "Do not abort it yet: nothing shows that a broker ran past its timeout. "
+                   .cause = CORE_TEXT(
+                       "core", "The transaction was in progress when the broker stopped or the files were read."),
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Do not abort it yet: nothing shows that a broker ran past its timeout. "
                                             "Check again with the cluster running.")}},
-          {.variant = "times-out",
-           .effect = BrokerEffect::Normal,
-           .inService = CORE_TEXT("core", "The transaction is Ongoing in __transaction_state. A running coordinator "
+                  {.variant = "times-out",
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core",
+                                          "The transaction is Ongoing in __transaction_state. A running coordinator "
                                           "aborts it by itself once it has timed out, also after a restart.")},
-          {.variant = "two-phase",
-           .effect = BrokerEffect::Normal,
-           .inService = CORE_TEXT("core", "This is a two-phase commit, which never times out. Its external transaction "
+                  {.variant = "two-phase",
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core",
+                                          "This is a two-phase commit, which never times out. Its external transaction "
                                           "manager commits or aborts it; do not abort it by hand.")},
-          {.variant = "commits",
-           .effect = BrokerEffect::Normal,
-           .inService = CORE_TEXT("core", "The transaction is PrepareCommit in __transaction_state. The coordinator "
+                  {.variant = "commits",
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core",
+                                          "The transaction is PrepareCommit in __transaction_state. The coordinator "
                                           "writes the COMMIT marker once the partition is online; do not abort it.")},
-          {.variant = "aborts",
-           .effect = BrokerEffect::Normal,
-           .inService = CORE_TEXT("core", "The transaction is PrepareAbort in __transaction_state. The coordinator "
+                  {.variant = "aborts",
+                   .effect = BrokerEffect::Normal,
+                   .inService = CORE_TEXT("core",
+                                          "The transaction is PrepareAbort in __transaction_state. The coordinator "
                                           "writes the ABORT marker once the partition is online.")},
-          {.variant = "untracked",
-           .inService = CORE_TEXT("core", "__transaction_state on this broker has no open transaction of this producer "
+                  {.variant = "untracked",
+                   .inService = CORE_TEXT("core",
+                                          "__transaction_state on this broker has no open transaction of this producer "
                                           "for this partition, so the coordinator will not send a marker.")},
-          {.variant = "unknown",
-           .inService = CORE_TEXT("core", "It is not known whether the coordinator will end this transaction: its "
+                  {.variant = "unknown",
+                   .inService = CORE_TEXT("core",
+                                          "It is not known whether the coordinator will end this transaction: its "
                                           "current state could not be read from __transaction_state here.")}}},
     {.info = {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
               CORE_TEXT("core",

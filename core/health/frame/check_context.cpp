@@ -150,7 +150,7 @@ Tri CheckContext::compacted() const
     if (compactionSeen_ || cleanup_.everCompacted) {
         return Tri::Yes;
     }
-    return cleanup_.known ? Tri::No : Tri::Unknown;
+    return cleanup_.known || compactionRuledOut_ ? Tri::No : Tri::Unknown;
 }
 
 bool CheckContext::timeRetentionApplies() const

@@ -75,6 +75,7 @@ public:
     /// Compaction touches or touched the partition. Walk checks tell what batches show.
     Tri compacted() const;
     void sawCompaction() { compactionSeen_ = true; }
+    void ruleOutCompaction() { compactionRuledOut_ = true; }
     /// Time-based retention deletes segments here; by default it does.
     bool timeRetentionApplies() const;
     /// retention.ms was given, by any of its names.
@@ -152,6 +153,7 @@ private:
     ReleaseRules rules_ = rulesOf(release());
     StartKind start_ = StartKind::Unknown;
     bool compactionSeen_ = false;
+    bool compactionRuledOut_ = false;
     std::optional<std::uint32_t> brokerUid_;
     std::int64_t wallClock_ = 0;
     TimestampMs now_ = {-1};

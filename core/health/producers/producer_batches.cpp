@@ -54,6 +54,9 @@ void ProducerBatches::before(const BatchHeader& header)
         }
         return;
     }
+    if (known == nullptr && header.baseSequence > 0 && replay_.knowsAllProducers()) {
+        add(FirstSequence, header);
+    }
     if (known == nullptr || header.producerEpoch != known->entry.producerEpoch) {
         return;
     }
@@ -68,7 +71,23 @@ void ProducerBatches::before(const BatchHeader& header)
         add(SequenceGap, header, recent.front().last);
     } else if (context_.compacted() == Tri::No) {
         add(SequenceGap, header, recent.front().last, true);
+    } else if (context_.compacted() == Tri::Unknown && header.baseSequence > recent.front().last) {
+        add(GapOfUnknownPolicy, header, recent.front().last, true);
     }
+}
+
+/// The CRC covers the records and their timestamps but not the base offset, so a resent batch has the same one.
+void ProducerBatches::noteIdentical(const BatchHeader& header)
+{
+    if (header.isLegacy() || header.isControl() || header.count <= 0 || header.maxTimestamp <= TimestampMs{0} ||
+        isMetadata_ || isOffsets_) {
+        return;
+    }
+    Fingerprint& seen = fingerprints_[header.crc % fingerprints_.size()];
+    if (seen.crc == header.crc && seen.timestamp == header.maxTimestamp && seen.offset < header.baseOffset) {
+        add(Identical, header, seen.offset.value);
+    }
+    seen = {header.crc, header.maxTimestamp, header.baseOffset};
 }
 
 void ProducerBatches::after(const BatchHeader& header, const ReplayStep& step, bool wasExact)
@@ -121,15 +140,46 @@ void ProducerBatches::failIfRecovered(FindingDraft& finding) const
     }
 }
 
+FindingDraft ProducerBatches::draftGap(Fault& fault)
+{
+    FindingDraft finding = draft("pid-sequence-gap", fault.graver ? Severity::Wrong : Severity::Info, fault);
+    finding.fact("sequenceBefore", fault.was).fact("baseSequence", fault.first.baseSequence);
+    if (fault.first.baseSequence > fault.was) {
+        finding.fact("missingRecords", fault.first.baseSequence - fault.was - 1);
+    }
+    if (fault.graver) {
+        finding.variant("lost-batch");
+    }
+    return finding;
+}
+
+void ProducerBatches::endPartition()
+{
+    // Compaction also removes sequence numbers, but it leaves many gaps, thinned batches or a cleaner checkpoint.
+    const std::uint64_t mostGaps = context_.partition().root->known ? 3 : 1;
+    if (heldGaps_.empty() || context_.compacted() == Tri::Yes || replay_.gaps() > mostGaps) {
+        return;
+    }
+    context_.ruleOutCompaction();
+    for (FindingDraft& finding : heldGaps_) {
+        context_.report(finding.variant("policy-inferred"));
+    }
+}
+
 void ProducerBatches::reportProducers()
 {
     if (Fault& fault = faults_[SequenceGap]; !fault.places.empty()) {
-        FindingDraft finding = draft("pid-sequence-gap", fault.graver ? Severity::Wrong : Severity::Info, fault);
-        finding.fact("sequenceBefore", fault.was).fact("baseSequence", fault.first.baseSequence);
-        if (fault.graver) {
-            finding.variant("lost-batch");
-        }
-        context_.report(std::move(finding));
+        context_.report(draftGap(fault));
+    }
+    if (Fault& fault = faults_[GapOfUnknownPolicy]; !fault.places.empty()) {
+        heldGaps_.push_back(draftGap(fault));
+    }
+    if (Fault& fault = faults_[FirstSequence]; !fault.places.empty()) {
+        FindingDraft finding = draft("pid-first-records-missing", Severity::Wrong, fault);
+        context_.report(finding.fact("baseSequence", fault.first.baseSequence).plural(fault.first.baseSequence));
+    }
+    if (Fault& fault = faults_[Identical]; !fault.places.empty()) {
+        context_.report(draft("batch-likely-retried", Severity::Info, fault).fact("originalOffset", fault.was));
     }
     if (Fault& fault = faults_[Duplicate]; !fault.places.empty()) {
         FindingDraft finding = draft("pid-duplicate", Severity::Wrong, fault);

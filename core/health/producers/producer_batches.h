@@ -18,6 +18,7 @@ public:
         if (header.isTransactional() && !header.isControl()) {
             add(FlagWithoutPid, header);
         }
+        noteIdentical(header);
         noteOverLimit(header);
     }
     /// Before the replay takes the batch, which has a producer.
@@ -25,10 +26,14 @@ public:
     /// What it was.
     void after(const BatchHeader& header, const ReplayStep& step, bool wasExact);
     void end();
+    void endPartition();
 
 private:
     enum Kind : std::uint8_t { // of fault
         SequenceGap,
+        GapOfUnknownPolicy,
+        FirstSequence,
+        Identical,
         Duplicate,
         EpochBackwards,
         WithoutSequence,
@@ -47,6 +52,12 @@ private:
         bool graver = false;   // of any
     };
 
+    struct Fingerprint {
+        std::uint32_t crc = 0;
+        TimestampMs timestamp = {-1};
+        Offset offset = {};
+    };
+
     void noteOverLimit(const BatchHeader& header)
     {
         if (replay_.isOverLimit() && !overLimitFrom_) {
@@ -56,6 +67,8 @@ private:
     void add(Kind kind, const BatchHeader& header, std::int64_t was = -1, bool graver = false);
     FindingDraft draft(const char* id, Severity severity, Fault& fault);
     void failIfRecovered(FindingDraft& finding) const;
+    void noteIdentical(const BatchHeader& header);
+    FindingDraft draftGap(Fault& fault);
     void reportProducers();
     void reportTransactions();
     void reportOverLimit();
@@ -67,6 +80,8 @@ private:
     const Segment* segment_ = nullptr;
     std::array<Fault, kKinds> faults_;
     std::optional<Offset> overLimitFrom_;
+    std::array<Fingerprint, 256> fingerprints_ = {}; // of recent batches without a producer ID, by CRC
+    std::vector<FindingDraft> heldGaps_;             // until the whole log has shown no sign of compaction
 };
 
 } // namespace core

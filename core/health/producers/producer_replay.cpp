@@ -115,12 +115,15 @@ void ProducerReplay::noteSequence(ProducerTrace& trace, const BatchHeader& heade
 
 void ProducerReplay::gap(Offset next)
 {
+    knowsAll_ = false;
     exact_ = false;
     gapBefore_ = next;
+    ++gaps_;
 }
 
 void ProducerReplay::lose()
 {
+    knowsAll_ = false;
     state_.clear();
     traces_.clear();
     exact_ = false;
@@ -128,6 +131,7 @@ void ProducerReplay::lose()
 
 void ProducerReplay::load(const ProducerSnapshot& snapshot)
 {
+    knowsAll_ = false;
     const ProducerState oldState = std::move(state_);
     const std::vector<ProducerTrace> oldTraces = std::move(traces_);
     state_ = ProducerState(rules_);
@@ -156,6 +160,7 @@ void ProducerReplay::load(const ProducerSnapshot& snapshot)
 
 void ProducerReplay::keepOnly(const std::unordered_set<std::int64_t>& kept)
 {
+    knowsAll_ = false;
     const ProducerState oldState = std::move(state_);
     const std::vector<ProducerTrace> oldTraces = std::move(traces_);
     state_ = ProducerState(rules_);

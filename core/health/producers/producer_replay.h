@@ -29,7 +29,7 @@ struct ProducerTrace {
     std::uint64_t openPos = 0;                // byte of the first batch of the open transaction
     std::uint64_t openBytes = 0;              // its size; 0: a snapshot alone tells of the transaction
     bool openHasRecords = false;              // a batch of it that holds records was seen
-    std::array<SequenceRange, 4> recent = {}; // of the last batches, the newest first
+    std::array<SequenceRange, 5> recent = {}; // of the batches that can be in flight, the newest first
 };
 
 /// What a batch was to its producer.
@@ -61,6 +61,7 @@ public:
     void start(bool fromTheBeginning, Offset logStart)
     {
         exact_ = fromTheBeginning;
+        knowsAll_ = fromTheBeginning;
         logStart_ = logStart;
     }
     ReplayStep take(Bytes log, const BatchHeader& header);
@@ -75,6 +76,9 @@ public:
 
     /// Everything that happened to producers is known, since the beginning or the snapshot that was loaded.
     bool isExact() const { return exact_; }
+    /// Every batch since offset 0 was replayed, and no producer has expired.
+    bool knowsAllProducers() const { return knowsAll_; }
+    std::uint64_t gaps() const { return gaps_; }
     /// Offsets are missing behind `offset`.
     bool hasGapBehind(Offset offset) const { return gapBefore_ && *gapBefore_ > offset; }
     /// There were more producers than are followed; some were dropped.
@@ -91,6 +95,8 @@ private:
     ProducerState state_;
     std::vector<ProducerTrace> traces_; // by place
     bool exact_ = false;
+    bool knowsAll_ = false;
+    std::uint64_t gaps_ = 0;
     bool overLimit_ = false;
     std::optional<Offset> gapBefore_;
     Offset logStart_ = {};

@@ -75,6 +75,7 @@ public:
 
     void endPartition() override
     {
+        batches_.endPartition();
         snapshots_.endPartition(expected_);
         reportOpenTransactions(context_, replay_, expected_);
     }

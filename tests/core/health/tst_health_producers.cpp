@@ -112,7 +112,13 @@ void TestHealthProducers::sequenceGapBesideMissingOffsets()
     QCOMPARE(result.only("pid-sequence-gap").severity, Severity::Wrong);
     QCOMPARE(text(english(result.only("pid-sequence-gap").sentence)),
              text("Missing records before offset 7: producer 7 jumps from sequence 2 to 7 across an offset gap."));
-    QVERIFY(!checked(files, partition.dir()).has("pid-sequence-gap")); // it may be compacted
+    const Checked unknownPolicy = checked(files, partition.dir());
+    QCOMPARE(text(evidence(unknownPolicy.only("pid-sequence-gap"), "missingRecords")), text("4"));
+    QCOMPARE(text(english(unknownPolicy.verdict().problem.details.at(0))),
+             text("Lost records: segment 0 has an offset gap from 3 to 6."));
+    QCOMPARE(unknownPolicy.verdict().action.advice, core::Advice::FetchFirst);
+    putText(files["cleaner-offset-checkpoint"] = {}, "0\n1\norders 0 12\n");
+    QVERIFY(!checked(files, partition.dir()).has("pid-sequence-gap"));
 }
 
 void TestHealthProducers::sequenceGapOfCompactionIsNone()
@@ -174,7 +180,7 @@ void TestHealthProducers::duplicatesInFlight()
         batch.records[0].timestamp = batch.records[1].timestamp = 1'700'000'000'000;
         segment.batch(batch);
     };
-    for (const std::int32_t sequence : {0, 2, 4, 0, 2, 4, 6, 8}) {
+    for (const std::int32_t sequence : {0, 2, 4, 6, 8, 0, 2, 4, 10, 12}) {
         write(sequence);
     }
     FileMap files = partition.files();

@@ -1,0 +1,204 @@
+// The first screen of `check`: one incident per cause, and no all-clear for data that is missing or was not read.
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include "core/health/check_log_dir.h"
+#include "core/report/text/readable.h"
+#include "tests/cli/cli_run.h"
+#include "tests/support/checked.h"
+#include "tests/support/damage.h"
+#include "tests/support/fixtures.h"
+#include "tests/support/log_dirs.h"
+
+using namespace Qt::StringLiterals;
+using namespace test;
+
+namespace {
+
+QStringList screenOf(std::vector<std::string> args)
+{
+    args.insert(args.begin(), {"check", "--now", "2026-12-24T18:00:00Z"});
+    return QString::fromStdString(runCli(args).out).trimmed().split(u'\n');
+}
+
+std::string situation(const std::string& name)
+{
+    return fixture("situations/" + name) + "/kafka-logs";
+}
+
+std::string recoveryCase(const std::string& name)
+{
+    return fixture("recovery/cases-4.4.0") + "/4.4.0/" + name + "/before";
+}
+
+FileMap withWrongRecordCount()
+{
+    PartitionBuilder builder;
+    builder.segment().batch({.records = {{"k", "v", 1'700'000'000'000}}, .lastOffsetDelta = 1, .count = 2});
+    return builder.files();
+}
+
+} // namespace
+
+class TestIncidents : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void firstRequestLost()
+    {
+        const QStringList lines = screenOf({situation("05-first-request-lost")});
+        QCOMPARE(lines.filter(u"17 records of producer 9007 never arrived"_s).size(), 1);
+        QVERIFY(lines.last().startsWith(u"A producer's first records are missing"_s));
+        QVERIFY(!lines.contains(u"No data is lost."_s));
+    }
+
+    void healthyLogDirsAreShort()
+    {
+        for (const std::string& dir : {situation("27-healthy-transactions-v2"), fixture("partitions/codecs") + "/data",
+                                       fixture("partitions/deleted-records") + "/data"}) {
+            const QStringList lines = screenOf({dir});
+            QVERIFY2(lines.size() <= 15 && lines.filter(u"No problems found"_s).size() == 1,
+                     qPrintable(lines.join(u'\n')));
+        }
+    }
+
+    void oneFaultAmongEmptyPartitions()
+    {
+        const std::string dir = situation("31-one-damage-among-fifty-empty-partitions");
+        const QStringList lines = screenOf({dir});
+        QVERIFY(lines.size() <= 40);
+        QVERIFY(lines.first().contains(u"batch-crc-mismatch  orders-0/00000000000000000000.log position "_s));
+        QVERIFY2(lines.last().endsWith(u"CRC mismatch in segment 0 of orders-0."_s), qPrintable(lines.last()));
+        QVERIFY(lines.filter(u"seg-empty-only"_s).isEmpty());
+        const QStringList empty = screenOf({dir, "--verbose"}).filter(u"seg-empty-only"_s);
+        QVERIFY(!empty.isEmpty());
+        QCOMPARE(screenOf({dir, "--only", "seg-empty-only"}).filter(u"seg-empty-only"_s), empty);
+    }
+
+    void oneCauseHasOneFix()
+    {
+        for (const char* name :
+             {"torn-12-clean", "torn-12-unclean", "log-empty-active-clean", "seg-log-missing-active-clean"}) {
+            const QStringList lines = screenOf({recoveryCase(name), "--config", "retention.ms=-1"});
+            const QStringList fixes = lines.filter(u" fix: "_s);
+            QVERIFY2(fixes.size() == 1 && fixes[0].contains(u"from a replica"_s), qPrintable(lines.join(u'\n')));
+            QVERIFY(!lines.last().contains(u"more finding"_s));
+        }
+    }
+
+    void separateCausesStayApart()
+    {
+        FileMap files = threeSegments().highWatermark(61).files();
+        flipBit(files.at("orders-0/" + segmentName(0, ".log")), 100);
+        QCOMPARE(checkedBroker(files).verdict().incidents.size(), 2U);
+
+        std::vector<core::Finding> findings(2);
+        findings[0].id = "seg-active-missing";
+        findings[1].id = "ck-hw-beyond-leo";
+        findings[0].dir = findings[1].lineOf = "orders-0";
+        QCOMPARE(core::incidentsOf(findings).size(), 1U);
+        QCOMPARE(core::incidentsOf(findings, std::vector<std::size_t>{0, 1}).size(), 2U);
+    }
+
+    void repeatsAreCounted()
+    {
+        FileMap files = threeSegments().files();
+        for (int partition = 1; partition < 20; ++partition) {
+            addPartition(files, threeSegments(partition));
+        }
+        std::erase_if(files, [](const auto& file) { return file.first.ends_with("index"); });
+        const QTemporaryDir dir;
+        writeFiles(dir.path().toStdString(), files);
+        const QStringList lines = screenOf({dir.path().toStdString()});
+        QVERIFY(lines.size() <= 40);
+        QCOMPARE(lines.first(), u"degraded  copy-without-indexes  orders-0, and 19 more like it"_s);
+    }
+
+    void cleanStartupKeepsACorruptLastBatch()
+    {
+        // The real broker's log end offset was 181, the same as both checkpoints.
+        const CheckedBroker result =
+            checkedBroker(loadLogDir(recoveryCase("crc-active-last-clean"), "crc-active-last-clean-0"));
+        QCOMPARE(result.serious(), "batch-crc-mismatch:wrong");
+        QCOMPARE(result.rootSerious(), "");
+        QCOMPARE(evidence(result.only("lepoch-beyond-leo"), "logEnd"), "181");
+        const core::NextStartup startup = core::verdictOf(result.findings, result.outlook).startup;
+        QCOMPARE(english(startup.headline), "Starts, but 1 problem remains");
+        QCOMPARE(startup.rating, core::Rating::Wrong);
+    }
+
+    void recordsAreDecodedByDefault()
+    {
+        const QTemporaryDir dir;
+        writeFiles(dir.path().toStdString(), withWrongRecordCount());
+        QVERIFY(screenOf({dir.path().toStdString()}).first().contains(u"batch-count-mismatch"_s));
+        QCOMPARE(screenOf({dir.path().toStdString(), "--depth", "walk"}).filter(u"were not decoded"_s).size(), 1);
+    }
+
+    void decodeLimitIsStated()
+    {
+        const FileMap files = withWrongRecordCount(); // a header of 61 bytes and a record of 9
+        core::CheckOptions options{.depth = core::Depth::Decode, .decodeLimitBytes = 70};
+        QVERIFY(checkedBroker(files, options).has("batch-count-mismatch"));
+        options.decodeLimitBytes = 69;
+        const core::LogDirToCheck logDir{core::memoryDirectory(files)};
+        const auto result = core::checkLogDirs({&logDir, 1}, options, {}, {[](std::size_t, const core::Finding&) {}});
+        QVERIFY(english(core::verdictOf({}, {}, result.coverage).notChecked.at(0))
+                    .starts_with("Records in 1 partition (70 bytes) were not decoded, because the limit is 69 bytes."));
+    }
+
+    void allLogFilesGone()
+    {
+        for (const bool rootFiles : {true, false}) {
+            FileMap files = threeSegments().rootFiles(rootFiles).files();
+            std::erase_if(files, [](const auto& file) { return file.first.ends_with(".log"); });
+            const core::Verdict verdict = checkedBroker(files).verdict();
+            QCOMPARE(verdict.problem.severity, core::Severity::Loss);
+            QCOMPARE(verdict.incidents.size(), 1U);
+            QVERIFY(english(verdict.problem.details.at(0)).ends_with("offsets 0 to at least 59."));
+        }
+    }
+
+    void onePartitionShowsALiveCopy()
+    {
+        FileMap files = threeSegments().cleanMarker(false).indexOptions({.offsetIndexBytes = 4096}).files();
+        QVERIFY(!checkedBroker(files).has("fs-live-copy"));
+        files["orders-0/" + segmentName(80, ".snapshot")] = encodeSnapshot({});
+        QCOMPARE(evidence(checkedBroker(files).only("fs-live-copy"), "aheadOfLog"), "1");
+    }
+
+    void shortSegmentNeedsNoIndexEntry()
+    {
+        PartitionBuilder builder;
+        builder.segment().records(1).records(1, 20'000);
+        builder.segment().records(1);
+        FileMap files = builder.cleanMarker(false).files();
+        files.at(builder.path(0, ".index")).resize(4096);
+        QCOMPARE(checked(files, builder.dir()).ids(), "");
+    }
+
+    void verdictNamesALikelyRetry()
+    {
+        const BuiltBatch batch{.records = {{"k", "v", 1'700'000'000'000}}};
+        PartitionBuilder builder;
+        builder.segment().records(2).batch(batch).records(3).batch(batch);
+        const Checked result = checked(builder.files(), builder.dir());
+        QCOMPARE(evidence(result.only("batch-likely-retried"), "originalOffset"), "2");
+        QCOMPARE(evidence(result.only("batch-likely-retried"), "offset"), "6");
+        const core::Verdict verdict = result.verdict();
+        QCOMPARE(english(sentenceOf(verdict.problem)), "Likely duplicate from a producer retry in segment 0.");
+        QVERIFY(!verdict.problem.severity);
+        QCOMPARE(verdict.action.advice, core::Advice::Review);
+    }
+
+    void numbersAreReadable()
+    {
+        using namespace core::arg;
+        QCOMPARE(core::readable(core::sentence("%1; %2; %3; %4; %5", {count(2'463'488), count(999), size(10'485'760),
+                                                                      size(1'048'575), offset(2886)})),
+                 "2,463,488; 999; 10.0 MiB; 1.0 MiB; 2886");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestIncidents)
+#include "tst_incidents.moc"
