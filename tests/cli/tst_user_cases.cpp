@@ -124,7 +124,7 @@ std::vector<Question> aboutRetention()
          aSegmentARecord,
          {"stats", "DIR/orders-0", "--config", "segment.bytes=100"},
          {},
-         {"segments 120,", "from 90 to 90, average 90.000", "segments rolled by: size 119"}},
+         {"segments    120 (90 bytes to 90 bytes)", "segments rolled by: size 119"}},
     };
 }
 
@@ -171,7 +171,7 @@ std::vector<Question> aboutIndexes()
          sparseIndex,
          {"stats", "DIR/orders-0"},
          {},
-         {"index of 0: entries 4, an entry every 17408 bytes (median)"}},
+         {"SEGMENT  INDEX ENTRIES  MEDIAN SPACING", "0                    4        17.0 KiB"}},
         {{24},
          "how full is the index",
          indexAfterAKill,
@@ -350,10 +350,9 @@ std::vector<Question> aboutProducersAndTopics()
          oneBigRecord,
          {"stats", "DIR/orders-0"},
          {},
-         {"largest batch 50074 bytes, from offset 25", "largest record 50002 bytes of key and value, at offset 25",
-          "largest batches: 50074 at offset 25, ",
-          "largest records, with headers: 50002 at offset 25, 22 at offset 0, ",
-          "records by bytes: 50 below 32, 1 below 65536", "bytes of keys, values and headers 51102, "}},
+         {"49.9 KiB of keys, values and headers", "LARGEST  BATCH BYTES  OFFSET  RECORD BYTES  OFFSET",
+          "1             50,074      25        50,002      25", " 22       0", "32 bytes         50",
+          "64.0 KiB          1"}},
     };
 }
 

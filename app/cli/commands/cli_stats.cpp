@@ -31,11 +31,6 @@ public:
     }
 
 private:
-    struct SegmentDensity {
-        core::Offset segment;
-        core::IndexDensity density;
-    };
-
     bool show(const Target& target)
     {
         const core::Result<core::PartitionStats> stats =
@@ -47,7 +42,7 @@ private:
         }
         session_.progress().pieceDone(target.logBytes());
         const core::Settings settings = clusters_.settingsOf(target.partition, settings_);
-        const std::vector<SegmentDensity> densities = densitiesOf(target, settings);
+        const std::vector<core::SegmentDensity> densities = densitiesOf(target, settings);
         const std::vector<core::SegmentRoll> rolls =
             target.file.empty() ? core::segmentRolls(target.partition, settings) : std::vector<core::SegmentRoll>();
         document_.object([&](core::JsonWriter& json) {
@@ -61,7 +56,7 @@ private:
             json.key("rolls");
             core::writeRolls(json, rolls, settings);
             json.key("indexDensity").beginArray();
-            for (const SegmentDensity& each : densities) {
+            for (const core::SegmentDensity& each : densities) {
                 core::writeDensity(json, each.segment, each.density);
             }
             json.endArray();
@@ -77,9 +72,9 @@ private:
         return std::min<std::uint64_t>(session_.arguments().limit.value_or(kTop), core::TopList::kMost);
     }
 
-    std::vector<SegmentDensity> densitiesOf(const Target& target, const core::Settings& settings)
+    std::vector<core::SegmentDensity> densitiesOf(const Target& target, const core::Settings& settings)
     {
-        std::vector<SegmentDensity> densities;
+        std::vector<core::SegmentDensity> densities;
         for (const core::Segment& segment : target.segments) {
             if (!segment.index && !segment.timeIndex) {
                 continue;
@@ -96,19 +91,13 @@ private:
     }
 
     void showText(const Target& target, const core::PartitionStats& stats, const std::vector<std::string>& rolls,
-                  const std::vector<SegmentDensity>& densities)
+                  const std::vector<core::SegmentDensity>& densities)
     {
         if (!target.heading().empty()) {
             document_.line(target.heading(), core::Tone::Strong);
         }
-        for (const std::string& line : core::statsLines(stats, target.partition, top())) {
+        for (const std::string& line : core::statsLines(stats, target.partition, top(), rolls, densities)) {
             document_.line(line);
-        }
-        for (const std::string& line : rolls) {
-            document_.line(line);
-        }
-        for (const SegmentDensity& each : densities) {
-            document_.line(core::densityLine(each.segment, each.density));
         }
         document_.flush();
     }

@@ -5,6 +5,8 @@
 
 #include "core/base/text.h"
 #include "core/report/tables/outlier_rows.h"
+#include "core/report/text/readable.h"
+#include "core/report/text/row.h"
 
 namespace core {
 
@@ -118,15 +120,6 @@ void writeTop(JsonWriter& json, const char* name, const TopList& list, std::uint
     json.endArray();
 }
 
-std::string topLine(const char* what, const TopList& list, std::uint64_t top)
-{
-    std::string line;
-    for (const TopList::Entry& entry : firstOf(list, top)) {
-        line += fmt::format("{}{} at offset {}", line.empty() ? "" : ", ", entry.bytes, entry.offset.value);
-    }
-    return fmt::format("{}: {}", what, line);
-}
-
 std::uint64_t bucketStart(std::size_t bucket)
 {
     return bucket == 0 ? 0 : std::uint64_t{1} << (bucket - 1);
@@ -147,26 +140,133 @@ void writeHistogram(JsonWriter& json, const SizeHistogram& sizes)
     json.endArray();
 }
 
-std::string histogramLine(const SizeHistogram& sizes)
+using StatsCells = std::vector<std::vector<std::string>>;
+
+/// Appends an empty line and the table, unless it has no rows.
+void addStatsTable(std::vector<std::string>& lines, std::initializer_list<const char*> titles, const StatsCells& cells)
 {
-    std::string line;
-    for (std::size_t i = 0; i < sizes.size(); ++i) {
-        if (sizes[i] > 0) {
-            line += fmt::format("{}{} below {}", line.empty() ? "" : ", ", sizes[i],
-                                std::max<std::uint64_t>(1, bucketStart(i + 1)));
-        }
+    if (cells.empty()) {
+        return;
     }
-    return "records by bytes: " + line;
+    std::vector<Column> columns;
+    for (const char* title : titles) {
+        columns.push_back({"", title, columns.empty() ? Align::Left : Align::Right});
+    }
+    RowFormat format(columns, OutputFormat::Text, false);
+    std::vector<Row> rows(cells.size(), Row(columns.size(), OutputFormat::Text));
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        for (const std::string& cell : cells[i]) {
+            rows[i].text(cell);
+        }
+        format.fit(rows[i]);
+    }
+    lines.emplace_back();
+    format.appendHeading(lines.emplace_back());
+    lines.back().pop_back(); // the line break
+    for (const Row& row : rows) {
+        format.append(lines.emplace_back(), row);
+        lines.back().pop_back();
+    }
 }
 
-std::string sizeWords(const char* what, const SizeStats& sizes)
+std::string shortRatio(std::uint64_t dividend, std::uint64_t divisor)
 {
-    if (sizes.count == 0) {
-        return fmt::format("{} none, null {}", what, sizes.nulls);
+    return divisor > 0 ? fmt::format("{:.1f}", static_cast<double>(dividend) / static_cast<double>(divisor)) : "-";
+}
+
+std::vector<std::string> statsSummary(const PartitionStats& stats, const PartitionDir& partition)
+{
+    std::vector<std::string> lines;
+    const auto add = [&](const char* label, const std::string& value) {
+        lines.push_back(fmt::format("{:12}{}", label, value));
+    };
+    const auto distinct = [](const auto& counter) {
+        return (counter.exact() ? "" : "about ") + readableCount(counter.count());
+    };
+    add("size", fmt::format("{} in logs, {} in indexes, {} of keys, values and headers", readableSize(stats.logBytes),
+                            readableSize(indexBytesOf(partition)), readableSize(stats.payloadBytes)));
+    if (!partition.segments.empty()) {
+        const auto [least, most] =
+            std::ranges::minmax_element(partition.segments, {}, [](const Segment& each) { return each.log.size; });
+        add("segments", fmt::format("{} ({} to {})", readableCount(stats.segments), readableSize(least->log.size),
+                                    readableSize(most->log.size)));
     }
-    return fmt::format("{} {}, null {}, bytes {}, from {} to {}, average {}", what, sizes.count, sizes.nulls,
-                       sizes.bytes, sizes.smallest, sizes.largest,
-                       ratio(sizes.bytes, static_cast<double>(sizes.count)));
+    add("batches", fmt::format("{} ({} control, {} transactional, {} empty)", readableCount(stats.batches),
+                               readableCount(stats.controlBatches), readableCount(stats.transactionalBatches),
+                               readableCount(stats.emptyBatches)));
+    add("records",
+        fmt::format("{} ({} per batch)", readableCount(stats.records), shortRatio(stats.records, stats.batches)));
+    if (stats.badCrc + stats.undecodableBatches + stats.damagedBytes > 0) {
+        add("corrupt",
+            fmt::format("{} with a CRC mismatch, {} undecodable, {} outside batches", readableCount(stats.badCrc),
+                        readableCount(stats.undecodableBatches), readableSize(stats.damagedBytes)));
+    }
+    if (stats.firstOffset) {
+        add("offsets", fmt::format("{} to {}", stats.firstOffset->value, (*stats.nextOffset + -1).value));
+    }
+    if (stats.smallestTimestamp) {
+        add("timestamps",
+            englishTime(stats.smallestTimestamp->value) + " to " + englishTime(stats.largestTimestamp->value));
+    }
+    if (const std::optional<double> seconds = secondsOf(stats)) {
+        add("rate", fmt::format("{} records/s, {} bytes/s", perSecond(stats.records - stats.controlRecords, seconds),
+                                perSecond(stats.logBytes, seconds)));
+    }
+    add("distinct",
+        fmt::format("keys {}, producer IDs {}", distinct(stats.distinctKeys), distinct(stats.distinctProducers)));
+    return lines;
+}
+
+std::vector<std::string> sizeCells(const char* what, const SizeStats& sizes)
+{
+    const bool any = sizes.count > 0;
+    return {what,
+            readableCount(sizes.count),
+            readableSize(sizes.bytes),
+            readableCount(sizes.nulls),
+            any ? readableCount(sizes.smallest) : "-",
+            shortRatio(sizes.bytes, sizes.count),
+            any ? readableCount(sizes.largest) : "-"};
+}
+
+StatsCells codecCells(const PartitionStats& stats)
+{
+    StatsCells cells;
+    for (std::size_t i = 0; i < stats.byCodec.size(); ++i) {
+        if (const CodecStats& codec = stats.byCodec[i]; codec.batches > 0) {
+            cells.push_back({std::string(codecName(static_cast<CodecId>(i))), readableCount(codec.batches),
+                             readableCount(codec.records), readableSize(codec.bytes), readableSize(codec.storedBytes),
+                             shortRatio(codec.bytes, codec.storedBytes)});
+        }
+    }
+    return cells;
+}
+
+/// In exact bytes, to compare with max.message.bytes.
+StatsCells largestCells(const PartitionStats& stats, std::uint64_t top)
+{
+    const auto batches = firstOf(stats.topBatches, top);
+    const auto records = firstOf(stats.topRecords, top);
+    StatsCells cells(std::max(batches.size(), records.size()));
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+        cells[i].push_back(std::to_string(i + 1));
+        for (const auto& list : {batches, records}) {
+            cells[i].push_back(i < list.size() ? readableCount(list[i].bytes) : "-");
+            cells[i].push_back(i < list.size() ? std::to_string(list[i].offset.value) : "-");
+        }
+    }
+    return cells;
+}
+
+StatsCells histogramCells(const SizeHistogram& sizes)
+{
+    StatsCells cells;
+    for (std::size_t i = 0; i < sizes.size(); ++i) {
+        if (sizes[i] > 0) {
+            cells.push_back({readableSize(bucketStart(i + 1)), readableCount(sizes[i])});
+        }
+    }
+    return cells;
 }
 
 } // namespace
@@ -245,83 +345,39 @@ void writeDensity(JsonWriter& json, Offset segment, const IndexDensity& density)
     json.endObject();
 }
 
-std::vector<std::string> statsLines(const PartitionStats& stats, const PartitionDir& partition, std::uint64_t top)
+std::vector<std::string> statsLines(const PartitionStats& stats, const PartitionDir& partition, std::uint64_t top,
+                                    std::span<const std::string> rolls, std::span<const SegmentDensity> densities)
 {
-    const std::optional<double> seconds = secondsOf(stats);
-    std::vector<std::string> lines;
-    lines.push_back(fmt::format("segments {}, bytes in logs {}, in indexes {}", stats.segments, stats.logBytes,
-                                indexBytesOf(partition)));
-    if (!partition.segments.empty()) {
-        const auto [least, most] =
-            std::ranges::minmax_element(partition.segments, {}, [](const Segment& each) { return each.log.size; });
-        lines.push_back(fmt::format("bytes of a segment's log: from {} to {}, average {}", least->log.size,
-                                    most->log.size,
-                                    ratio(partition.logBytes(), static_cast<double>(partition.segments.size()))));
+    std::vector<std::string> lines = statsSummary(stats, partition);
+    lines.insert(lines.end(), rolls.begin(), rolls.end());
+    std::ranges::copy(outlierLines(outliersOf(stats.shapes)), std::back_inserter(lines));
+    if (stats.batches == 0) {
+        return lines;
     }
-    lines.push_back(fmt::format("batches {}, records {}, {} a batch", stats.batches, stats.records,
-                                ratio(stats.records, static_cast<double>(stats.batches))));
-    if (stats.largestBatch.bytes > 0) {
-        lines.push_back(fmt::format("largest batch {} bytes, from offset {}", stats.largestBatch.bytes,
-                                    stats.largestBatch.offset.value));
+    addStatsTable(lines, {"FIELD", "COUNT", "TOTAL", "NULL", "MIN BYTES", "AVERAGE", "MAX BYTES"},
+                  {sizeCells("key", stats.keys),
+                   sizeCells("value", stats.values),
+                   {"header", readableCount(stats.headers.count), readableSize(stats.headers.bytes), "-", "-",
+                    shortRatio(stats.headers.bytes, stats.headers.count), "-"}});
+    addStatsTable(lines, {"CODEC", "BATCHES", "RECORDS", "UNCOMPRESSED", "STORED", "RATIO"}, codecCells(stats));
+    addStatsTable(lines, {"LARGEST", "BATCH BYTES", "OFFSET", "RECORD BYTES", "OFFSET"}, largestCells(stats, top));
+    addStatsTable(lines, {"SIZE BELOW", "RECORDS"}, histogramCells(stats.recordSizes));
+    StatsCells indexes;
+    for (const SegmentDensity& each : densities.first(std::min<std::size_t>(densities.size(), top))) {
+        const IndexDensity& density = each.density;
+        const auto spacing = [&](auto bytes) {
+            return density.offsetFill.entries > 0 ? readableSize(static_cast<std::uint64_t>(bytes)) : "-";
+        };
+        indexes.push_back({std::to_string(each.segment.value), readableCount(density.offsetFill.entries),
+                           spacing(density.medianSpacing), spacing(density.p95Spacing), spacing(density.largestSpacing),
+                           readableCount(density.timeFill.entries)});
     }
-    if (stats.largestRecord.bytes > 0) {
-        lines.push_back(fmt::format("largest record {} bytes of key and value, at offset {}", stats.largestRecord.bytes,
-                                    stats.largestRecord.offset.value));
+    addStatsTable(lines, {"SEGMENT", "INDEX ENTRIES", "MEDIAN SPACING", "P95", "MAX", "TIME ENTRIES"}, indexes);
+    if (indexes.size() < densities.size()) {
+        lines.push_back(fmt::format("{} of {} segments listed; --limit lists more, --json all", indexes.size(),
+                                    readableCount(densities.size())));
     }
-    if (top > 0 && stats.records > stats.controlRecords) {
-        lines.push_back(topLine("largest batches", stats.topBatches, top));
-        lines.push_back(topLine("largest records, with headers", stats.topRecords, top));
-        lines.push_back(histogramLine(stats.recordSizes));
-        lines.push_back(fmt::format("bytes of keys, values and headers {}, {} for each byte of log", stats.payloadBytes,
-                                    ratio(stats.payloadBytes, static_cast<double>(stats.logBytes))));
-    }
-    lines.push_back(fmt::format("control batches {}, transactional {}, empty {}", stats.controlBatches,
-                                stats.transactionalBatches, stats.emptyBatches));
-    if (stats.badCrc + stats.undecodableBatches + stats.damagedBytes > 0) {
-        lines.push_back(fmt::format("wrong checksums {}, batches that cannot be decoded {}, bytes without a batch {}",
-                                    stats.badCrc, stats.undecodableBatches, stats.damagedBytes));
-    }
-    if (stats.firstOffset) {
-        lines.push_back(fmt::format("offsets {} to {}", stats.firstOffset->value, stats.nextOffset->value - 1));
-    }
-    if (stats.smallestTimestamp) {
-        lines.push_back(fmt::format("timestamps {} to {}", englishTime(stats.smallestTimestamp->value),
-                                    englishTime(stats.largestTimestamp->value)));
-    }
-    if (seconds) {
-        lines.push_back(fmt::format("a second: records {}, bytes {}",
-                                    perSecond(stats.records - stats.controlRecords, seconds),
-                                    perSecond(stats.logBytes, seconds)));
-    }
-    lines.push_back(sizeWords("keys", stats.keys));
-    lines.push_back(
-        fmt::format("different keys {}{}", stats.distinctKeys.exact() ? "" : "about ", stats.distinctKeys.count()));
-    lines.push_back(fmt::format("different producer ids {}{}", stats.distinctProducers.exact() ? "" : "about ",
-                                stats.distinctProducers.count()));
-    lines.push_back(sizeWords("values", stats.values));
-    lines.push_back(fmt::format("headers {}, bytes {}", stats.headers.count, stats.headers.bytes));
-    for (std::size_t i = 0; i < stats.byCodec.size(); ++i) {
-        const CodecStats& codec = stats.byCodec[i];
-        if (codec.batches > 0) {
-            lines.push_back(fmt::format("codec {}: batches {}, records {}, bytes {} stored as {}, {} to 1",
-                                        codecName(static_cast<CodecId>(i)), codec.batches, codec.records, codec.bytes,
-                                        codec.storedBytes, ratio(codec.bytes, static_cast<double>(codec.storedBytes))));
-        }
-    }
-    const std::vector<std::string> outliers = outlierLines(outliersOf(stats.shapes));
-    lines.insert(lines.end(), outliers.begin(), outliers.end());
     return lines;
-}
-
-std::string densityLine(Offset segment, const IndexDensity& density)
-{
-    if (density.offsetFill.entries == 0) {
-        return fmt::format("index of {}: no entries; time index: entries {}", segment.value, density.timeFill.entries);
-    }
-    return fmt::format("index of {}: entries {}, an entry every {} bytes (median), {} (95 %), {} (most); "
-                       "time index: entries {}",
-                       segment.value, density.offsetFill.entries, density.medianSpacing, density.p95Spacing,
-                       density.largestSpacing, density.timeFill.entries);
 }
 
 } // namespace core

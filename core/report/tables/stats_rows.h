@@ -15,8 +15,14 @@ namespace core {
 void writeStats(JsonWriter& json, const PartitionStats& stats, const PartitionDir& partition, std::uint64_t top);
 /// One object about the indexes of a segment, series included.
 void writeDensity(JsonWriter& json, Offset segment, const IndexDensity& density);
-/// For people, a line each.
-std::vector<std::string> statsLines(const PartitionStats& stats, const PartitionDir& partition, std::uint64_t top);
-std::string densityLine(Offset segment, const IndexDensity& density);
+
+struct SegmentDensity {
+    Offset segment;
+    IndexDensity density;
+};
+
+/// A summary and short tables. `top` also limits the table of indexes.
+std::vector<std::string> statsLines(const PartitionStats& stats, const PartitionDir& partition, std::uint64_t top,
+                                    std::span<const std::string> rolls, std::span<const SegmentDensity> densities);
 
 } // namespace core
