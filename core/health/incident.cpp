@@ -99,7 +99,9 @@ public:
             if (causes_[i] != i || !hasIdIn(findings_[i], rule.effects)) {
                 continue;
             }
-            if (const auto cause = worstCauses.find(locationOf(i, rule.scope)); cause != worstCauses.end()) {
+            // A milder finding must not hide a worse one, whose fix is more urgent.
+            const auto cause = worstCauses.find(locationOf(i, rule.scope));
+            if (cause != worstCauses.end() && findings_[rootCauseOf(cause->second)].severity <= findings_[i].severity) {
                 causes_[i] = rootCauseOf(cause->second);
             }
         }
@@ -113,7 +115,7 @@ public:
             const std::size_t cause = rootCauseOf(i);
             const auto [at, isNew] = byCause.emplace(cause, all.size());
             if (isNew) {
-                all.push_back({kindOf(findings_[cause], findings_[i].severity), findings_[i].severity, cause, cause});
+                all.push_back({kindOf(findings_[cause]), findings_[i].severity, cause, cause});
             }
             Incident& incident = all[at->second];
             if (i != cause) {
@@ -135,9 +137,9 @@ public:
 private:
     using Location = std::tuple<std::size_t, std::string_view, std::optional<Offset>, std::string_view>;
 
-    static Incident::Kind kindOf(const Finding& cause, Severity severity)
+    static Incident::Kind kindOf(const Finding& cause)
     {
-        if (severity != Severity::Info) {
+        if (cause.severity != Severity::Info) {
             return Incident::Kind::Problem;
         }
         return hasIdIn(cause, kRoutineIds) || findCheck(cause.id) == nullptr ? Incident::Kind::Routine

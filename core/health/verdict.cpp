@@ -128,7 +128,7 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
         nameCause(problem, findings[worst.cause], coverage);
         problem.rating = ratingOf(worst.severity);
         problem.severity = worst.severity;
-        problem.more = problems - std::ranges::count_if(worst.related, counts) - (counts(worst.cause) ? 1 : 0);
+        problem.more = problems - std::ranges::count_if(worst.related, counts) - 1;
         problem.provisional = coverage.progress == Coverage::Progress::Reading;
         if (!verdict.complete && !problem.provisional) {
             problem.details.push_back(verdict.notChecked.front());

@@ -9103,6 +9103,112 @@
         <source>The swapped-in segments replace offsets %1 to %2.</source>
         <translation>换入的日志段取代偏移量 %1 至 %2。</translation>
     </message>
+    <message>
+        <source>Checkpoints or producer snapshots are ahead of the log in {aheadOfLog} of {partitions} partitions. The broker crashed or was copied while running.</source>
+        <translation>{partitions} 个分区中有 {aheadOfLog} 个的检查点或生产者快照超前于日志。Broker 曾崩溃，或在运行时被复制。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of segment {segment} is still preallocated ({indexSize}). The segment has too few batches to need an entry.</source>
+        <translation>正常：日志段 {segment} 的偏移量索引仍处于预分配状态（{indexSize}）。该段批次太少，不需要索引项。</translation>
+    </message>
+    <message>
+        <source>First overlapping offset</source>
+        <translation>首个重叠的偏移量</translation>
+    </message>
+    <message>
+        <source>Segments overlap from offset {firstOverlap}: segment {segment} continues to offset {lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.</source>
+        <translation>日志段从偏移量 {firstOverlap} 起重叠：日志段 {segment} 延续到偏移量 {lastOffset}，但从偏移量 {firstOverlap} 拉取时读取的是日志段 {nextBase}。</translation>
+    </message>
+    <message>
+        <source>Missing records</source>
+        <translation>缺失的记录数</translation>
+    </message>
+    <message>
+        <source>Producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across the offset gap before offset {offset}. The loss is inferred: cleanup.policy is unknown, but the log shows no sign of compaction.</source>
+        <translation>生产者 {producerId} 的序列号在偏移量 {offset} 之前的偏移量空缺处从 {sequenceBefore} 跳到 {baseSequence}。丢失属于推断：cleanup.policy 未知，但日志没有压实的迹象。</translation>
+    </message>
+    <message>
+        <source>A producer&apos;s first records are missing</source>
+        <translation>生产者最初的记录缺失</translation>
+    </message>
+    <message>
+        <source>An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 and the producer starts at a higher sequence number, its earlier records are not in this log.</source>
+        <translation>幂等生产者在每个分区中从 0 开始为记录编号。如果日志从偏移量 0 起完整，而生产者从更大的序列号开始，则它更早的记录不在此日志中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of producer {producerId} never arrived in this log: its first batch, at offset {offset}, has sequence {baseSequence}, and no earlier offset was deleted.</source>
+        <translation>
+            <numerusform>生产者 {producerId} 的 %n 条记录从未写入此日志：它的第一个批次位于偏移量 {offset}，序列号为 {baseSequence}，且之前没有偏移量被删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The first request failed while the partition was being created and a later one was accepted (KAFKA-15591), or the log was recreated or truncated while the producer was running.</source>
+        <translation>分区创建期间第一个请求失败而后续请求被接受（KAFKA-15591），或日志在生产者运行期间被重新创建或截断。</translation>
+    </message>
+    <message>
+        <source>Check the producer&apos;s log for failed sends and resend those records. Create topics before their producers start.</source>
+        <translation>在生产者日志中查找发送失败的记录并重新发送。请在生产者启动前创建主题。</translation>
+    </message>
+    <message>
+        <source>Likely duplicate from a producer retry</source>
+        <translation>疑似生产者重试造成的重复</translation>
+    </message>
+    <message>
+        <source>Two batches without a producer ID have the same CRC and timestamp. The broker cannot deduplicate the retries of a producer that is not idempotent.</source>
+        <translation>两个没有生产者 ID 的批次具有相同的 CRC 和时间戳。Broker 无法对非幂等生产者的重试去重。</translation>
+    </message>
+    <message>
+        <source>Offset of the original batch</source>
+        <translation>原批次的偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} has the same CRC and timestamp as the batch at offset {originalOffset}, which suggests a retry (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次与偏移量 {originalOffset} 处的批次具有相同的 CRC 和时间戳，可能是重试（影响 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A producer without idempotence resent a request, or the application sent identical records with the same timestamp.</source>
+        <translation>未启用幂等的生产者重发了请求，或应用发送了内容和时间戳都相同的记录。</translation>
+    </message>
+    <message>
+        <source>Set enable.idempotence=true on the producer, and deduplicate these records in the consumer.</source>
+        <translation>在生产者上设置 enable.idempotence=true，并在消费者中对这些记录去重。</translation>
+    </message>
+    <message>
+        <source>Do not delete this directory: {nested} contains other partitions. Copy them to a safe place before the broker starts.</source>
+        <translation>不要删除此目录：{nested} 包含其他分区。请在 Broker 启动前将它们复制到安全的位置。</translation>
+    </message>
+    <message>
+        <source>All .log files are missing. The remaining files show that the log held offsets {firstMissing} to at least {lastMissing}.</source>
+        <translation>所有 .log 文件均缺失。其余文件表明日志曾包含从 {firstMissing} 到至少 {lastMissing} 的偏移量。</translation>
+    </message>
+    <message>
+        <source>The files were mistaken for application logs and deleted, or a copy filter or .gitignore dropped *.log.</source>
+        <translation>这些文件被误当作应用日志删除，或复制过滤规则、.gitignore 排除了 *.log。</translation>
+    </message>
+    <message>
+        <source>If this is a copy, copy it again with the .log files. Otherwise restore them from a replica or a backup before starting the broker.</source>
+        <translation>如果这是复制的目录，请连同 .log 文件重新复制。否则请在启动 Broker 前从副本或备份恢复。</translation>
+    </message>
+    <message>
+        <source>A producer sends timestamps in the wrong unit.</source>
+        <translation>生产者发送的时间戳单位有误。</translation>
+    </message>
+    <message>
+        <source>A producer has a wrong clock. Kafka before 4.0 accepts this by default.</source>
+        <translation>生产者的时钟有误。Kafka 4.0 之前的版本默认接受此类时间戳。</translation>
+    </message>
+    <message>
+        <source>Old data, or records replayed with their original timestamps.</source>
+        <translation>旧数据，或按原始时间戳重放的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Records in %n partitions (%1) were not decoded, because the limit is %2. Use --depth decode to decode all.</source>
+        <translation>
+            <numerusform>%n 个分区（%1）中的记录未解码，因为上限为 %2。使用 --depth decode 可全部解码。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

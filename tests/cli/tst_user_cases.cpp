@@ -25,7 +25,7 @@ namespace {
 using Words = std::vector<std::string>;
 
 /// The answer to these cases is a normal state, which `check` only counts unless it is verbose.
-constexpr std::array kNormalStates{9, 14, 22, 38, 49, 50};
+constexpr std::array kNormalStates{9, 14, 22, 38, 48, 49, 50};
 
 struct Question {
     std::vector<int> cases; // their numbers

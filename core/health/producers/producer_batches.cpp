@@ -83,11 +83,13 @@ void ProducerBatches::noteIdentical(const BatchHeader& header)
         isMetadata_ || isOffsets_) {
         return;
     }
-    Fingerprint& seen = fingerprints_[header.crc % fingerprints_.size()];
-    if (seen.crc == header.crc && seen.timestamp == header.maxTimestamp && seen.offset < header.baseOffset) {
-        add(Identical, header, seen.offset.value);
+    for (const Fingerprint& seen : fingerprints_) {
+        if (seen.crc == header.crc && seen.timestamp == header.maxTimestamp && seen.offset < header.baseOffset) {
+            add(Identical, header, seen.offset.value);
+            break;
+        }
     }
-    seen = {header.crc, header.maxTimestamp, header.baseOffset};
+    fingerprints_[fingerprinted_++ % fingerprints_.size()] = {header.crc, header.maxTimestamp, header.baseOffset};
 }
 
 void ProducerBatches::after(const BatchHeader& header, const ReplayStep& step, bool wasExact)

@@ -80,8 +80,10 @@ private:
     const Segment* segment_ = nullptr;
     std::array<Fault, kKinds> faults_;
     std::optional<Offset> overLimitFrom_;
-    std::array<Fingerprint, 256> fingerprints_ = {}; // of recent batches without a producer ID, by CRC
-    std::vector<FindingDraft> heldGaps_;             // until the whole log has shown no sign of compaction
+    /// Of the last batches without a producer ID. A copy beyond the five requests in flight is more likely a replay.
+    std::array<Fingerprint, 5> fingerprints_ = {};
+    std::size_t fingerprinted_ = 0;
+    std::vector<FindingDraft> heldGaps_; // until the whole log has shown no sign of compaction
 };
 
 } // namespace core

@@ -53,9 +53,10 @@ std::string findingPath(const FindingOrigin& origin, const Finding& finding)
     return path;
 }
 
-TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, Severity severity)
+TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding)
 {
-    std::string text = fmt::format("{:8}  {}  {}", severityName(severity), finding.id, findingPath(origin, finding));
+    std::string text =
+        fmt::format("{:8}  {}  {}", severityName(finding.severity), finding.id, findingPath(origin, finding));
     if (!finding.places.empty()) {
         const FindingPlace& place = finding.places.front();
         text += fmt::format(" position {}", place.filePos);
@@ -64,7 +65,7 @@ TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, Se
     if (finding.count > 1) {
         text += fmt::format(" ({} times)", readableCount(finding.count));
     }
-    return {text, toneOf(severity)};
+    return {text, toneOf(finding.severity)};
 }
 
 void addDetailLine(std::vector<TonedLine>& lines, std::string_view label, const std::string& text,
@@ -151,7 +152,7 @@ private:
         const Incident& incident = *repeats.front();
         const Finding& cause = findings_[incident.cause];
         const bool brief = incident.kind == Incident::Kind::Routine;
-        std::vector<TonedLine> block{findingHeading(origins_[incident.cause], cause, incident.severity)};
+        std::vector<TonedLine> block{findingHeading(origins_[incident.cause], cause)};
         if (repeats.size() > 1) {
             block.front().text += fmt::format(", and {} more like it", readableCount(repeats.size() - 1));
         }
@@ -208,9 +209,17 @@ private:
         if (!unlisted.empty()) {
             counts = fmt::format("{} ({})", countedNoun(unlisted.size(), "finding", "findings"), titlesOf(unlisted));
         }
-        if (const auto normal = std::ranges::count_if(findings_, &Finding::harmless); normal > 0) {
+        std::vector<const Finding*> normal;
+        for (const Finding& finding : findings_) {
+            if (finding.harmless) {
+                normal.push_back(&finding);
+            }
+        }
+        if (!normal.empty()) {
             counts += counts.empty() ? "" : " and ";
-            counts += countedNoun(static_cast<std::uint64_t>(normal), "normal state", "normal states");
+            counts += countedNoun(normal.size(), "normal state", "normal states");
+            // With nothing else to report, one of them may be what the user asked about.
+            counts += out.empty() && unlisted.empty() ? " (" + titlesOf(normal) + ")" : "";
         }
         if (!counts.empty()) {
             out.push_back({"not listed: " + counts + ". Use --verbose to list every finding.",
@@ -226,7 +235,7 @@ private:
 
 std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding)
 {
-    std::vector<TonedLine> lines{findingHeading(origin, finding, finding.severity)};
+    std::vector<TonedLine> lines{findingHeading(origin, finding)};
     addDetailLine(lines, "", readable(finding.sentence), Tone::Plain);
     addExplanationLines(lines, finding);
     addFixLines(lines, finding);

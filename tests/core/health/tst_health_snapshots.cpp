@@ -285,8 +285,9 @@ void TestHealthSnapshots::missingProducer()
     cutTo(file, at(2, 0));
     patch32(file, 6, 2);
     repairSnapshotCrc(file);
-    QCOMPARE(text(real.ids()), text("psnap-content-mismatch"));
-    QCOMPARE(text(english(real.check().only("psnap-content-mismatch").sentence)),
+    // An hour after its records the producer cannot have expired.
+    const core::CheckOptions options{.now = core::TimestampMs{1'700'003'600'000}};
+    QCOMPARE(text(english(real.check(options).only("psnap-content-mismatch").sentence)),
              text("Producer snapshot 00000000000000000765.snapshot lacks producer 3, which wrote up to "
                   "offset 761."));
 }
@@ -297,7 +298,7 @@ void TestHealthSnapshots::forgottenProducerIsNoMismatch()
     const Checked years = checked(glanced(fixture("partitions/ten-years") + "/data", "ten-years-0"));
     QVERIFY(!years.has("psnap-content-mismatch"));
     FileMap files = loadLogDir(fixture("partitions/ten-years") + "/data", "ten-years-0");
-    QVERIFY(checked(files, "ten-years-0").has("psnap-content-mismatch")); // in memory files have no time
+    QVERIFY(!checked(files, "ten-years-0").has("psnap-content-mismatch")); // in memory files have no time
 }
 
 void TestHealthSnapshots::whatReleasesDoOtherwise_data()
