@@ -26,7 +26,7 @@ constexpr IdPrefixes kRoutineIds =
     "idx- tidx- xidx- psnap- lepoch- epoch- ck- pmeta- marker- tmp-deleted tmp-cleaned tmp-swap ts-far- ts-missing "
     "ts-max- fs-disk-full fs-mtime- fs-symlink- fs-live-copy dir-delete dir-future dir-foreign-name log-size- "
     "log-zero- log-torn-tail seg-duplicate- seg-name- txn-open-hanging txn-control- pid-without- batch-attributes- "
-    "compacted-leftover- file-changed-";
+    "compacted-leftover- file-changed- meta-missing";
 
 /// A cause explains the effects that are in the same file, segment, partition or log dir.
 struct CauseRule {
@@ -38,6 +38,7 @@ struct CauseRule {
 
 // The first rule that explains a finding wins.
 constexpr auto kCauseRules = std::to_array<CauseRule>({
+    {"kraft-metadata-reset", "pmeta-id-mismatch pmeta-missing dir-stray", CauseRule::SameLogDir},
     {"dir-empty", "idx-orphan psnap- lepoch-beyond-leo", CauseRule::SamePartition},
     {kCorruptLogIds, kDanglingEntryIds, CauseRule::SameSegment},
     {kCorruptLogIds, "ck-rp-ahead-of-damage", CauseRule::SameSegment},
