@@ -53,7 +53,7 @@ Options readOptions(const QCommandLineParser& parser)
             select.captured(2).toLongLong();
     }
     if (!options.screenshot.view.isEmpty() && options.screenshot.view != QLatin1String("start") &&
-        ui::findView(options.screenshot.view) == nullptr) {
+        options.screenshot.view != QLatin1String("help") && ui::findView(options.screenshot.view) == nullptr) {
         options.failure = QStringLiteral("unknown view \"%1\"").arg(options.screenshot.view);
     }
     if (options.screenshot.view == QLatin1String("start")) {
@@ -71,6 +71,7 @@ QString pageIds()
             ids.push_back(QString::fromLatin1(spec.id));
         }
     }
+    ids.push_back(QStringLiteral("help"));
     return ids.join(QStringLiteral(", "));
 }
 

@@ -9209,6 +9209,682 @@
             <numerusform>%n 个分区（%1）中的记录未解码，因为上限为 %2。使用 --depth decode 可全部解码。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Not checked.</source>
+        <translation>未检查。</translation>
+    </message>
+    <message>
+        <source>The check confirms a problem.</source>
+        <translation>检查证实存在问题。</translation>
+    </message>
+    <message>
+        <source>No such corruption was found. The related findings are informational.</source>
+        <translation>未发现此类损坏。相关的检查结果仅供参考。</translation>
+    </message>
+    <message>
+        <source>No such problem was found in the files as they are now.</source>
+        <translation>在当前的文件中未发现此类问题。</translation>
+    </message>
+    <message>
+        <source>Not in the opened directory. It was deleted, or it is in another directory.</source>
+        <translation>不在已打开的目录中。可能已被删除，或位于其他目录。</translation>
+    </message>
+    <message>
+        <source>Unknown, because some files could not be read.</source>
+        <translation>部分文件无法读取，因此无法判断。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The check also found %n other problems.</source>
+        <translation>
+            <numerusform>检查还发现了 %n 个其他问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Opened directory</source>
+        <translation>已打开的目录</translation>
+    </message>
+    <message numerus="yes">
+        <source>Logged %n times, first on line %1.</source>
+        <translation>
+            <numerusform>共出现 %n 次，首次在第 %1 行。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log names more locations than are listed here.</source>
+        <translation>日志中还提到了其他位置，此处未列出。</translation>
+    </message>
+    <message>
+        <source>No space left on the disk</source>
+        <translation>磁盘空间不足</translation>
+    </message>
+    <message>
+        <source>A write failed because the file system has no free blocks or inodes. If it holds a log directory, the broker takes that directory offline.</source>
+        <translation>文件系统没有空闲的块或 inode，写入失败。如果日志目录位于其上，broker 会将该目录下线。</translation>
+    </message>
+    <message>
+        <source>Free space or enlarge the volume before the next startup. On a full disk, log recovery in Kafka 4.x can empty a segment.</source>
+        <translation>下次启动之前请释放空间或扩容。磁盘已满时，Kafka 4.x 的日志恢复可能清空日志段。</translation>
+    </message>
+    <message>
+        <source>File descriptor limit reached</source>
+        <translation>文件描述符达到上限</translation>
+    </message>
+    <message>
+        <source>The process has run out of file descriptors. A broker needs one for each segment and each connection.</source>
+        <translation>进程的文件描述符已用尽。broker 的每个日志段和每个连接各需要一个。</translation>
+    </message>
+    <message>
+        <source>Raise the limit (ulimit -n, or LimitNOFILE with systemd). Check for a low segment.ms or segment.bytes.</source>
+        <translation>调高上限（ulimit -n，或 systemd 的 LimitNOFILE），并检查 segment.ms 或 segment.bytes 是否过小。</translation>
+    </message>
+    <message>
+        <source>File cannot be memory-mapped</source>
+        <translation>文件无法映射到内存</translation>
+    </message>
+    <message>
+        <source>The process has run out of memory mappings or address space. A broker maps up to two index files for each segment.</source>
+        <translation>进程的内存映射数或地址空间已用尽。broker 为每个日志段最多映射两个索引文件。</translation>
+    </message>
+    <message>
+        <source>Raise vm.max_map_count and use a 64-bit JVM. Check for a low segment.ms or segment.bytes.</source>
+        <translation>调高 vm.max_map_count 并使用 64 位 JVM，同时检查 segment.ms 或 segment.bytes 是否过小。</translation>
+    </message>
+    <message>
+        <source>Open file cannot be renamed on Windows</source>
+        <translation>Windows 上无法重命名已打开的文件</translation>
+    </message>
+    <message>
+        <source>Windows does not let the broker rename or delete a file that is open or mapped. Retention, log compaction and topic deletion then take the log directory offline.</source>
+        <translation>Windows 不允许 broker 重命名或删除已打开或已映射的文件。保留策略、日志压实和删除主题都会因此导致日志目录下线。</translation>
+    </message>
+    <message>
+        <source>Run the broker on Linux, with the log directory on a Linux file system.</source>
+        <translation>在 Linux 上运行 broker，并将日志目录放在 Linux 文件系统上。</translation>
+    </message>
+    <message>
+        <source>Access to a file was denied</source>
+        <translation>访问文件被拒绝</translation>
+    </message>
+    <message>
+        <source>The process may not read or write a file, often because a tool was run as root. If the file is in a log directory, the broker takes that directory offline.</source>
+        <translation>进程无权读写某个文件，常见原因是曾以 root 身份运行工具。如果该文件位于日志目录中，broker 会将该目录下线。</translation>
+    </message>
+    <message>
+        <source>Make the broker&apos;s user the owner of the file, with read and write permission, before the next startup.</source>
+        <translation>下次启动之前，将文件的所有者改为运行 broker 的用户，并授予读写权限。</translation>
+    </message>
+    <message>
+        <source>Log directory is in use</source>
+        <translation>日志目录正在使用</translation>
+    </message>
+    <message>
+        <source>Another process holds the lock on .lock: a running broker, or a repair in progress. The existence of the file alone does not cause this error.</source>
+        <translation>另一个进程持有 .lock 的锁：可能是运行中的 broker，也可能是正在进行的修复。仅仅存在该文件不会导致此错误。</translation>
+    </message>
+    <message>
+        <source>Stop the other process, or give each broker its own log.dirs. Do not delete .lock: two brokers would write to the same files.</source>
+        <translation>停止另一个进程，或为每个 broker 配置各自的 log.dirs。不要删除 .lock，否则两个 broker 会写入同一批文件。</translation>
+    </message>
+    <message>
+        <source>partition.metadata cannot be read</source>
+        <translation>无法读取 partition.metadata</translation>
+    </message>
+    <message>
+        <source>The file does not contain a valid topic ID. The log directory goes offline; before Kafka 3.2.1 startup fails.</source>
+        <translation>该文件不含有效的主题 ID。日志目录会下线；在 Kafka 3.2.1 之前则会启动失败。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and run seglens repair --topic-id with the ID from kafka-topics --describe. Do not delete the file on a KRaft broker.</source>
+        <translation>停止 broker，运行 seglens repair --topic-id，并给出 kafka-topics --describe 显示的 ID。不要在 KRaft broker 上删除该文件。</translation>
+    </message>
+    <message>
+        <source>Checkpoint file cannot be read</source>
+        <translation>无法读取检查点文件</translation>
+    </message>
+    <message>
+        <source>A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored.</source>
+        <translation>检查点文件格式错误，常见于断电或手动编辑之后。根据文件和 Kafka 版本的不同，日志目录会下线、启动会失败，或该检查点被忽略。</translation>
+    </message>
+    <message>
+        <source>Conflicting leader epoch entries dropped</source>
+        <translation>冲突的 Leader Epoch 条目已被丢弃</translation>
+    </message>
+    <message>
+        <source>A new leader epoch replaced entries with the same or a higher epoch or start offset. This is harmless if the previous leader wrote no records. A far higher epoch points to a corrupt batch header.</source>
+        <translation>新的 Leader Epoch 替换了 Epoch 或起始位置不低于它的条目。如果上一任 leader 没有写入记录，则没有影响；Epoch 异常大则表明批次头可能损坏。</translation>
+    </message>
+    <message>
+        <source>Run seglens check to compare the leader epoch checkpoint with the batches.</source>
+        <translation>运行 seglens check，将 Leader Epoch 检查点与各批次进行比对。</translation>
+    </message>
+    <message>
+        <source>Unexpected directory in the log directory</source>
+        <translation>日志目录中有多余的目录</translation>
+    </message>
+    <message>
+        <source>Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other, such as lost+found or a backup, stops startup.</source>
+        <translation>日志目录的每个子目录都必须命名为 TOPIC-PARTITION。其他目录（例如 lost+found 或备份）会导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Move the directory out of the log directory. If it contains the partitions, point log.dirs at it instead.</source>
+        <translation>将该目录移出日志目录。如果分区就在该目录中，则应将 log.dirs 指向它。</translation>
+    </message>
+    <message>
+        <source>Invalid number while loading logs</source>
+        <translation>加载日志时遇到无效数字</translation>
+    </message>
+    <message>
+        <source>A file in a partition directory has a segment suffix but no numeric name, or leader-epoch-checkpoint contains text. Startup fails.</source>
+        <translation>分区目录中有文件使用了日志段的后缀但名称不是数字，或 leader-epoch-checkpoint 中含有非数字内容。启动会失败。</translation>
+    </message>
+    <message>
+        <source>Partition exists in two log directories</source>
+        <translation>分区同时存在于两个日志目录</translation>
+    </message>
+    <message>
+        <source>The broker does not start with two copies of a partition. They remain after a manual copy, or after a disk failed during a replica move.</source>
+        <translation>同一分区有两份时 broker 无法启动。手动复制，或迁移副本期间磁盘故障，都会留下这种情况。</translation>
+    </message>
+    <message>
+        <source>Compare the two directories with seglens compare, and move the outdated one out of its log directory.</source>
+        <translation>用 seglens compare 比较这两个目录，并将过时的那个移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Log directory belongs to another cluster or node</source>
+        <translation>日志目录属于其他集群或节点</translation>
+    </message>
+    <message>
+        <source>The IDs in meta.properties differ from the configuration, the cluster or another log directory. The wrong volume is mounted, or the cluster&apos;s metadata was recreated. After a downgrade, directory.id lines can also cause this.</source>
+        <translation>meta.properties 中的 ID 与配置、集群或另一个日志目录不一致。可能是挂载了错误的卷，或集群元数据被重新创建。降级之后，directory.id 行也可能导致此错误。</translation>
+    </message>
+    <message>
+        <source>Check the volume, the node ID and the ZooKeeper or controller address. Back up the data before you edit meta.properties: a broker can delete partitions that its cluster does not know.</source>
+        <translation>检查卷、节点 ID 以及 ZooKeeper 或 controller 地址。编辑 meta.properties 之前请备份数据：broker 可能删除集群不认识的分区。</translation>
+    </message>
+    <message>
+        <source>meta.properties not found</source>
+        <translation>找不到 meta.properties</translation>
+    </message>
+    <message>
+        <source>The log directory is not formatted, the volume is not mounted, or log.dirs points to the wrong directory.</source>
+        <translation>日志目录尚未格式化、卷未挂载，或 log.dirs 指向了错误的目录。</translation>
+    </message>
+    <message>
+        <source>Check the mount and log.dirs first. Format only a new, empty directory, and use the ID of the existing cluster.</source>
+        <translation>先检查挂载和 log.dirs。只格式化全新的空目录，并使用现有集群的 ID。</translation>
+    </message>
+    <message>
+        <source>Stray partition</source>
+        <translation>stray 分区</translation>
+    </message>
+    <message>
+        <source>The partition has no topic ID, or the cluster metadata does not assign that ID to this broker. Kafka 3.7 and later rename an unassigned partition to -stray and keep it. Earlier versions delete it.</source>
+        <translation>该分区没有主题 ID，或集群元数据未将该 ID 分配给此 broker。Kafka 3.7 及更高版本将未分配的分区重命名为 -stray 并保留；更早的版本会删除它。</translation>
+    </message>
+    <message>
+        <source>If the topic was deleted or reassigned, remove the directory. Otherwise back it up and compare its topic ID with kafka-topics --describe.</source>
+        <translation>如果主题已被删除或重新分配，可删除该目录。否则请先备份，再将其主题 ID 与 kafka-topics --describe 的输出比较。</translation>
+    </message>
+    <message>
+        <source>Topic ID differs from the cluster&apos;s</source>
+        <translation>主题 ID 与集群不一致</translation>
+    </message>
+    <message>
+        <source>The ID in partition.metadata is not the one in the request. The topic was recreated, or the directory was copied from another cluster.</source>
+        <translation>partition.metadata 中的 ID 与请求中的不同。可能是主题被重新创建，或该目录是从其他集群复制来的。</translation>
+    </message>
+    <message>
+        <source>If the error persists, compare the ID that seglens info shows with kafka-topics --describe. Move the directory away if it belongs to the deleted topic.</source>
+        <translation>如果错误持续出现，请将 seglens info 显示的 ID 与 kafka-topics --describe 比较。如果该目录属于已删除的主题，请将其移走。</translation>
+    </message>
+    <message>
+        <source>quorum-state cannot be read</source>
+        <translation>无法读取 quorum-state</translation>
+    </message>
+    <message>
+        <source>The election state of the metadata log is empty or malformed, and the node does not start.</source>
+        <translation>元数据日志的选举状态文件为空或格式错误，节点无法启动。</translation>
+    </message>
+    <message>
+        <source>Move quorum-state away; the node recreates it. The node forgets its vote, so do this on one node at a time.</source>
+        <translation>移走 quorum-state，节点会重新创建它。节点会忘记自己的投票，因此每次只处理一个节点。</translation>
+    </message>
+    <message>
+        <source>Bootstrap metadata is incomplete</source>
+        <translation>引导元数据不完整</translation>
+    </message>
+    <message>
+        <source>bootstrap.checkpoint contains no metadata.version, and the node does not start.</source>
+        <translation>bootstrap.checkpoint 中没有 metadata.version，节点无法启动。</translation>
+    </message>
+    <message>
+        <source>If the metadata log already contains records, move bootstrap.checkpoint away.</source>
+        <translation>如果元数据日志中已有记录，请移走 bootstrap.checkpoint。</translation>
+    </message>
+    <message>
+        <source>The metadata has a feature level that this Kafka version does not know, usually after a downgrade.</source>
+        <translation>元数据中的特性级别不被此 Kafka 版本支持，通常发生在降级之后。</translation>
+    </message>
+    <message>
+        <source>Start the node with the Kafka version that last ran on it. Do not delete the metadata log.</source>
+        <translation>用该节点上次运行的 Kafka 版本启动。不要删除元数据日志。</translation>
+    </message>
+    <message>
+        <source>Topic created twice in the metadata log</source>
+        <translation>元数据日志中重复创建了主题</translation>
+    </message>
+    <message>
+        <source>The metadata log creates a topic that already exists, for example because two quorums wrote to it. The controller stops.</source>
+        <translation>元数据日志创建了已存在的主题，例如曾有两个仲裁组写入该日志。controller 会停止。</translation>
+    </message>
+    <message>
+        <source>The offset in cleaner-offset-checkpoint is outside the log, so log compaction starts again at the log start offset.</source>
+        <translation>cleaner-offset-checkpoint 中的偏移量不在日志范围内，因此日志压实从日志起始偏移量重新开始。</translation>
+    </message>
+    <message>
+        <source>No action is needed unless the message repeats. If it does, stop the broker and run seglens repair.</source>
+        <translation>除非该消息反复出现，否则无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
+    </message>
+    <message>
+        <source>Log compaction gave up on a partition</source>
+        <translation>日志压实已放弃某个分区</translation>
+    </message>
+    <message>
+        <source>The log cleaner failed and skips this partition from now on, so the partition keeps growing.</source>
+        <translation>日志清理线程出错，此后会跳过该分区，因此分区会不断增长。</translation>
+    </message>
+    <message>
+        <source>Find the cause with seglens check --depth decode and in log-cleaner.log. Fix it and restart the broker.</source>
+        <translation>用 seglens check --depth decode 并结合 log-cleaner.log 查找原因，解决后重启 broker。</translation>
+    </message>
+    <message>
+        <source>Interrupted log compaction</source>
+        <translation>日志压实被中断</translation>
+    </message>
+    <message>
+        <source>The broker stopped while it replaced segments with their compacted version. It completes the replacement at startup.</source>
+        <translation>broker 在用压实结果替换日志段的过程中停止了。启动时会完成替换。</translation>
+    </message>
+    <message>
+        <source>Log recovery at startup</source>
+        <translation>启动时的日志恢复</translation>
+    </message>
+    <message>
+        <source>After an unclean shutdown the broker verifies every segment from the recovery point on. The metadata log is verified at every startup. This message does not indicate corruption.</source>
+        <translation>非正常关闭之后，broker 会校验恢复点之后的所有日志段；元数据日志每次启动都会校验。该消息并不表示有损坏。</translation>
+    </message>
+    <message>
+        <source>Let recovery finish. To shorten it, raise num.recovery.threads.per.data.dir. Never create the clean shutdown file by hand.</source>
+        <translation>等待恢复完成。要缩短时间，可调高 num.recovery.threads.per.data.dir。切勿手动创建正常关闭文件。</translation>
+    </message>
+    <message>
+        <source>Log directory went offline</source>
+        <translation>日志目录已下线</translation>
+    </message>
+    <message>
+        <source>An I/O error took a log directory offline. The broker stops if it was the last one or holds the metadata log. The cause is in an earlier message.</source>
+        <translation>I/O 错误导致日志目录下线。如果它是最后一个目录或存放着元数据日志，broker 会停止。原因见更早的消息。</translation>
+    </message>
+    <message>
+        <source>Find the first ERROR in server.log, or pass the whole file to seglens explain.</source>
+        <translation>在 server.log 中查找第一条 ERROR，或将整个文件交给 seglens explain。</translation>
+    </message>
+    <message>
+        <source>Startup failed while loading logs</source>
+        <translation>加载日志时启动失败</translation>
+    </message>
+    <message>
+        <source>One partition or directory could not be loaded, which stops the whole broker.</source>
+        <translation>某个分区或目录无法加载，导致整个 broker 停止。</translation>
+    </message>
+    <message>
+        <source>Run seglens preview on each log directory to find the file that stops startup.</source>
+        <translation>对每个日志目录运行 seglens preview，找出导致启动失败的文件。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not delete index files in bulk: that triggers log recovery, which truncates corrupt segments.</source>
+        <translation>停止 broker，用 seglens rebuild 根据日志重建索引，不会丢失记录。不要批量删除索引文件：这会触发日志恢复，损坏的日志段将被截断。</translation>
+    </message>
+    <message>
+        <source>If another in-sync replica is intact, stop the broker, move the partition directory out of the log directory and let the broker replicate it again. Otherwise copy the valid batches with seglens salvage.</source>
+        <translation>如果另有完好的同步副本，请停止 broker，将分区目录移出日志目录，让 broker 重新复制。否则用 seglens salvage 复制有效的批次。</translation>
+    </message>
+    <message>
+        <source>If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms (60 seconds by default) or at the next startup. A follower fetches the records from its leader again.</source>
+        <translation>如果这是唯一的副本，请立即复制 .deleted 文件：它们会在 file.delete.delay.ms（默认 60 秒）之后或下次启动时被删除。follower 会从 leader 重新拉取这些记录。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and run seglens repair on the log directory. Review the plan before you confirm it.</source>
+        <translation>停止 broker，对日志目录运行 seglens repair。确认之前请先查看计划。</translation>
+    </message>
+    <message>
+        <source>No action is needed if the broker starts afterwards.</source>
+        <translation>如果 broker 随后正常启动，则无需处理。</translation>
+    </message>
+    <message>
+        <source>Compare the replicas with seglens compare before you change any of them.</source>
+        <translation>修改任何副本之前，先用 seglens compare 比较各副本。</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Type @ position</source>
+        <translation>类型 @ 位置</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>含义</translation>
+    </message>
+    <message>
+        <source>While the broker runs</source>
+        <translation>broker 运行期间</translation>
+    </message>
+    <message>
+        <source>Usual fix</source>
+        <translation>常用解决方法</translation>
+    </message>
+    <message>
+        <source>Cost of the fix</source>
+        <translation>修复的代价</translation>
+    </message>
+    <message>
+        <source>Kafka versions</source>
+        <translation>Kafka 版本</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>解决方法</translation>
+    </message>
+    <message>
+        <source>Offset index failed its sanity check</source>
+        <translation>偏移量索引未通过完整性检查</translation>
+    </message>
+    <message>
+        <source>The last entry or the size of the .index file is invalid. Usually the broker was killed and the preallocated index still ends in zeros; the message says nothing about the records. Kafka 0.8 fails to start, 0.9 to 2.2 rebuild the index, and later versions do not check it at startup.</source>
+        <translation>.index 文件的最后一个索引项或文件大小无效。通常是 broker 被强制终止，预分配的索引末尾仍为零；该消息并不表示记录已损坏。Kafka 0.8 会启动失败，0.9 至 2.2 会重建索引，更高版本启动时不再检查。</translation>
+    </message>
+    <message>
+        <source>Time index failed its sanity check</source>
+        <translation>时间索引未通过完整性检查</translation>
+    </message>
+    <message>
+        <source>The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 means that the preallocated file was not trimmed. Kafka up to 2.2 rebuilds it. Later versions trust it, so retention can delete the segment early.</source>
+        <translation>.timeindex 文件的最后一个索引项或文件大小无效。最后的时间戳为 0 表示预分配的文件未被裁剪。Kafka 2.2 及更早版本会重建它；更高版本直接使用它，保留策略可能因此提前删除该日志段。</translation>
+    </message>
+    <message>
+        <source>Invalid transaction index entry</source>
+        <translation>事务索引项无效</translation>
+    </message>
+    <message>
+        <source>An entry of the .txnindex file is invalid. An offset below the base offset triggers log recovery of the segment. An unknown version stops startup.</source>
+        <translation>.txnindex 文件中有无效的索引项。偏移量小于起始偏移量会触发该日志段的日志恢复；未知的版本会导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and run seglens rebuild --only txnindex. Do not just delete the file: read_committed consumers would see aborted records.</source>
+        <translation>停止 broker 并运行 seglens rebuild --only txnindex。不要直接删除该文件，否则 read_committed 消费者会读到已中止的记录。</translation>
+    </message>
+    <message>
+        <source>An index failed its sanity check</source>
+        <translation>索引未通过完整性检查</translation>
+    </message>
+    <message>
+        <source>The broker recovers the segment and rebuilds its indexes. Since Kafka 2.3 only the transaction index is checked at startup.</source>
+        <translation>broker 会恢复该日志段并重建其索引。自 Kafka 2.3 起，启动时只检查事务索引。</translation>
+    </message>
+    <message>
+        <source>Offset index not found</source>
+        <translation>找不到偏移量索引</translation>
+    </message>
+    <message>
+        <source>A segment has no .index file. The broker recovers the segment, even after a clean shutdown, and truncates it at its first corrupt batch, if any.</source>
+        <translation>某个日志段没有 .index 文件。即使是正常关闭，broker 也会恢复该日志段，如有损坏的批次则从第一个损坏处截断。</translation>
+    </message>
+    <message>
+        <source>Index file without a log file</source>
+        <translation>索引文件没有对应的日志文件</translation>
+    </message>
+    <message>
+        <source>The broker deletes an index whose .log file is missing. This is harmless after an interrupted deletion. If the segment was in the middle or at the end of the log, its records are gone.</source>
+        <translation>broker 会删除缺少 .log 文件的索引。如果是删除操作被中断，则没有影响；如果该日志段位于日志中间或末尾，则其中的记录已丢失。</translation>
+    </message>
+    <message>
+        <source>Look for an offset gap with seglens check. Restore missing records from another replica or a backup.</source>
+        <translation>用 seglens check 检查偏移量是否有缺口，并从其他副本或备份恢复缺失的记录。</translation>
+    </message>
+    <message>
+        <source>Index entry out of order</source>
+        <translation>索引项顺序错误</translation>
+    </message>
+    <message>
+        <source>A new index entry is lower than the last one. Either offsets go backwards in the log, or the index is ahead of the log. Startup or the append fails.</source>
+        <translation>新的索引项小于最后一个索引项。可能是日志中的偏移量发生回退，也可能是索引超前于日志。启动或写入会失败。</translation>
+    </message>
+    <message>
+        <source>Run seglens check. Rebuild the index if only the index is wrong. If offsets go backwards, replicate the partition again from an intact replica.</source>
+        <translation>运行 seglens check。如果只是索引有误，请重建索引；如果偏移量回退，请从完好的副本重新复制该分区。</translation>
+    </message>
+    <message>
+        <source>Index does not fit segment.index.bytes</source>
+        <translation>索引超出 segment.index.bytes</translation>
+    </message>
+    <message>
+        <source>The segment needs more index entries than segment.index.bytes allows. Usually that setting or index.interval.bytes was lowered after the segment was written.</source>
+        <translation>该日志段所需的索引项超过了 segment.index.bytes 的限制。通常是写入之后调低了该配置或 index.interval.bytes。</translation>
+    </message>
+    <message>
+        <source>Raise segment.index.bytes (log.index.size.max.bytes on the broker) and start the broker again.</source>
+        <translation>调高 segment.index.bytes（broker 配置为 log.index.size.max.bytes），然后重新启动 broker。</translation>
+    </message>
+    <message>
+        <source>Empty segment cannot be rolled</source>
+        <translation>空日志段无法滚动</translation>
+    </message>
+    <message>
+        <source>The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every append. Later versions log a warning and recreate the segment.</source>
+        <translation>活跃段为空，但其索引被视为已满。Kafka 1.1.0 至 2.1.0 会拒绝所有写入；更高版本只记录警告并重新创建该日志段。</translation>
+    </message>
+    <message>
+        <source>Upgrade to Kafka 2.1.1 or later, or run seglens repair with --release set to the broker&apos;s version.</source>
+        <translation>升级到 Kafka 2.1.1 或更高版本，或运行 seglens repair 并用 --release 指定 broker 的版本。</translation>
+    </message>
+    <message>
+        <source>Log recovery found an invalid batch</source>
+        <translation>日志恢复发现无效批次</translation>
+    </message>
+    <message>
+        <source>The broker truncates the segment at the given position. Valid batches after that position are discarded too. If only zeros follow, as with log.preallocate, the truncation discards no records.</source>
+        <translation>broker 会在给出的物理位置截断该日志段，其后的有效批次也会被丢弃。如果其后全是零（例如启用了 log.preallocate），截断不会丢弃记录。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncated the log</source>
+        <translation>日志恢复截断了日志</translation>
+    </message>
+    <message>
+        <source>The broker truncated this segment and deletes all later ones. After a crash this usually affects only an incomplete last batch. In an older segment it discards every record from the given offset on.</source>
+        <translation>broker 已截断该日志段，并会删除其后的所有日志段。崩溃后通常只影响最后一个不完整的批次；如果发生在较早的日志段，则给出的偏移量及之后的记录都会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Log recovery emptied a segment</source>
+        <translation>日志恢复清空了日志段</translation>
+    </message>
+    <message>
+        <source>Offsets went backwards, so the broker emptied the segment and deletes all later ones. Since Kafka 4.0 an I/O error during recovery, such as a read-only directory, has the same effect.</source>
+        <translation>偏移量发生回退，因此 broker 清空了该日志段，并会删除其后的所有日志段。自 Kafka 4.0 起，恢复期间的 I/O 错误（例如目录只读）也有同样的后果。</translation>
+    </message>
+    <message>
+        <source>Invalid batch length</source>
+        <translation>批次长度无效</translation>
+    </message>
+    <message>
+        <source>Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically after a power failure. An index entry that points into the middle of a batch has the same effect.</source>
+        <translation>Kafka 在应为批次的位置读到了不可能的长度。大小为 0 表示 .log 文件中有一段零，常见于断电之后。索引项指向批次中间时也会如此。</translation>
+    </message>
+    <message>
+        <source>Run seglens check. Trailing zeros and a wrong index can be repaired with seglens repair. Corruption inside a segment needs another replica or seglens salvage.</source>
+        <translation>运行 seglens check。末尾的零和错误的索引可用 seglens repair 修复；日志段内部的损坏需要借助其他副本或 seglens salvage。</translation>
+    </message>
+    <message>
+        <source>Batch failed its CRC check</source>
+        <translation>批次未通过 CRC 校验</translation>
+    </message>
+    <message>
+        <source>The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without verifying them, so consumers and followers usually report this first. Check the files of the leader.</source>
+        <translation>批次的字节在磁盘、内存或网络中发生了变化。broker 发送批次时不做校验，因此通常由消费者或 follower 先报告。请检查 leader 上的文件。</translation>
+    </message>
+    <message>
+        <source>Unknown message format version</source>
+        <translation>未知的消息格式版本</translation>
+    </message>
+    <message>
+        <source>The magic byte is not 0, 1 or 2. Either the batch header is corrupt, or the read did not start at a batch boundary.</source>
+        <translation>magic 字节不是 0、1 或 2。可能是批次头损坏，也可能是读取未从批次边界开始。</translation>
+    </message>
+    <message>
+        <source>Records of a batch cannot be decoded</source>
+        <translation>批次中的记录无法解码</translation>
+    </message>
+    <message>
+        <source>The records do not match the batch header or cannot be decompressed. If the CRC is valid, the batch was written this way and every replica has it.</source>
+        <translation>记录与批次头不符或无法解压。如果 CRC 有效，说明该批次写入时就是如此，所有副本都一样。</translation>
+    </message>
+    <message>
+        <source>Find the batch with seglens check --depth decode, and move the consumer past its last offset.</source>
+        <translation>用 seglens check --depth decode 找到该批次，并让消费者跳过它的最后一个偏移量。</translation>
+    </message>
+    <message>
+        <source>Fetch returned corrupt data</source>
+        <translation>拉取到损坏的数据</translation>
+    </message>
+    <message>
+        <source>A follower or consumer cannot get past this offset. The data comes from the leader, so check the leader&apos;s files.</source>
+        <translation>follower 或消费者无法越过该偏移量。数据来自 leader，请检查 leader 上的文件。</translation>
+    </message>
+    <message>
+        <source>Offset does not fit its segment</source>
+        <translation>偏移量超出日志段的范围</translation>
+    </message>
+    <message>
+        <source>An offset is below the base offset or more than 2147483647 above it. Kafka 2.0 and later split a segment whose last batch overflows. In the other cases startup fails.</source>
+        <translation>某个偏移量小于起始偏移量，或比它大 2147483647 以上。Kafka 2.0 及更高版本会拆分最后一个批次溢出的日志段；其他情况下启动失败。</translation>
+    </message>
+    <message>
+        <source>Segment exceeds 2 GiB</source>
+        <translation>日志段超过 2 GiB</translation>
+    </message>
+    <message>
+        <source>Positions in a segment are 32-bit integers, so the broker cannot open this file and does not start. The segment has to be split.</source>
+        <translation>日志段中的物理位置是 32 位整数，因此 broker 无法打开该文件，也无法启动。必须拆分该日志段。</translation>
+    </message>
+    <message>
+        <source>All segments deleted at startup</source>
+        <translation>启动时删除了所有日志段</translation>
+    </message>
+    <message>
+        <source>The offset in log-start-offset-checkpoint is above the log end offset, so the broker discards the whole log. This happens when segments are removed by hand or restored from an older backup.</source>
+        <translation>log-start-offset-checkpoint 中的偏移量大于日志末端偏移量，因此 broker 丢弃整个日志。手动删除日志段或从较旧的备份恢复后会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>Producer snapshot cannot be loaded</source>
+        <translation>无法加载生产者快照</translation>
+    </message>
+    <message>
+        <source>The broker deletes the snapshot and rebuilds the producer state from an older one and the log. Startup takes longer.</source>
+        <translation>broker 会删除该快照，并根据更早的快照和日志重建生产者状态。启动会更慢。</translation>
+    </message>
+    <message>
+        <source>Transaction marker cannot be decoded</source>
+        <translation>事务标记无法解码</translation>
+    </message>
+    <message>
+        <source>A control batch is not a valid COMMIT or ABORT marker. Startup fails whenever the broker replays it.</source>
+        <translation>某个控制批次不是有效的 COMMIT 或 ABORT 标记。只要 broker 重放到它，启动就会失败。</translation>
+    </message>
+    <message>
+        <source>Non-transactional batch in an open transaction</source>
+        <translation>未结束的事务中出现非事务批次</translation>
+    </message>
+    <message>
+        <source>A producer with an open transaction wrote a non-transactional batch. If the batch is already in the log, startup fails when the broker replays it.</source>
+        <translation>有未结束事务的生产者写入了非事务批次。如果该批次已在日志中，broker 重放到它时启动会失败。</translation>
+    </message>
+    <message>
+        <source>Run seglens check. Rebuild the producer snapshots if they are stale; otherwise replicate the partition again from an intact replica.</source>
+        <translation>运行 seglens check。如果生产者快照已过时，请重建快照；否则请从完好的副本重新复制该分区。</translation>
+    </message>
+    <message>
+        <source>Unexpected producer sequence number</source>
+        <translation>生产者序列号不符合预期</translation>
+    </message>
+    <message>
+        <source>The leader rejected a batch because it does not follow the producer&apos;s previous one. An earlier request failed, or the leader lost records or producer state.</source>
+        <translation>leader 拒绝了一个批次，因为它与该生产者的上一个批次不连续。可能是之前的请求失败，也可能是 leader 丢失了记录或生产者状态。</translation>
+    </message>
+    <message>
+        <source>Look for an earlier error in the producer&apos;s log. If the leader changed or crashed, compare the replicas with seglens compare.</source>
+        <translation>在生产者的日志中查找更早的错误。如果 leader 发生过切换或崩溃，请用 seglens compare 比较各副本。</translation>
+    </message>
+    <message>
+        <source>Offset out of range</source>
+        <translation>偏移量超出范围</translation>
+    </message>
+    <message>
+        <source>The requested offset is below the log start offset, usually because retention deleted it, or above the log end offset, because the log was truncated or the topic was recreated.</source>
+        <translation>请求的偏移量小于日志起始偏移量（通常已被保留策略删除），或大于日志末端偏移量（日志被截断或主题被重新创建）。</translation>
+    </message>
+    <message>
+        <source>Compare the offset with the range that seglens info shows, then reset the consumer group&apos;s offset. A follower resets its offset by itself.</source>
+        <translation>将该偏移量与 seglens info 显示的范围比较，然后重置消费者组的偏移量。follower 会自行重置。</translation>
+    </message>
+    <message>
+        <source>High watermark moved backwards</source>
+        <translation>高水位回退</translation>
+    </message>
+    <message>
+        <source>Records that this replica considered committed may have been removed, for example after an unclean leader election or because the leader lost the end of its log.</source>
+        <translation>该副本认为已提交的记录可能已被删除，例如发生了 Unclean leader 选举，或 leader 丢失了日志末尾。</translation>
+    </message>
+    <message>
+        <source>Follower cannot append the fetched offsets</source>
+        <translation>follower 无法追加拉取到的偏移量</translation>
+    </message>
+    <message>
+        <source>The fetched batches do not continue the follower&apos;s log. The replicas have diverged, or offsets go backwards on the leader.</source>
+        <translation>拉取到的批次与 follower 的日志不连续。可能是副本已分叉，也可能是 leader 上的偏移量发生回退。</translation>
+    </message>
+    <message>
+        <source>kafka-dump-log reports index mismatches</source>
+        <translation>kafka-dump-log 报告索引不匹配</translation>
+    </message>
+    <message>
+        <source>This is often a false alarm. The tool also reports valid entries that followers, the log cleaner and older Kafka versions write, and the zeros of a preallocated index.</source>
+        <translation>这常常是误报。该工具也会报告 follower、日志清理线程和旧版 Kafka 写入的有效索引项，以及预分配索引中的零。</translation>
+    </message>
+    <message>
+        <source>Run seglens check, and rebuild the index only if it reports a problem.</source>
+        <translation>运行 seglens check，仅在它报告问题时才重建索引。</translation>
+    </message>
+    <message>
+        <source>kafka-dump-log reports offset gaps</source>
+        <translation>kafka-dump-log 报告偏移量不连续</translation>
+    </message>
+    <message>
+        <source>Gaps are normal in compacted topics. In a topic that was never compacted they mean that records are missing.</source>
+        <translation>在压实主题中，偏移量不连续是正常的；在从未压实过的主题中则表示记录缺失。</translation>
+    </message>
+    <message>
+        <source>kafka-dump-log stopped before the end of the file</source>
+        <translation>kafka-dump-log 未读到文件末尾</translation>
+    </message>
+    <message>
+        <source>The last batch is incomplete, or a batch length is corrupt. An incomplete last batch is expected in a copy of a running broker&apos;s active segment.</source>
+        <translation>最后一个批次不完整，或某个批次的长度已损坏。从运行中的 broker 复制的活跃段，最后一个批次不完整是正常的。</translation>
+    </message>
+    <message>
+        <source>Run seglens check, which continues after corrupt bytes and finds any valid batches behind them.</source>
+        <translation>运行 seglens check，它会越过损坏的字节继续读取，并找出其后的有效批次。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>
@@ -9668,6 +10344,14 @@ Uses Qt %1.</source>
         <source>&amp;Startup</source>
         <translation>启动(&amp;S)</translation>
     </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Explain a Log File…</source>
+        <translation>解读日志文件(&amp;E)…</translation>
+    </message>
 </context>
 <context>
     <name>ui::Banner</name>
@@ -10084,6 +10768,10 @@ Uses Qt %1.</source>
         <source>corrupt</source>
         <translation>损坏</translation>
     </message>
+    <message>
+        <source>Manual: %1.</source>
+        <translation>手册：%1。</translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldTreeModel</name>
@@ -10369,6 +11057,22 @@ Uses Qt %1.</source>
         <source>Not a valid offset, time or position in this partition.</source>
         <translation>这不是此分区的偏移量、时间或物理位置。</translation>
     </message>
+    <message>
+        <source>Offset, time, @position, log line or &gt;command</source>
+        <translation>偏移量、时间、@物理位置、日志行或 &gt;命令</translation>
+    </message>
+    <message>
+        <source>Explain: %1</source>
+        <translation>解读：%1</translation>
+    </message>
+    <message>
+        <source>Explain this file</source>
+        <translation>解读此文件</translation>
+    </message>
+    <message>
+        <source>Not recognised. Search the manual</source>
+        <translation>无法识别。在手册中搜索</translation>
+    </message>
 </context>
 <context>
     <name>ui::HealthFilter</name>
@@ -10590,6 +11294,61 @@ Uses Qt %1.</source>
     <message>
         <source>Cost</source>
         <translation>代价</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HelpPage</name>
+    <message>
+        <source>Reading the log file…</source>
+        <translation>正在读取日志文件…</translation>
+    </message>
+    <message>
+        <source>Checking the files…</source>
+        <translation>正在检查文件…</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>Not recognised: no known storage error or entry of the manual matches.</source>
+        <translation>无法识别：没有匹配的已知存储错误或手册条目。</translation>
+    </message>
+    <message>
+        <source>Go to the file</source>
+        <translation>转到该文件</translation>
+    </message>
+    <message>
+        <source>Plan repair…</source>
+        <translation>计划修复…</translation>
+    </message>
+    <message>
+        <source>Open the log directory to check its files.</source>
+        <translation>打开日志目录即可检查其中的文件。</translation>
+    </message>
+    <message>
+        <source>Plan rebuild…</source>
+        <translation>计划重建…</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Search, or paste a log line</source>
+        <translation>搜索，或粘贴日志行</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -11413,6 +12172,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Truncate to which offset? The batch that contains it and all later batches are removed.</source>
         <translation>截断到哪个偏移量？包含该偏移量的批次及其后的所有批次都会删除。</translation>
+    </message>
+    <message>
+        <source>Open a log file such as server.log</source>
+        <translation>打开 server.log 等日志文件</translation>
     </message>
 </context>
 <context>

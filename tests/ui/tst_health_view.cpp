@@ -284,12 +284,6 @@ void TestHealthView::keysActOnTheFinding()
     QVERIFY(copied.contains(QString::fromStdString(damaged.current().id)));
     QVERIFY(copied.contains(u"Likely cause: "_s));
 
-    const QString meaning = u"Why it matters"_s;
-    ShownWindow::key(Qt::Key_F1);
-    QVERIFY(damaged.view()->detail().text().contains(meaning));
-    ShownWindow::key(Qt::Key_F1);
-    QVERIFY(!damaged.view()->detail().text().contains(meaning));
-
     const std::string first = damaged.current().file;
     ShownWindow::key(Qt::Key_Down);
     while (damaged.view()->model().finding(list.currentIndex()) == nullptr) {

@@ -18,6 +18,7 @@
 #include "ui/document/unit_path.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
+#include "ui/look/help_topic.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/words.h"
 
@@ -64,7 +65,8 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     tree_->viewport()->installEventFilter(this);
     doc_->setWordWrap(true);
     doc_->setTextFormat(Qt::RichText);
-    doc_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    doc_->setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
+    connect(doc_, &QLabel::linkActivated, this, [this](const QString& topic) { showHelp(this, topic); });
     doc_->setContentsMargins(12, 6, 12, 6);
     doc_->setAlignment(Qt::AlignTop | Qt::AlignLeading);
     doc_->setAutoFillBackground(true);
@@ -241,6 +243,7 @@ void FieldsPanel::showDoc()
 {
     const QModelIndex current = tree_->currentIndex();
     const core::Field* const field = model_->field(current);
+    setHelpTopic(this, field == nullptr ? QString() : QString::fromUtf8(field->spec->section));
     QStringList parts;
     if (field != nullptr) {
         parts = {fieldDocText(*field, model_->name(current)), recordText()};

@@ -428,6 +428,8 @@ constexpr auto kActions = std::to_array<ActionSpec>({
      .needs = kDocument,
      .view = "plan"},
 
+    {.id = "help.manual", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Manual"), .shortcut = "F1"},
+    {.id = "help.explainLog", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Explain a Log File…")},
     {.id = "help.shortcuts",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Keyboard Shortcuts"),
      .shortcut = "Ctrl+?"},

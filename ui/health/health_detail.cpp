@@ -15,6 +15,7 @@
 #include "ui/document/health_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/help_topic.h"
 #include "ui/look/icons.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/words.h"
@@ -109,7 +110,6 @@ FindingDetail::FindingDetail(QWidget* parent)
     plan_->setObjectName(QStringLiteral("health.plan"));
     plan_->setProperty("primary", true);
     plan_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
-    explain_->setCheckable(true);
     row->addWidget(plan_);
     row->addWidget(open_);
     row->addWidget(bytes_);
@@ -121,24 +121,20 @@ FindingDetail::FindingDetail(QWidget* parent)
     open_->hide();
     connect(open_, &QPushButton::clicked, this, &FindingDetail::openWanted);
     connect(bytes_, &QPushButton::clicked, this, &FindingDetail::bytesWanted);
-    connect(explain_, &QPushButton::toggled, this, &FindingDetail::refresh);
+    connect(explain_, &QPushButton::clicked, this, [this] { showHelp(this, helpTopicOf(this)); });
     connect(stepper_, &Stepper::stepped, this, &FindingDetail::placeWanted);
     refresh();
 }
 
 void FindingDetail::setFinding(std::shared_ptr<const core::Finding> finding, std::size_t place)
 {
-    const bool other = finding_ == nullptr || finding == nullptr || finding_->id != finding->id ||
-                       finding_->file != finding->file || finding_->dir != finding->dir;
     if (finding_ == finding && place_ == place) {
         return;
     }
     finding_ = std::move(finding);
     place_ = place;
-    if (other) {
-        const QSignalBlocker quiet(explain_);
-        explain_->setChecked(false);
-    }
+    // The parent also holds the list of findings, where F1 is pressed.
+    setHelpTopic(parentWidget(), finding_ == nullptr ? QString() : QString::fromStdString(finding_->id));
     refresh();
 }
 
@@ -169,16 +165,6 @@ void FindingDetail::enter()
             return;
         }
     }
-}
-
-void FindingDetail::setExplained(bool on)
-{
-    explain_->setChecked(on && finding_ != nullptr);
-}
-
-bool FindingDetail::isExplained() const
-{
-    return explain_->isChecked();
 }
 
 void FindingDetail::addRow(const QString& label, const QString& html)
@@ -255,9 +241,6 @@ void FindingDetail::refresh()
     addRow(tr("Broker"), plain(finding.broker));
     addRow(tr("Fix"), plain(finding.repair.how));
     addRow(tr("Cost"), plain(finding.repair.loses));
-    if (explain_->isChecked() && check != nullptr) {
-        addRow(tr("Why it matters"), localizedSource(check->meaning).toHtmlEscaped());
-    }
     //: the detail of a finding, as a screen reader speaks it
     setAccessibleName(tr("Detail: %1").arg(headline(finding)));
 }

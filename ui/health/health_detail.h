@@ -29,8 +29,6 @@ public:
     void setBytesShown(bool shown); // as long as there is a finding
     /// Offers to open the partition that the finding is about.
     void setOpen(bool offered);
-    void setExplained(bool on);
-    bool isExplained() const;
     QPushButton* planButton() const { return plan_; }
     /// The focus goes to the first way out.
     void enter();

@@ -136,9 +136,6 @@ void FindingList::keyPressEvent(QKeyEvent* event)
     case Qt::Key_C:
         emit copyWanted();
         return;
-    case Qt::Key_F1:
-        emit ruleWanted();
-        return;
     default:
         break;
     }

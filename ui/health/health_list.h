@@ -27,7 +27,6 @@ signals:
     void planWanted();
     void bytesWanted();
     void copyWanted();
-    void ruleWanted();
     void chosen(const QModelIndex& current);
 
 protected:

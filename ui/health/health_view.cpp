@@ -110,7 +110,6 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     connect(list_, &FindingList::planWanted, this, &HealthView::plan);
     connect(list_, &FindingList::bytesWanted, this, &HealthView::showBytes);
     connect(list_, &FindingList::copyWanted, list_, &FindingList::copySelected);
-    connect(list_, &FindingList::ruleWanted, this, &HealthView::explain);
     connect(detail_, &FindingDetail::planWanted, this, &HealthView::plan);
     connect(detail_, &FindingDetail::bytesWanted, this, &HealthView::showBytes);
     connect(detail_, &FindingDetail::placeWanted, this, &HealthView::stepPlace);
@@ -319,11 +318,6 @@ void HealthView::exportTo(const QString& file)
                        : core::writeUserFile(path, content);
         },
         [this, file](const core::Status& written) { context_.pages.tellWritten(file, written); });
-}
-
-void HealthView::explain()
-{
-    detail_->setExplained(!detail_->isExplained());
 }
 
 void HealthView::refreshDetail()

@@ -54,7 +54,6 @@ private:
     void plan();
     void showBytes();
     void chooseExport();
-    void explain();
     /// Empty: the current finding can be planned away.
     QString reasonAgainstPlan() const;
     QString checkingSentence() const;

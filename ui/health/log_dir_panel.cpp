@@ -54,7 +54,6 @@ LogDirPanel::LogDirPanel(const Preferences& preferences, QWidget* parent)
     connect(list_, &FindingList::detailWanted, detail_, &FindingDetail::enter);
     connect(list_, &FindingList::bytesWanted, this, &LogDirPanel::bytesWanted);
     connect(list_, &FindingList::copyWanted, list_, &FindingList::copySelected);
-    connect(list_, &FindingList::ruleWanted, this, [this] { detail_->setExplained(!detail_->isExplained()); });
     connect(detail_, &FindingDetail::bytesWanted, this, &LogDirPanel::bytesWanted);
     connect(detail_, &FindingDetail::placeWanted, this, &LogDirPanel::stepPlace);
     connect(detail_, &FindingDetail::openWanted, this, &LogDirPanel::openDir);

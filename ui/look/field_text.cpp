@@ -19,7 +19,7 @@ class Words { // the context of translations
     Q_DECLARE_TR_FUNCTIONS(ui::FieldText)
 public:
     static QString unit(const QString& name) { return tr("Unit: %1.").arg(name); }
-    static QString section(const QString& name) { return tr("Specification: %1.").arg(name); }
+    static QString section(const QString& name) { return tr("Manual: %1.").arg(name); }
     //: a stored checksum that differs from the one that was computed
     static QString unequal(const QString& stored, const QString& computed)
     {
@@ -167,7 +167,8 @@ QString fieldDocText(const core::Field& field, const QString& name)
         parts.push_back(Words::unit(localizedSource(field.spec->unit)).toHtmlEscaped());
     }
     if (*field.spec->section != '\0') {
-        parts.push_back(Words::section(QString::fromUtf8(field.spec->section)).toHtmlEscaped());
+        parts.push_back(
+            Words::section(QStringLiteral("<a href=\"%1\">%1</a>").arg(QString::fromUtf8(field.spec->section))));
     }
     return parts.join(QLatin1Char(' '));
 }

@@ -155,8 +155,10 @@ QVariant StartActionsModel::data(const QModelIndex& index, int role) const
     case Qt::FontRole:
         return index.column() == kDoes ? QVariant(bold(bodyFont())) : QVariant();
     case Qt::ForegroundRole:
-        return index.column() == kRule || index.column() == kNumber ? QVariant(Tints::current().color(Tint::Text2))
-                                                                    : QVariant();
+        if (index.column() == kRule) { // a link to the manual
+            return Tints::current().color(Tint::Accent);
+        }
+        return index.column() == kNumber ? QVariant(Tints::current().color(Tint::Text2)) : QVariant();
     default:
         return {};
     }

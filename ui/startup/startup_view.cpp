@@ -12,6 +12,7 @@
 #include "ui/document/preferences.h"
 #include "ui/document/selection.h"
 #include "ui/look/fonts.h"
+#include "ui/look/help_topic.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
 #include "ui/startup/startup_actions.h"
@@ -70,6 +71,13 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
     });
     connect(side_, &StartupSide::afterRequested, this, &StartupView::showAfter);
     connect(table_, &RowTable::rowChosen, this, &StartupView::chooseAction);
+    setHelpTopic(this, QStringLiteral("startup.md"));
+    connect(table_, &RowTable::clicked, this, [this](const QModelIndex& index) {
+        if (index.column() == StartActionsModel::kRule) {
+            chooseAction(index);
+            showHelp(this, helpTopicOf(table_));
+        }
+    });
     connect(table_, &RowTable::rowEntered, this, [this](const QModelIndex& index) {
         chooseAction(index);
         context_.pages.show(QStringLiteral("bytes"));
@@ -175,6 +183,7 @@ void StartupView::chooseAction(const QModelIndex& index)
     if (action == nullptr || !context_.document.hasGlance()) {
         return;
     }
+    setHelpTopic(table_, QString::fromStdString("startup " + action->section));
     const Selection place = selectionOf(*action, model_->isInPartition(index.row()), context_.document.glance());
     if (!place.file.isEmpty()) {
         context_.selection.select(place, this);

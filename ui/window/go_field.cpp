@@ -1,17 +1,20 @@
 #include "ui/window/go_field.h"
 
 #include <QApplication>
+#include <QClipboard>
 #include <QKeyEvent>
 #include <QListWidget>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
+#include "core/manual/log_messages.h"
 #include "ui/document/actions.h"
 #include "ui/document/navigator.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
@@ -22,6 +25,8 @@ constexpr int kMostRows = 12;
 constexpr int kIconRoom = 30;
 constexpr int kActionRole = Qt::UserRole;
 constexpr int kShortcutRole = Qt::UserRole + 1;
+constexpr int kExplainRole = Qt::UserRole + 2;
+constexpr int kMaxPastedLength = 262'144;
 
 /// The text, and at the end of the row the keys.
 class RowDelegate final : public QStyledItemDelegate {
@@ -66,14 +71,22 @@ GoField::GoField(ActionRegistry& actions, QWidget* parent)
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setFocusPolicy(Qt::NoFocus); // the field keeps the focus and moves the current row itself
     list_->setObjectName(QStringLiteral("go.list"));
-    connect(this, &QLineEdit::textEdited, this, &GoField::refresh);
+    setMaxLength(kMaxPastedLength);
+    connect(this, &QLineEdit::textEdited, this, [this] {
+        refresh();
+        // A pasted log message is complete, so it needs no Enter.
+        if (!core::scanPastedText(text().toStdString()).empty() &&
+            QApplication::clipboard()->text().simplified() == text().simplified()) {
+            accept();
+        }
+    });
     connect(list_, &QListWidget::itemClicked, this, &GoField::accept);
     retranslate();
 }
 
 void GoField::retranslate()
 {
-    setPlaceholderText(tr("Go to offset, time, @position, or > a command"));
+    setPlaceholderText(tr("Offset, time, @position, log line or >command"));
     setAccessibleName(tr("Go to offset, time or position, or run a command"));
     setToolTip(tr("Offset 2,143,552 · position @41941730 or +61 · time 2025-11-28 09:00 or -2h · command >reload"));
     list_->setAccessibleName(tr("Input interpreted as"));
@@ -109,7 +122,9 @@ void GoField::refresh()
 {
     list_->clear();
     const GoTarget target = parseGo(text(), localZone_);
-    if (target.kind == GoTarget::Kind::Command) {
+    if (const auto matches = core::scanPastedText(text().toStdString()); !matches.empty()) {
+        listExplanation(tr("Explain: %1").arg(localizedSource(matches.front().message->title)));
+    } else if (target.kind == GoTarget::Kind::Command) {
         listCommands(target.text);
     } else if (!text().trimmed().isEmpty()) {
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
@@ -117,6 +132,11 @@ void GoField::refresh()
             list_->addItem(reading);
         } else if (target.kind == GoTarget::Kind::Nothing) {
             listCommands(text().trimmed());
+            if (text().startsWith(QLatin1Char('/'))) {
+                listExplanation(tr("Explain this file"));
+            } else if (list_->count() == 0) {
+                listExplanation(tr("Not recognised. Search the manual"));
+            }
         }
         if (list_->count() == 0) {
             say(navigator_ == nullptr ? tr("Open a partition first.")
@@ -142,6 +162,12 @@ void GoField::say(const QString& sentence, bool failed)
     if (hasFocus() || failed) {
         place();
     }
+}
+
+void GoField::listExplanation(const QString& label)
+{
+    list_->addItem(label);
+    list_->item(list_->count() - 1)->setData(kExplainRole, true);
 }
 
 void GoField::listCommands(const QString& words)
@@ -182,6 +208,13 @@ void GoField::accept()
 {
     const QListWidgetItem* item = list_->currentItem();
     if (item == nullptr) {
+        return;
+    }
+    if (item->data(kExplainRole).toBool()) {
+        const QString what = text();
+        clear();
+        popup_->hide();
+        emit explainRequested(what);
         return;
     }
     const QString id = item->data(kActionRole).toString();

@@ -28,6 +28,10 @@ public:
     void startCommand(); // Ctrl+Shift+P: focus with ">"
     QListWidget* list() const { return list_; }
 
+signals:
+    /// A log message, the path of a log file, or words to look up in the manual.
+    void explainRequested(const QString& what);
+
 protected:
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
@@ -41,6 +45,7 @@ private:
     void place();
     void accept();
     void leave();
+    void listExplanation(const QString& label);
     void listCommands(const QString& words);
     void say(const QString& sentence, bool failed);
     void retranslate();

@@ -18,6 +18,7 @@
 #include "ui/document/demo.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
+#include "ui/help/help_page.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -131,6 +132,7 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
 MainWindow::~MainWindow()
 {
     // Panels borrow the document: they go before it does.
+    delete help_;
     layout_->setWorkspace(nullptr);
     go_->setNavigator(nullptr);
     status_->setDocument(nullptr, nullptr);
@@ -238,6 +240,9 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     updateFontNotice(*banner_);
     delete workspace_;
     workspace_ = workspace;
+    if (help_ != nullptr) {
+        help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
+    }
     if (workspace_ == nullptr) {
         refreshState();
         start_->setFocus();
@@ -438,7 +443,9 @@ void MainWindow::showFinding()
 
 void MainWindow::showPage(const QString& id)
 {
-    if (workspace_ != nullptr) {
+    if (id == QLatin1String("help")) {
+        explain({});
+    } else if (workspace_ != nullptr) {
         workspace_->showPage(id);
     }
 }

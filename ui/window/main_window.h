@@ -18,6 +18,7 @@ namespace ui {
 
 class Banner;
 class GoField;
+class HelpPage;
 class PartitionsView;
 class Preferences;
 class Recent;
@@ -51,6 +52,8 @@ public:
     void writeReport(const ReportRequest& request);
     /// Brings a page to the front, as soon as there is one.
     void showPage(const QString& id);
+    /// Opens the help page, as HelpPage::explain().
+    void explain(const QString& what);
     bool isLoaded() const;
 
 signals:
@@ -58,6 +61,7 @@ signals:
     void afterRequested(const ui::LogDirAfter& after, const QString& title); // in a window of its own
 
 protected:
+    bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
@@ -86,6 +90,7 @@ private:
     void connectViewActions();
     void connectGoActions();
     void connectRepairActions();
+    void connectHelpActions();
     void askWhereToTruncate();
     PartitionsView* overview() const; // while a log dir is looked at
     void lookForInterrupted();
@@ -116,6 +121,7 @@ private:
     QStackedWidget* central_;
     StartPage* start_;
     StatusLine* status_;
+    HelpPage* help_ = nullptr; // created on first use
     Workspace* workspace_ = nullptr;
     std::unique_ptr<Job<QString>> demo_;
     bool shownOnce_ = false;

@@ -62,7 +62,7 @@ void Screenshot::step()
     } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed) {
         failure_ = workspace->document().failure();
     } else if (workspace != nullptr && !request_.view.isEmpty() && workspace->document().hasGlance() &&
-               workspace->page() != request_.view) {
+               workspace->page() != request_.view && request_.view != QLatin1String("help")) {
         failure_ = tr("%1 has no view \"%2\".").arg(workspace->document().path(), request_.view);
     }
     if (!failure_.isEmpty()) {

@@ -103,6 +103,7 @@ void MainWindow::connectActions()
             open);
     }
     connectRepairActions();
+    connectHelpActions();
     actions_->handle(QString::fromLatin1("help.shortcuts"), this, [this] { ShortcutsDialog(*actions_, this).exec(); });
     actions_->handle(QString::fromLatin1("help.about"), this, [this] { AboutDialog(this).exec(); });
 }

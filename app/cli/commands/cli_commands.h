@@ -19,6 +19,7 @@ void runTxns(Session& session);
 void runRetention(Session& session);
 void runDump(Session& session);
 void runCheck(Session& session);
+void runExplain(Session& session);
 void runPreview(Session& session);
 void runReport(Session& session);
 void runRebuild(Session& session);

@@ -249,6 +249,17 @@ Options fileNow()
              .help = "Reference time for ages (default: the time of the newest file)"}};
 }
 
+CommandSpec explainSpec()
+{
+    return {.name = "explain",
+            .help = "Explain a log message, finding, file, field, setting or term",
+            .positional = "WHAT PATH",
+            .positionalHelp = "A name, a quoted log line, a log file or - (default: the manual's contents), and "
+                              "optionally the directory to check",
+            .positionalNeeded = false,
+            .options = joined({fileNow(), release(), config(), output(), threads()})};
+}
+
 CommandSpec producersSpec()
 {
     return {.name = "producers",
@@ -570,7 +581,7 @@ std::span<const CommandSpec> commandSpecs()
         infoSpec(),      batchesSpec(), recordsSpec(), indexSpec(),     fieldsSpec(),  findSpec(),    statsSpec(),
         producersSpec(), groupsSpec(),  txnsSpec(),    retentionSpec(), compareSpec(), dumpSpec(),    checkSpec(),
         previewSpec(),   reportSpec(),  rebuildSpec(), recoverSpec(),   repairSpec(),  salvageSpec(), truncateSpec(),
-        cleanSpec(),     undoSpec(),    resumeSpec(),  placeSpec(),     historySpec()};
+        cleanSpec(),     undoSpec(),    resumeSpec(),  placeSpec(),     historySpec(), explainSpec()};
     return specs;
 }
 

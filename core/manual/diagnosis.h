@@ -1,0 +1,42 @@
+#pragma once
+// Checks whether the files have the problem that a log message reports.
+
+#include "core/health/verdict.h"
+#include "core/manual/log_messages.h"
+#include "core/segment/open.h"
+
+namespace core {
+
+struct Diagnosis {
+    enum class State : std::uint8_t {
+        NotChecked,    // no directory was given, or the files cannot confirm the message
+        Confirmed,     // a related finding is a problem
+        Informational, // there are related findings, but no problem among them
+        NotFound,
+        Absent, // the partition or file is not in this directory
+        Unreadable
+    };
+    const LogMessage* message = nullptr;        // null if a finding or a file was asked for
+    std::optional<std::string> findingIds = {}; // as in LogMessage; nothing: any finding
+    LogPlace place = {};
+
+    State state = State::NotChecked;
+    bool located = false;               // `place` names a file or partition of this directory
+    std::vector<Finding> findings = {}; // the worst related ones
+    std::int64_t otherProblems = 0;     // in the same partitions
+};
+
+std::string_view diagnosisStateName(Diagnosis::State state);
+
+/// One unchecked diagnosis for each place of each message.
+std::vector<Diagnosis> diagnosesOf(std::span<const LogMatch> matches);
+/// Checks only the partitions concerned, once each.
+Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const Opened& opened, CheckOptions options,
+                                        const RunContext& context);
+
+std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& translate = inEnglish);
+/// Each message with its diagnoses. `nextStep` returns the Markdown to put after the diagnosis with that index.
+std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
+                            const Translate& translate, const std::function<std::string(std::size_t)>& nextStep);
+
+} // namespace core

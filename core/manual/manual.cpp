@@ -1,0 +1,207 @@
+#include "core/manual/manual.h"
+
+#include <algorithm>
+
+#include "core/manual/log_messages.h"
+#include "core/manual/pages.h"
+#include "core/manual/pieces.h"
+#include "core/manual/reference.h"
+
+namespace core {
+
+namespace {
+
+/// The form in which names are compared.
+std::string lookupKey(std::string_view name)
+{
+    std::string key;
+    for (const char c : withoutBlanks(name)) {
+        if (c >= 'A' && c <= 'Z') {
+            key += static_cast<char>(c - 'A' + 'a');
+        } else if (c != '`' && c != '\\') {
+            key += c == '-' ? ' ' : c;
+        }
+    }
+    return key;
+}
+
+/// As Git hosts derive it, so that links also work in the repository.
+std::string anchorOf(std::string_view heading)
+{
+    std::string anchor = lookupKey(heading);
+    std::erase_if(anchor, [](char c) { return std::string_view(".,:;'\"()/?+").find(c) != std::string_view::npos; });
+    std::ranges::replace(anchor, ' ', '-');
+    return anchor;
+}
+
+/// A file name or path stands for its kind, or for its temporary suffix.
+std::string fileKey(std::string_view path)
+{
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    if (path.find(' ') != std::string_view::npos && !path.starts_with('/')) {
+        return {}; // an unknown log line can end in a path
+    }
+    if (const auto dir = parsePartitionDirName(name); dir && dir->state != PartitionDirState::Live) {
+        return lookupKey(name.substr(name.rfind('-')));
+    }
+    if (!isKafkaFileName(name)) {
+        return {};
+    }
+    const FileName parsed = parseFileName(name);
+    return lookupKey(parsed.state == FileState::Live ? kindName(parsed.kind) : name.substr(name.rfind('.')));
+}
+
+/// Adds an entry for each table row that has the key among the comma-separated names in its first cell.
+void addTableRows(std::vector<ManualEntry>& found, const ManualEntry& section, const std::string& key)
+{
+    std::vector<std::string_view> header;
+    for (const std::string_view line : piecesOf(section.markdown, "\n")) {
+        const auto cells = piecesOf(line.starts_with('|') ? line.substr(1) : std::string_view(), "|");
+        if (cells.empty() || header.empty()) {
+            header = cells;
+        } else if (std::ranges::count(piecesOf(cells[0], ","), key, lookupKey) > 0) {
+            const std::string name(withoutBlanks(cells[0]));
+            std::string text = "### " + name + "\n\n";
+            for (std::size_t i = 1; i < std::min(cells.size(), header.size()); ++i) {
+                text += labelled(withoutBlanks(header[i]), withoutBlanks(cells[i]));
+            }
+            text += "[" + section.title + "](" + section.link + ")\n\n";
+            found.push_back({section.link, name, text});
+        }
+    }
+}
+
+void appendPlainLine(std::string& out, std::string_view line)
+{
+    bool code = false;
+    while (!line.empty()) {
+        std::size_t used = 1;
+        code = code != (line[0] == '`');
+        const bool opensLink = line[0] == '[' && line.find("](") != std::string_view::npos;
+        if (code) {
+            out += line[0];
+        } else if (line[0] == '\\' && line.size() > 1) {
+            out += line[used++];
+        } else if (line.starts_with("&lt;") || line.starts_with("&amp;")) {
+            out += line[1] == 'l' ? '<' : '&';
+            used = line.find(';') + 1;
+        } else if (line.starts_with("**")) {
+            used = 2;
+        } else if (!opensLink) {
+            out += line.starts_with("](") ? ' ' : line[0];
+        }
+        line.remove_prefix(used);
+    }
+}
+
+} // namespace
+
+Manual::Manual(const Translate& translate)
+{
+    for (const ManualPage& page : manualPages()) {
+        addPage(page.name, withReference(page.markdown, translate));
+    }
+}
+
+void Manual::addPage(const std::string& name, std::string_view markdown)
+{
+    const std::size_t top = sections_.size();
+    const std::string file = name + ".md";
+    sections_.push_back({{file, name, {}}, 1, {lookupKey(name), lookupKey(file)}});
+    bool fenced = false;
+    for (const std::string_view line : piecesOf(markdown, "\n")) {
+        fenced = fenced != line.starts_with("```");
+        if (const auto names = directiveArgument(line, "names")) {
+            for (const std::string_view each : piecesOf(*names, ",")) {
+                sections_.back().names.push_back(lookupKey(each));
+            }
+            continue;
+        }
+        const std::size_t level = line.find_first_not_of('#');
+        if (!fenced && level > 0 && level < line.size()) {
+            const std::string title(withoutBlanks(line.substr(level)));
+            if (level > 1) {
+                const std::string link = file + "#" + anchorOf(title);
+                sections_.push_back({{link, {}, {}}, level, {lookupKey(link)}});
+            }
+            Section& section = sections_.back();
+            section.entry.title = title;
+            const bool numbered = level > 1 && title[0] >= '0' && title[0] <= '9';
+            const std::size_t space = numbered ? std::min(title.find(' '), title.size()) : 0;
+            section.names.push_back(lookupKey(title.substr(space)));
+            for (std::size_t i = 0; numbered && i < sections_[top].names.size(); ++i) {
+                section.names.push_back(sections_[top].names[i] + " " + title.substr(0, space));
+            }
+        }
+        sections_.back().entry.markdown.append(line).append("\n");
+    }
+}
+
+ManualEntry Manual::withSubsections(std::size_t index) const
+{
+    ManualEntry entry = sections_[index].entry;
+    for (std::size_t i = index + 1; i < sections_.size() && sections_[i].level > sections_[index].level; ++i) {
+        entry.markdown += sections_[i].entry.markdown;
+    }
+    return entry;
+}
+
+std::vector<ManualEntry> Manual::find(std::string_view what) const
+{
+    std::vector<ManualEntry> found;
+    for (const std::string& key : {lookupKey(what), fileKey(what)}) {
+        if (key.empty() || !found.empty()) {
+            break;
+        }
+        for (std::size_t i = 0; i < sections_.size(); ++i) {
+            if (std::ranges::count(sections_[i].names, key) > 0) {
+                found.push_back(withSubsections(i));
+            }
+        }
+        if (found.empty()) {
+            for (const Section& section : sections_) {
+                addTableRows(found, section.entry, key);
+            }
+        }
+    }
+    return found;
+}
+
+std::vector<ManualEntry> Manual::search(std::string_view words) const
+{
+    const std::string key = lookupKey(words);
+    const auto wanted = piecesOf(key, " ");
+    const auto hasAll = [&](const std::string& text) {
+        return std::ranges::all_of(wanted, [folded = lookupKey(text)](std::string_view word) {
+            return folded.find(word) != std::string::npos;
+        });
+    };
+    std::vector<ManualEntry> inTitle;
+    std::vector<ManualEntry> inText;
+    for (const Section& section : sections_) {
+        if (!wanted.empty() && hasAll(section.entry.markdown)) {
+            (hasAll(section.entry.title) ? inTitle : inText).push_back(section.entry);
+        }
+    }
+    inTitle.insert(inTitle.end(), inText.begin(), inText.end());
+    return inTitle;
+}
+
+std::string terminalText(std::string_view markdown)
+{
+    std::string out;
+    bool fenced = false;
+    for (const std::string_view line : piecesOf(markdown, "\n")) {
+        if (line.starts_with("```")) {
+            fenced = !fenced;
+        } else if (fenced) {
+            out.append("    ").append(line).append("\n");
+        } else if (!line.empty() || !out.ends_with("\n\n")) {
+            appendPlainLine(out, line);
+            out += '\n';
+        }
+    }
+    return out;
+}
+
+} // namespace core

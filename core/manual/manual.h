@@ -1,0 +1,44 @@
+#pragma once
+// The manual: the pages of resources/docs, split at their headings, with the generated reference filled in.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/health/verdict.h"
+
+namespace core {
+
+struct ManualEntry {
+    std::string link; // "indexes.md#5-lookups"; a whole page has no anchor
+    std::string title;
+    std::string markdown;
+};
+
+class Manual {
+public:
+    /// Only the generated reference is translated.
+    explicit Manual(const Translate& translate = inEnglish);
+
+    /// The entries for a link, a citation such as "indexes 1.1", a heading, or a finding id, file name, field, setting
+    /// or term. Names must match in full, apart from case and hyphens.
+    std::vector<ManualEntry> find(std::string_view what) const;
+    /// The sections that contain all the words, best first, without their subsections.
+    std::vector<ManualEntry> search(std::string_view words) const;
+
+private:
+    struct Section {
+        ManualEntry entry;
+        std::size_t level = 1;
+        std::vector<std::string> names;
+    };
+    void addPage(const std::string& name, std::string_view markdown);
+    ManualEntry withSubsections(std::size_t index) const;
+
+    std::vector<Section> sections_;
+};
+
+/// Markdown for a terminal: no emphasis or escapes, and links as names that `seglens explain` accepts.
+std::string terminalText(std::string_view markdown);
+
+} // namespace core

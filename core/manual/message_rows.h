@@ -1,0 +1,27 @@
+#pragma once
+// The tables of log messages and the fixes that they share. The first matching row wins, so a cause must come before
+// the messages that wrap it.
+
+#include "core/manual/log_messages.h"
+
+namespace core {
+
+std::span<const LogMessage> segmentMessages();
+std::span<const LogMessage> directoryMessages();
+
+inline constexpr const char* kFixRebuild = CORE_TEXT(
+    "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
+            "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
+inline constexpr const char* kFixRefetch = CORE_TEXT(
+    "core", "If another in-sync replica is intact, stop the broker, move the partition directory out of the log "
+            "directory and let the broker replicate it again. Otherwise copy the valid batches with seglens salvage.");
+inline constexpr const char* kFixRescue = CORE_TEXT(
+    "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
+            "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
+inline constexpr const char* kFixRepair = CORE_TEXT(
+    "core", "Stop the broker and run seglens repair on the log directory. Review the plan before you confirm it.");
+inline constexpr const char* kFixNothing = CORE_TEXT("core", "No action is needed if the broker starts afterwards.");
+inline constexpr const char* kFixCompare =
+    CORE_TEXT("core", "Compare the replicas with seglens compare before you change any of them.");
+
+} // namespace core

@@ -1,0 +1,15 @@
+#pragma once
+// The files of resources/docs, embedded by the build.
+
+#include <span>
+
+namespace core {
+
+struct ManualPage {
+    const char* name; // the file name without ".md"
+    const char* markdown;
+};
+
+std::span<const ManualPage> manualPages();
+
+} // namespace core

@@ -1,0 +1,23 @@
+#pragma once
+// The parts of the manual that come from the code's tables. A page asks for one with a comment on a line of its own:
+//     <!-- fields: batch -->   <!-- findings: SECTION -->   <!-- messages: all -->
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/health/verdict.h"
+#include "core/manual/log_messages.h"
+
+namespace core {
+
+/// The ARGUMENT of a line "<!-- name: ARGUMENT -->".
+std::optional<std::string_view> directiveArgument(std::string_view line, std::string_view name);
+/// A paragraph with a bold label; nothing for an empty value.
+std::string labelled(std::string_view label, std::string_view markdown);
+
+std::string withReference(std::string_view markdown, const Translate& translate);
+/// The meaning, the versions and the fix, without a heading.
+std::string messageMarkdown(const LogMessage& message, const Translate& translate);
+
+} // namespace core

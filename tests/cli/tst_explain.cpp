@@ -1,0 +1,151 @@
+// seglens explain: names from the manual, and log lines of real brokers checked against the files that caused them.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "core/health/catalogue/check_row.h"
+#include "core/manual/log_messages.h"
+#include "core/manual/pieces.h"
+#include "tests/cli/cli_run.h"
+#include "tests/support/bytes.h"
+#include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
+
+namespace {
+
+std::string corruptIndexLine(const std::string& path, const std::string& base)
+{
+    return "Corrupt index found, index file (" + path + ") has non-zero size but the last offset is " + base +
+           " which is no larger than the base offset " + base;
+}
+
+/// "dir/file state" of the first place, checked against the demo.
+std::string inDemo(const std::string& what)
+{
+    const test::Json place =
+        test::runCli({"explain", what, test::sourceDir() + "/resources/demo", "--json"}).json().at("places").at(0);
+    const auto text = [&](const char* key) { return place[key].is_null() ? "" : place[key].get<std::string>(); };
+    return text("dir") + "/" + text("file") + " " + text("state");
+}
+
+} // namespace
+
+class TestExplain : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void linesOfRealBrokers_data()
+    {
+        QTest::addColumn<QByteArray>("row");
+        const std::string table = test::asText(test::readFile(test::dataDir() + "/log-lines.tsv"));
+        int number = 0;
+        for (const std::string_view row : core::piecesOf(table, "\n")) {
+            QTest::addRow("line %d", ++number) << QByteArray::fromStdString(std::string(row));
+        }
+    }
+
+    void linesOfRealBrokers()
+    {
+        QFETCH(QByteArray, row);
+        const auto cell = [cells = row.split('\t')](int column) { return cells.at(column).toStdString(); };
+        const auto matches = core::scanPastedText(cell(4));
+        QCOMPARE(matches.empty() ? "-" : matches[0].message->id, cell(0).c_str());
+        if (cell(1) != "-") {
+            const std::string dir =
+                test::fixture("recovery/cases-" + cell(2)) + "/" + cell(2) + "/" + cell(3) + "/before";
+            const test::CliRun run = test::runCli({"explain", cell(4), dir, "--release", cell(2), "--json"});
+            QVERIFY2(run.json().at("places").at(0).at("state") == cell(1), (run.out + run.err).c_str());
+        }
+    }
+
+    void saysWhetherTheFileIsCorrupt()
+    {
+        const std::string corrupt = "orders-0/00000000000000001700.index";
+        const std::string intact = "orders-0/00000000000000000554.index";
+        const std::string elsewhere = "other-0/00000000000000001700.index";
+        QCOMPARE(inDemo(corruptIndexLine("/var/kafka/" + corrupt, "1700")), corrupt + " confirmed");
+        QCOMPARE(inDemo(corruptIndexLine("…", "1700")), corrupt + " confirmed");
+        QCOMPARE(inDemo(corruptIndexLine("C:\\logs\\other-0\\00000000000000001700.index", "1700")),
+                 elsewhere + " absent");
+        QCOMPARE(inDemo(corruptIndexLine(intact, "554")), intact + " not-found");
+        QCOMPARE(inDemo(corruptIndexLine("…", "254473")), std::string("/00000000000000254473.index absent"));
+        QCOMPARE(inDemo("00000000000000001700.index"), corrupt + " confirmed");
+        QCOMPARE(inDemo("idx-positions-not-increasing"), std::string("/ confirmed"));
+        QCOMPARE(inDemo("Record batch for partition orders-0 at offset 600 is invalid, cause: Record is corrupt "
+                        "(stored crc = 1, computed crc = 2)"),
+                 std::string("orders-0/00000000000000000554.log not-found"));
+    }
+
+    void aLogFileIsSummarisedByRootCause()
+    {
+        std::string log = std::string(100'000, 'x') + "\n";
+        for (int partition = 0; partition < 60; ++partition) {
+            log += "[2025-03-04 10:00:00,123] ERROR Error while loading log dir /data/kafka-1\r\n"
+                   "org.apache.kafka.common.KafkaException: failed\r\n\tat kafka.log.Log.load(Log.scala:1)\r\n"
+                   "Caused by: java.nio.file.AccessDeniedException: /data/kafka-1/t-" +
+                   std::to_string(partition) + "/00000000000000000007.log\r\n\t... 3 more\r\n";
+        }
+        const QTemporaryDir dir;
+        const std::string path = dir.path().toStdString() + "/server.log";
+        test::writeFile(path, test::ofText(log));
+        const test::Json json = test::runCli({"explain", path, "--json"}).json();
+        QCOMPARE(json["messages"].size(), 1U);
+        QVERIFY(json["messages"][0]["id"] == "permission-denied");
+        QVERIFY(json["messages"][0]["count"] == 60);
+        QVERIFY(json["messages"][0]["firstLine"] == 2);
+        QVERIFY(json["messages"][0]["morePlaces"] == true);
+        QCOMPARE(json["places"].size(), 50U);
+        QVERIFY(json["places"][49]["dir"] == "t-49");
+
+        core::MessageScanner scanner;
+        for (const char byte : log) {
+            scanner.feed({&byte, 1});
+        }
+        QCOMPARE(scanner.finish().at(0).count, 60);
+    }
+
+    void unknownTextIsNotRecognised()
+    {
+        for (const char* text : {"Connection to node -1 could not be established", "the index is corrupt", "server.log",
+                                 "INFO Deleted offset index /data/t-0/00000000000000000000.index", " "}) {
+            const test::CliRun run = test::runCli({"explain", text});
+            QCOMPARE(run.exitCode, 1);
+            QVERIFY2(run.out.find("not recognised") != std::string::npos, text);
+        }
+    }
+
+    void namesHaveEntries()
+    {
+        for (const auto& [name, words] : {std::pair{"idx-missing", ".index"},
+                                          {"lastOffsetDelta", "int32 @23"},
+                                          {"log.retention.hours", "retention.ms"},
+                                          {"High Watermark", "in-sync"},
+                                          {"t-0/00000000000000000005.timeindex", "Time index"},
+                                          {"00000000000000000005.log.swap", "compaction"},
+                                          {"start-up 3.4", "recovery point"}}) {
+            const test::CliRun run = test::runCli({"explain", name});
+            QCOMPARE(run.exitCode, 0);
+            QVERIFY2(run.out.find(words) != std::string::npos, name);
+        }
+    }
+
+    void everyMessageIsReachableAndNamesExistingFindings()
+    {
+        for (const core::LogMessage* message : core::logMessages()) {
+            for (const std::string_view pattern : message->patterns) {
+                QByteArray line = QByteArray::fromStdString(std::string(pattern));
+                line.replace("*", " x ").replace("{dir}", "t-0").replace("{segment}", "7").replace("{offset}", "9");
+                const auto matches = core::scanPastedText(line.toStdString());
+                QVERIFY2(matches.size() == 1 && matches[0].message == message, line.constData());
+            }
+            for (const std::string_view prefix : core::piecesOf(message->findings, " ")) {
+                const auto named = [&](std::string_view id) { return id.starts_with(prefix); };
+                QVERIFY2(std::ranges::any_of(core::allChecks(), named, &core::CheckInfo::id),
+                         std::string(prefix).c_str());
+            }
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestExplain)
+#include "tst_explain.moc"

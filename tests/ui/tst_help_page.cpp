@@ -1,0 +1,129 @@
+// The help page: F1, search, and the way from a pasted log line to a rebuilt index.
+
+#include <QClipboard>
+#include <QListWidget>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTableView>
+#include <QTest>
+
+#include "tests/support/shown_window.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_view.h"
+#include "ui/help/help_page.h"
+#include "ui/plan/plan_view.h"
+#include "ui/startup/startup_actions.h"
+#include "ui/window/go_field.h"
+
+using namespace Qt::StringLiterals;
+using test::ShownWindow;
+
+namespace {
+
+const QString kIndexError =
+    u"WARN Found a corrupted index file due to requirement failed: Corrupt index found, index file (/data/codec-lz4-0/00000000000000000377.index) has non-zero size but the last offset is 377 which is no larger than the base offset 377.\n\tat kafka.log.Log.loadSegments(Log.scala:188)\n"_s;
+const std::string kIndex = "00000000000000000377.index";
+
+bool helpShows(const ShownWindow& shown, const QString& words)
+{
+    const auto* page = shown.window->findChild<ui::HelpPage*>();
+    return page != nullptr && page->isVisible() && page->text().contains(words);
+}
+
+void pasteIntoGo(const ShownWindow& shown, const QString& text)
+{
+    QApplication::clipboard()->setText(text);
+    shown.window->goField()->start();
+    ShownWindow::key(Qt::Key_V, Qt::ControlModifier);
+}
+
+} // namespace
+
+class TestHelpPage : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void threeClicksFromALogLineToARebuiltIndex()
+    {
+        const test::PartitionCopy copy;
+        const test::ByteVector original = copy.read(kIndex);
+        copy.appendZeros(kIndex, 800);
+        const ShownWindow shown(copy.logDir(), copy.backups());
+        QTRY_VERIFY(shown.isReady());
+        pasteIntoGo(shown, kIndexError);
+        QTRY_VERIFY(helpShows(shown, u"confirms a problem"_s));
+        QTRY_COMPARE(shown.workspace().selection().current().file.toStdString(), kIndex);
+        QTRY_VERIFY(shown.isReady());
+        shown.window->grab().save(u"/tmp/n/s1.png"_s);
+
+        QTest::mouseClick(shown.window->findChild<QPushButton*>(u"help.plan"_s), Qt::LeftButton);
+        auto* plan = shown.view<ui::PlanView>("plan");
+        QVERIFY(plan != nullptr);
+        QTRY_VERIFY(plan->state() == ui::PlanView::State::Ready && plan->executeButton()->isEnabled());
+        QTest::mouseClick(plan->executeButton(), Qt::LeftButton);
+        QTRY_VERIFY(shown.window->findChild<QMessageBox*>() != nullptr);
+        QTest::mouseClick(shown.window->findChild<QMessageBox*>()->defaultButton(), Qt::LeftButton);
+        QTRY_VERIFY(plan->state() == ui::PlanView::State::Done && shown.isReady());
+        QCOMPARE(copy.read(kIndex), original);
+
+        shown.window->explain(kIndexError);
+        QTRY_VERIFY(helpShows(shown, u"No such problem"_s));
+        QVERIFY(!shown.window->findChild<QPushButton*>(u"help.plan"_s)->isVisible());
+    }
+
+    void findingsFieldsAndRulesOpenTheirSection()
+    {
+        const test::PartitionCopy copy;
+        copy.appendZeros(kIndex, 800);
+        const ShownWindow shown(copy.dir);
+        QTRY_VERIFY(shown.isReady());
+        shown.view<ui::HealthView>("health")->list().setFocus();
+        ShownWindow::key(Qt::Key_F1);
+        QVERIFY(helpShows(shown, u"idx-zero-tail-inactive"_s));
+        ShownWindow::key(Qt::Key_F1);
+        QVERIFY(!helpShows(shown, {}));
+
+        shown.workspace().selection().select(
+            {.dir = u"codec-lz4-0"_s, .file = QString::fromStdString(kIndex), .length = 4});
+        QTRY_VERIFY(shown.isReady());
+        shown.window->findChild<QWidget*>(u"fieldTree"_s)->setFocus();
+        ShownWindow::key(Qt::Key_F1);
+        QVERIFY(helpShows(shown, u"relativeOffset"_s));
+        QTest::qWait(100);
+        shown.window->grab().save(u"/tmp/n/s2.png"_s);
+
+        shown.window->showPage(u"startup"_s);
+        QTRY_VERIFY(shown.isReady());
+        const auto* table = shown.window->findChild<QTableView*>(u"startup.actions"_s);
+        const QModelIndex rule = table->model()->index(0, ui::StartActionsModel::kRule);
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(rule).center());
+        QVERIFY(helpShows(shown, u"2.4 Clean shutdown file"_s));
+    }
+
+    void worksWithNothingOpen()
+    {
+        const test::PartitionCopy copy;
+        copy.appendZeros(kIndex, 800);
+        const ShownWindow shown(copy.dir);
+        shown.window->closePath();
+        pasteIntoGo(shown, u"Connection to node -1 could not be established"_s);
+        QVERIFY(shown.window->goField()->list()->item(0)->text().startsWith(u"Not recognised"));
+        ShownWindow::key(Qt::Key_Return);
+        QVERIFY(helpShows(shown, u"Not recognised"_s));
+        QTest::keyClicks(shown.window->findChild<QLineEdit*>(u"help.search"_s), u"journal crc32c"_s);
+        QVERIFY(helpShows(shown, u"Journal format"_s));
+        QTest::mouseClick(shown.window->findChild<QPushButton*>(u"help.back"_s), Qt::LeftButton);
+        QVERIFY(helpShows(shown, u"Seglens manual"_s));
+
+        const QString log = copy.temporary.filePath(u"server.log"_s);
+        test::writeFile(log.toStdString(), test::ofText((kIndexError + kIndexError).toStdString()));
+        pasteIntoGo(shown, log);
+        ShownWindow::key(Qt::Key_Return);
+        QTRY_VERIFY(helpShows(shown, u"Logged 2 times"_s));
+        shown.window->open(QString::fromStdString(copy.dir));
+        QTRY_VERIFY(helpShows(shown, u"confirms a problem"_s));
+    }
+};
+
+QTEST_MAIN(TestHelpPage)
+#include "tst_help_page.moc"

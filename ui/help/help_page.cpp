@@ -1,0 +1,358 @@
+#include "ui/help/help_page.h"
+
+#include <QBoxLayout>
+#include <QFile>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTextBlock>
+#include <QTextBrowser>
+#include <QTextTable>
+
+#include "core/report/ticket/markup.h"
+#include "ui/document/navigator.h"
+#include "ui/look/fonts.h"
+#include "ui/look/language.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+namespace {
+
+using State = core::Diagnosis::State;
+
+std::string inWindowLanguage(const core::Text& text)
+{
+    return localized(text).toStdString();
+}
+
+std::string linkTo(const core::ManualEntry& entry)
+{
+    return "[" + entry.title + "](" + entry.link + ")";
+}
+
+/// Nothing if the diagnosis does not lead to one file or partition.
+std::optional<Selection> destinationOf(const core::Diagnosis& diagnosis)
+{
+    if (!diagnosis.findings.empty()) {
+        return selectionOf(diagnosis.findings.front());
+    }
+    const core::LogPlace& place = diagnosis.place;
+    if (!diagnosis.located || (place.dir.empty() && !core::isRootFile(core::parseFileName(place.file).kind))) {
+        return std::nullopt;
+    }
+    return Selection{.dir = QFile::decodeName(place.dir.c_str()),
+                     .file = QFile::decodeName(place.file.c_str()),
+                     .segment = place.segment};
+}
+
+/// Qt's Markdown import ignores style sheets.
+void applyManualStyle(QTextDocument& document)
+{
+    QTextCursor edit(&document);
+    edit.beginEditBlock();
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        QTextBlockFormat format = block.blockFormat();
+        format.setNonBreakableLines(false);
+        if (format.headingLevel() > 0) {
+            format.setTopMargin(scaled(16));
+            format.setBottomMargin(scaled(6));
+        }
+        QTextCursor(block).setBlockFormat(format);
+    }
+    for (QTextFrame* frame : document.rootFrame()->childFrames()) {
+        if (auto* table = qobject_cast<QTextTable*>(frame)) {
+            QTextTableFormat format = table->format();
+            format.setBorderCollapse(true);
+            format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+            format.setBorderBrush(Tints::current().color(Tint::Line));
+            format.setCellSpacing(0);
+            format.setCellPadding(scaled(4));
+            table->setFormat(format);
+        }
+    }
+    edit.endEditBlock();
+}
+
+} // namespace
+
+HelpPage::HelpPage(QWidget* parent)
+    : QDockWidget(parent)
+    , search_(new QLineEdit(this))
+    , back_(new QPushButton(this))
+    , contents_(new QPushButton(this))
+    , close_(new QPushButton(this))
+    , browser_(new QTextBrowser(this))
+    , plan_(new QPushButton(this))
+    , manual_(inWindowLanguage)
+{
+    setObjectName(QStringLiteral("help"));
+    search_->setObjectName(QStringLiteral("help.search"));
+    back_->setObjectName(QStringLiteral("help.back"));
+    plan_->setObjectName(QStringLiteral("help.plan"));
+    plan_->setProperty("primary", true);
+    browser_->setOpenLinks(false);
+    browser_->setFrameShape(QFrame::NoFrame);
+    browser_->document()->setDocumentMargin(14);
+    setFocusProxy(browser_);
+
+    setTitleBarWidget(new QWidget(this));
+    auto* row = new QHBoxLayout(titleBarWidget());
+    row->setContentsMargins(8, 6, 8, 6);
+    row->addWidget(search_, 1);
+    for (QPushButton* button : {back_, contents_, close_}) {
+        row->addWidget(button);
+    }
+    auto* body = new QWidget(this);
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(0, 0, 0, 6);
+    column->addWidget(browser_, 1);
+    column->addWidget(plan_, 0, Qt::AlignHCenter);
+    setWidget(body);
+
+    connect(search_, &QLineEdit::textEdited, this, [this](const QString& words) {
+        history_ = QStringList{QString(), words.trimmed()};
+        load();
+    });
+    connect(back_, &QPushButton::clicked, this, [this] {
+        history_.removeLast();
+        search_->clear();
+        load();
+    });
+    connect(contents_, &QPushButton::clicked, this, [this] { explain({}); });
+    connect(close_, &QPushButton::clicked, this, &QWidget::close);
+    connect(plan_, &QPushButton::clicked, this, [this] { goTo(worst_, true); });
+    connect(browser_, &QTextBrowser::anchorClicked, this, &HelpPage::follow);
+    retranslate();
+}
+
+void HelpPage::setContext(const ViewContext* context)
+{
+    context_ = context;
+    destination_.reset();
+    if (context_ != nullptr) {
+        // After a repair or a reload the diagnosis may no longer hold.
+        connect(&context_->document, &Document::settingsReady, this, [this] {
+            if (destination_) {
+                arrive();
+            } else if (!matches_.empty()) {
+                setMatches(matches_, navigate_);
+            }
+        });
+    }
+    setMatches(matches_, true);
+}
+
+void HelpPage::explain(const QString& what)
+{
+    if (history_.last() != what.trimmed()) {
+        history_.push_back(what.trimmed());
+    }
+    search_->clear();
+    show();
+    setFocus();
+    load();
+}
+
+QString HelpPage::text() const
+{
+    return browser_->toPlainText();
+}
+
+void HelpPage::load()
+{
+    const std::string what = history_.last().toStdString();
+    scan_.reset();
+    setMatches(core::scanPastedText(what), true);
+    if (!matches_.empty() || !what.starts_with('/') || !manual_.find(what).empty()) {
+        return;
+    }
+    status_ = tr("Reading the log file…");
+    scan_ = std::make_unique<Job<std::vector<core::LogMatch>>>(
+        status_, QThreadPool::globalInstance(),
+        [what](const core::RunContext& context) { return core::scanLogFile(what, context); });
+    connect(scan_.get(), &JobHandle::finished, this, [this] {
+        const auto& scanned = scan_->outcome();
+        if (scanned) {
+            setMatches(scanned.value(), true);
+        } else {
+            status_ = QString::fromStdString(scanned.error().detail);
+            refresh();
+        }
+    });
+    refresh();
+}
+
+void HelpPage::setMatches(std::vector<core::LogMatch> matches, bool navigate)
+{
+    ++generation_;
+    matches_ = std::move(matches);
+    diagnoses_ = core::diagnosesOf(matches_);
+    navigate_ = navigate;
+    worst_ = 0;
+    status_.clear();
+    if (!matches_.empty() && context_ != nullptr && context_->document.hasSettings() && !isHidden()) {
+        check();
+    }
+    refresh();
+}
+
+void HelpPage::check()
+{
+    Document& document = context_->document;
+    core::Opened opened = document.glance().opened;
+    core::CheckOptions options = document.checkOptions();
+    if (document.canGoUp()) { // the message may be about another partition, whose topic has other settings
+        opened.partitionDir.clear();
+        options.settings = {};
+        options.settings.release = document.settings().release;
+    }
+    status_ = tr("Checking the files…");
+    document.run<std::vector<core::Diagnosis>>(
+        this, QStringLiteral("diagnosis"), status_,
+        [diagnoses = diagnoses_, opened, options](const core::RunContext& context) {
+            return core::diagnose(diagnoses, opened, options, context);
+        },
+        [this, generation = generation_](const core::Result<std::vector<core::Diagnosis>>& result) {
+            if (generation != generation_) {
+                return;
+            }
+            status_ = result ? QString() : QString::fromStdString(result.error().detail);
+            if (result) {
+                diagnoses_ = result.value();
+            }
+            const auto confirmed = std::ranges::find(diagnoses_, State::Confirmed, &core::Diagnosis::state);
+            worst_ = confirmed == diagnoses_.end() ? 0 : static_cast<std::size_t>(confirmed - diagnoses_.begin());
+            refresh();
+            if (std::exchange(navigate_, false)) {
+                goTo(worst_, false);
+            }
+        });
+}
+
+std::vector<RepairRequest> HelpPage::repairsFor(const core::Diagnosis& diagnosis) const
+{
+    if (context_ == nullptr || context_->document.isPrediction() || diagnosis.findings.empty()) {
+        return {};
+    }
+    const core::Finding& finding = diagnosis.findings.front();
+    const auto preallocated = [](const core::Finding& each) { return each.id.ends_with("idx-zero-tail-active"); };
+    if (diagnosis.state == State::Informational && diagnosis.place.segment &&
+        std::ranges::any_of(diagnosis.findings, preallocated)) {
+        // The zeros are normal, but old brokers reject them, and a rebuild removes them.
+        RepairRequest request;
+        request.rebuild.segments = {*diagnosis.place.segment};
+        return {request};
+    }
+    const bool inPartition = core::parsePartitionDirName(finding.dir) || context_->document.partition() != nullptr;
+    return diagnosis.state == State::Confirmed && inPartition ? waysFor(finding) : std::vector<RepairRequest>();
+}
+
+void HelpPage::goTo(std::size_t diagnosis, bool plan)
+{
+    const auto place = diagnosis < diagnoses_.size() ? destinationOf(diagnoses_[diagnosis]) : std::nullopt;
+    if (!place || context_ == nullptr || !context_->document.hasGlance()) {
+        return;
+    }
+    destination_ = Destination{*place, plan ? repairsFor(diagnoses_[diagnosis]) : std::vector<RepairRequest>()};
+    Document& document = context_->document;
+    if (place->dir.isEmpty() || place->dir == QFile::decodeName(document.glance().opened.partitionDir.c_str())) {
+        arrive();
+    } else {
+        document.openPartition(place->dir);
+    }
+}
+
+void HelpPage::arrive()
+{
+    const Destination destination = *std::exchange(destination_, std::nullopt);
+    context_->pages.show(QStringLiteral("health"));
+    context_->selection.select(destination.place, this);
+    if (!destination.repairs.empty()) {
+        hide(); // the plan needs the width
+        context_->pages.planRepair(destination.repairs);
+    }
+}
+
+void HelpPage::follow(const QUrl& link)
+{
+    if (link.scheme().isEmpty()) {
+        explain(link.toString());
+    } else {
+        goTo(link.path().toULong(), link.scheme() == QLatin1String("plan"));
+    }
+}
+
+std::string HelpPage::topicMarkdown() const
+{
+    const std::string what = history_.last().toStdString();
+    const char* contents = currentLanguage() == QLatin1String("zh_CN") ? "README.zh_CN.md" : "README.md";
+    const std::vector<core::ManualEntry> entries = manual_.find(what.empty() ? contents : what);
+    std::string markdown;
+    for (const core::ManualEntry& entry : entries) {
+        markdown += entry.markdown + "\n";
+    }
+    if (entries.size() == 1 && entries[0].link.find('#') != std::string::npos) {
+        markdown.insert(0, linkTo(manual_.find(entries[0].link.substr(0, entries[0].link.find('#'))).at(0)) + "\n\n");
+    }
+    if (entries.empty() || !search_->text().isEmpty()) {
+        std::string hits;
+        for (const core::ManualEntry& hit : manual_.search(what)) {
+            hits += "- " + linkTo(hit) + "\n";
+        }
+        markdown += hits.empty() ? hits : "## " + tr("Search results").toStdString() + "\n\n" + hits;
+    }
+    return markdown.empty() ? tr("Not recognised: no known storage error or entry of the manual matches.").toStdString()
+                            : markdown;
+}
+
+void HelpPage::refresh()
+{
+    std::string markdown = core::matchesMarkdown(matches_, diagnoses_, inWindowLanguage, [this](std::size_t index) {
+        QString links;
+        if (destinationOf(diagnoses_[index])) {
+            links = QStringLiteral("[%1](go:%2)").arg(tr("Go to the file")).arg(index);
+        }
+        if (index != worst_ && !repairsFor(diagnoses_[index]).empty()) {
+            links += QStringLiteral(" · [%1](plan:%2)").arg(tr("Plan repair…")).arg(index);
+        }
+        return links.toStdString() + "\n\n";
+    });
+    markdown += core::markdownEscaped(status_.toStdString());
+    if (markdown.empty()) {
+        markdown = topicMarkdown();
+    } else if (context_ == nullptr && !matches_.empty()) {
+        markdown += tr("Open the log directory to check its files.").toStdString();
+    }
+    browser_->setMarkdown(QString::fromStdString(markdown));
+    applyManualStyle(*browser_->document());
+    back_->setEnabled(history_.size() > 1);
+    const auto repairs = diagnoses_.empty() ? std::vector<RepairRequest>() : repairsFor(diagnoses_[worst_]);
+    const bool rebuild = !repairs.empty() && repairs.front().verb == RepairRequest::Verb::Rebuild;
+    plan_->setText(rebuild ? tr("Plan rebuild…") : tr("Plan repair…"));
+    plan_->setVisible(!repairs.empty());
+}
+
+void HelpPage::retranslate()
+{
+    setWindowTitle(tr("Manual"));
+    browser_->setAccessibleName(windowTitle());
+    search_->setPlaceholderText(tr("Search, or paste a log line"));
+    search_->setAccessibleName(search_->placeholderText());
+    back_->setText(tr("Back"));
+    contents_->setText(tr("Contents"));
+    close_->setText(tr("Close"));
+}
+
+void HelpPage::changeEvent(QEvent* event)
+{
+    QDockWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        manual_ = core::Manual(inWindowLanguage);
+        retranslate();
+        refresh();
+    } else if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
+        refresh();
+    }
+}
+
+} // namespace ui

@@ -1,0 +1,72 @@
+#pragma once
+// The manual with search, and the explanation of log messages. It is a dock, so that it works with nothing open and
+// stays beside the file that it talks about.
+
+#include <QDockWidget>
+
+#include <memory>
+
+#include "core/manual/diagnosis.h"
+#include "core/manual/manual.h"
+#include "ui/document/document.h"
+#include "ui/document/selection.h"
+#include "ui/document/view.h"
+
+class QLineEdit;
+class QPushButton;
+class QTextBrowser;
+
+namespace ui {
+
+class HelpPage : public QDockWidget {
+    Q_OBJECT
+public:
+    explicit HelpPage(QWidget* parent);
+
+    /// The opened path, or null. A log message that is shown is checked against it.
+    void setContext(const ViewContext* context);
+    /// Shows a topic, search results, a pasted log message or the log file at an absolute path. Empty: the contents.
+    void explain(const QString& what);
+    QString text() const;
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    void load();
+    void setMatches(std::vector<core::LogMatch> matches, bool navigate);
+    void check();
+    void refresh();
+    std::string topicMarkdown() const;
+    void follow(const QUrl& link);
+    void goTo(std::size_t diagnosis, bool plan);
+    void arrive();
+    void retranslate();
+    std::vector<RepairRequest> repairsFor(const core::Diagnosis& diagnosis) const;
+
+    QLineEdit* search_;
+    QPushButton* back_;
+    QPushButton* contents_;
+    QPushButton* close_;
+    QTextBrowser* browser_;
+    QPushButton* plan_;
+    core::Manual manual_;
+    const ViewContext* context_ = nullptr;
+
+    QStringList history_ = {QString()}; // the last one is shown
+    QString status_;
+    std::unique_ptr<Job<std::vector<core::LogMatch>>> scan_;
+    std::vector<core::LogMatch> matches_;
+    std::vector<core::Diagnosis> diagnoses_;
+    int generation_ = 0;    // results of older checks are dropped
+    bool navigate_ = false; // go to the file when the check ends
+    std::size_t worst_ = 0; // in diagnoses_
+
+    struct Destination {
+        Selection place;
+        std::vector<RepairRequest> repairs;
+    };
+    std::optional<Destination> destination_; // while its partition is being opened
+};
+
+} // namespace ui
