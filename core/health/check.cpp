@@ -11,6 +11,7 @@
 #include "core/health/log/leader_epoch_glance.h"
 #include "core/health/log/log_glance.h"
 #include "core/health/log/segment_set_glance.h"
+#include "core/health/log/tiered_check.h"
 #include "core/health/producers/snapshot_glance.h"
 #include "core/health/producers/txn_index_glance.h"
 #include "core/payload/transaction_log.h"
@@ -218,6 +219,9 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
             return Error{Errc::Cancelled, "check stopped"};
         }
         scanned = walk.finish();
+        if (!recordsOnly) {
+            checkTieredStorage(context, effective, runContext);
+        }
     }
     if (context.firstError()) {
         return *context.firstError();

@@ -6,6 +6,7 @@
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/payload/cluster_settings.h"
+#include "core/payload/remote_uploads.h"
 #include "core/payload/transaction_log.h"
 
 namespace core {
@@ -56,6 +57,7 @@ public:
             directories.push_back(target.directory);
         }
         topics_ = TopicChecks(directories);
+        options_.uploads = std::make_shared<RemoteUploads>(directories);
         options_.transactionLog =
             std::make_shared<TransactionLog>(std::move(directories), options.cluster.get(), context);
     }
@@ -226,6 +228,8 @@ private:
             const std::optional<MetaProperties>& meta = facts.root->meta;
             own.settings = settingsOfTopic(own.settings, *options_.cluster, partition.value().name->topic,
                                            meta ? nodeIdOf(*meta) : std::nullopt);
+        } else if (partition.value().name) {
+            own.settings = withDescribedTopic(own.settings, partition.value().name->topic);
         }
         const Result<CheckScanned> scanned = checkPartition(partition.value(), own, context_, [&](Finding finding) {
             if (finding.id == "pmeta-missing" || finding.id == "pmeta-empty") {

@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/insight/given_setting.h"
+#include "core/payload/remote_uploads.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -31,9 +32,9 @@ public:
     {
     }
 
-    Result<RetentionForecast> run(std::optional<TimestampMs> now)
+    Result<RetentionForecast> run(std::optional<TimestampMs> now, RemoteUploads& uploads)
     {
-        readSettings();
+        readSettings(uploads);
         for (const Segment& segment : partition_.segments) {
             const Status read = readAge(segment);
             if (!read) {
@@ -51,12 +52,30 @@ public:
     }
 
 private:
-    void readSettings()
+    void readSettings(RemoteUploads& uploads)
     {
         out_.policy = cleanupPolicyOf(partition_, settings_);
         out_.retentionBytes = givenNumber(settings_, {"retention.bytes", "log.retention.bytes"}).value_or(-1);
         out_.logStart = partition_.logStart();
         out_.highWatermark = partition_.highWatermark;
+        if (isTiered(settings_) && partition_.logStartCheckpoint) {
+            out_.logStart = partition_.logStartCheckpoint;
+        }
+        if (uploadsSegments(settings_) && !out_.policy.compacts) {
+            limitMs_ = localLimit({"local.retention.ms", "log.local.retention.ms"}, out_.policy.retentionMs);
+            limitBytes_ = localLimit({"local.retention.bytes", "log.local.retention.bytes"}, out_.retentionBytes);
+            out_.tiered = LocalRetention{limitMs_, limitBytes_, uploads.uploadedOffset(partition_, context_)};
+        } else if (out_.policy.deletes) {
+            limitMs_ = out_.policy.retentionMs;
+            limitBytes_ = out_.retentionBytes;
+        }
+    }
+
+    std::int64_t localLimit(std::initializer_list<const char*> names, std::int64_t total) const
+    {
+        constexpr std::int64_t kSameAsTotal = -2;
+        const std::int64_t local = givenNumber(settings_, names).value_or(kSameAsTotal);
+        return local == kSameAsTotal ? total : local;
     }
 
     Status readAge(const Segment& segment)
@@ -109,12 +128,13 @@ private:
 
     void decide()
     {
-        if (isTopic(partition_, kMetadataTopic)) {
+        if (isTopic(partition_, kMetadataTopic) || isStray()) {
             for (SegmentFate& fate : out_.segments) {
                 fate.rule = RetentionRule::OwnRules;
             }
             return;
         }
+        leftBytes_ = out_.bytes;
         const bool sizeFirst = rulesOf(settings_.release).sizeRetentionFirst;
         if (sizeFirst) {
             deleteWhile(RetentionRule::LogStart, [&](const SegmentFate& fate) { return isBelowStart(fate); });
@@ -133,14 +153,28 @@ private:
         return fate.nextBase && out_.logStart && *fate.nextBase <= *out_.logStart;
     }
 
-    /// Not above the high watermark, and no empty active segment.
-    bool mayGo(const SegmentFate& fate) const
+    bool isStray() const { return partition_.name && partition_.name->state == PartitionDirState::Stray; }
+
+    bool isCommitted(const SegmentFate& fate) const
     {
-        if (!fate.nextBase && fate.bytes == 0) {
-            return false;
-        }
         const std::optional<Offset> end = fate.nextBase ? fate.nextBase : logEnd_;
         return !out_.highWatermark || !end || *out_.highWatermark >= *end;
+    }
+
+    bool awaitsUpload(const SegmentFate& fate) const
+    {
+        return out_.tiered && !isBelowStart(fate) &&
+               (!fate.nextBase || out_.tiered->uploadedOffset < *fate.nextBase + -1);
+    }
+
+    bool mayGo(const SegmentFate& fate) const
+    {
+        return (fate.nextBase || fate.bytes > 0) && isCommitted(fate) && !awaitsUpload(fate);
+    }
+
+    bool exceedsSize(const SegmentFate& fate) const
+    {
+        return limitBytes_ >= 0 && leftBytes_ - fate.bytes >= static_cast<std::uint64_t>(limitBytes_);
     }
 
     template <class Condition>
@@ -159,27 +193,18 @@ private:
 
     void deleteBySize()
     {
-        leftBytes_ = 0;
-        for (std::size_t i = gone_; i < out_.segments.size(); ++i) {
-            leftBytes_ += out_.segments[i].bytes;
-        }
-        if (!out_.policy.deletes || out_.retentionBytes < 0) {
-            return;
-        }
-        const auto keep = static_cast<std::uint64_t>(out_.retentionBytes);
-        deleteWhile(RetentionRule::Size,
-                    [&](const SegmentFate& fate) { return leftBytes_ >= keep && leftBytes_ - keep >= fate.bytes; });
+        deleteWhile(RetentionRule::Size, [&](const SegmentFate& fate) { return exceedsSize(fate); });
     }
 
     bool isOld(const SegmentFate& fate) const
     {
         // An age is never below 0, so the difference does not wrap.
-        return fate.age && fate.age->value < out_.now.value && out_.now - *fate.age > out_.policy.retentionMs;
+        return fate.age && fate.age->value < out_.now.value && out_.now - *fate.age > limitMs_;
     }
 
     void deleteByTime()
     {
-        if (out_.policy.deletes && out_.policy.retentionMs >= 0) {
+        if (limitMs_ >= 0) {
             deleteWhile(RetentionRule::Time, [&](const SegmentFate& fate) { return isOld(fate); });
         }
     }
@@ -187,31 +212,53 @@ private:
     void explainStaying()
     {
         std::optional<TimestampMs> latest; // of this one and those before it that stay
-        bool known = out_.policy.deletes && out_.policy.retentionMs >= 0;
+        bool known = limitMs_ >= 0;
         for (std::size_t i = gone_; i < out_.segments.size(); ++i) {
             SegmentFate& fate = out_.segments[i];
-            const bool old = out_.policy.deletes && out_.policy.retentionMs >= 0 && isOld(fate);
+            const bool due = (limitMs_ >= 0 && isOld(fate)) || isBelowStart(fate) || exceedsSize(fate);
+            leftBytes_ -= fate.bytes;
             if (!fate.nextBase && fate.bytes == 0) {
                 fate.rule = RetentionRule::EmptyActive;
                 known = false;
-            } else if (i > gone_ && (old || isBelowStart(fate))) {
+            } else if (i > gone_ && due) {
                 fate.rule = RetentionRule::HeldBack;
-            } else if (old) {
-                fate.rule = RetentionRule::NotCommitted;
-            } else if (!out_.policy.deletes || (out_.policy.retentionMs < 0 && out_.retentionBytes < 0)) {
+            } else if (due && !mayGo(fate)) {
+                fate.rule = isCommitted(fate) ? RetentionRule::NotUploaded : RetentionRule::NotCommitted;
+            } else if (limitMs_ < 0 && limitBytes_ < 0) {
                 fate.rule = RetentionRule::Policy;
             }
             known = known && fate.age.has_value();
             if (known) {
                 latest = std::max(latest.value_or(*fate.age), *fate.age);
-                const std::int64_t most = std::numeric_limits<std::int64_t>::max() - out_.policy.retentionMs - 1;
-                fate.goesAt = TimestampMs{std::min(latest->value, most) + out_.policy.retentionMs + 1};
+                const std::int64_t most = std::numeric_limits<std::int64_t>::max() - limitMs_ - 1;
+                fate.goesAt = TimestampMs{std::min(latest->value, most) + limitMs_ + 1};
+            }
+            if (due && !mayGo(out_.segments[gone_]) && out_.segments[gone_].rule != RetentionRule::Young) {
+                fate.goesAt.reset(); // it waits for replication or an upload, not for a date
             }
         }
     }
 
+    /// Empty where tiered storage makes no difference.
+    Text tieredText(const SegmentFate& fate) const
+    {
+        if (fate.rule == RetentionRule::Size || fate.rule == RetentionRule::Time) {
+            return sentence(
+                CORE_TEXT("core", "To be deleted locally: it is in tiered storage and exceeds %1."),
+                {arg::name(fate.rule == RetentionRule::Size ? "local.retention.bytes" : "local.retention.ms")});
+        }
+        return fate.rule == RetentionRule::Young
+                   ? sentence(CORE_TEXT(
+                         "core",
+                         "Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes."))
+                   : Text{};
+    }
+
     Text sentenceOf(const SegmentFate& fate) const
     {
+        if (Text tiered = out_.tiered ? tieredText(fate) : Text{}; !tiered.empty()) {
+            return tiered;
+        }
         const TextArg age = fate.age ? arg::time(fate.age->value) : arg::words("-");
         switch (fate.rule) {
         case RetentionRule::LogStart:
@@ -220,22 +267,22 @@ private:
                     {}};
         case RetentionRule::Size:
             return {{CORE_TEXT("core", "To be deleted: the log still reaches retention.bytes %1 without it.")},
-                    {arg::count(out_.retentionBytes)},
+                    {arg::count(limitBytes_)},
                     {}};
         case RetentionRule::Time:
             if (fate.byFileTime) {
                 return {{CORE_TEXT("core", "To be deleted: it has no timestamps, and its .log file was last modified "
                                            "at %1, more than retention.ms %2 ago.")},
-                        {age, arg::duration(out_.policy.retentionMs)},
+                        {age, arg::duration(limitMs_)},
                         {}};
             }
             return {{CORE_TEXT("core", "To be deleted: its largest timestamp is %1, more than retention.ms %2 ago.")},
-                    {age, arg::duration(out_.policy.retentionMs)},
+                    {age, arg::duration(limitMs_)},
                     {}};
         case RetentionRule::EmptyActive:
             return {{CORE_TEXT("core", "Retained: an empty active segment is never deleted.")}, {}, {}};
         case RetentionRule::NotCommitted:
-            return {{CORE_TEXT("core", "Retained: it is old enough, but extends past the high watermark %1.")},
+            return {{CORE_TEXT("core", "Retained: it is due for deletion, but extends beyond the high watermark %1.")},
                     {arg::offset(out_.highWatermark.value_or(Offset{}).value)},
                     {}};
         case RetentionRule::HeldBack:
@@ -245,7 +292,18 @@ private:
                     "Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.")},
                 {arg::offset(out_.segments[gone_].segment.value)},
                 {}};
+        case RetentionRule::NotUploaded:
+            return sentence(out_.tiered->uploadedOffset || !fate.nextBase
+                                ? CORE_TEXT("core",
+                                            "Retained until the next upload: it exceeds local retention, but is "
+                                            "not completely in tiered storage.")
+                                : CORE_TEXT("core", "Exceeds local retention, so it is deleted once uploaded. This log "
+                                                    "dir has no readable record of its uploads."));
         case RetentionRule::Policy:
+            if (!out_.policy.deletes && !out_.policy.compacts) {
+                return sentence(
+                    CORE_TEXT("core", "Retained: cleanup.policy is empty, so nothing is deleted by time or size."));
+            }
             return out_.policy.deletes
                        ? Text{{CORE_TEXT("core", "Retained: there is no time or size limit.")}, {}, {}}
                        : Text{{CORE_TEXT("core", "Retained: the cleanup policy is compact only, so only segments below "
@@ -253,6 +311,9 @@ private:
                               {},
                               {}};
         case RetentionRule::OwnRules:
+            if (isStray()) {
+                return sentence(CORE_TEXT("core", "Retained: retention does not apply to a stray partition."));
+            }
             return {{CORE_TEXT("core", "Topic retention does not apply to the metadata log; its segments are deleted "
                                        "based on snapshots.")},
                     {},
@@ -282,14 +343,14 @@ private:
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
-        if (out_.policy.retentionMs >= 0) {
+        if (limitMs_ >= 0) {
             return {
                 {CORE_TEXT("core", "Retained for an unknown time: this segment or an earlier one has no timestamp.")},
                 {},
                 {}};
         }
         return {{CORE_TEXT("core", "Retained: without it the log would be smaller than retention.bytes %1.")},
-                {arg::count(out_.retentionBytes)},
+                {arg::count(limitBytes_)},
                 {}};
     }
 
@@ -299,7 +360,9 @@ private:
             out_.going += fate.goes ? 1U : 0U;
             out_.goingBytes += fate.goes ? fate.bytes : 0U;
         }
-        if (gone_ < out_.segments.size()) {
+        if (out_.tiered) {
+            out_.logStartAfter = out_.logStart; // the records remain readable
+        } else if (gone_ < out_.segments.size()) {
             out_.logStartAfter = std::max(out_.segments[gone_].segment, out_.logStart.value_or(Offset{}));
         } else if (!out_.segments.empty()) {
             out_.logStartAfter = logEnd_;
@@ -328,6 +391,8 @@ private:
     const RunContext& context_;
     RetentionForecast out_;
     std::optional<Offset> logEnd_;
+    std::int64_t limitMs_ = -1; // the limits for the segments on this disk; negative: none
+    std::int64_t limitBytes_ = -1;
     std::size_t gone_ = 0;
     std::uint64_t leftBytes_ = 0;
 };
@@ -335,9 +400,11 @@ private:
 } // namespace
 
 Result<RetentionForecast> retentionForecast(const PartitionDir& partition, const Settings& settings,
-                                            std::optional<TimestampMs> now, const RunContext& context)
+                                            std::optional<TimestampMs> now, const RunContext& context,
+                                            RemoteUploads* uploads)
 {
-    return Forecast(partition, settings, context).run(now);
+    RemoteUploads own(std::vector{partition.directory});
+    return Forecast(partition, settings, context).run(now, uploads != nullptr ? *uploads : own);
 }
 
 std::string_view retentionRuleName(RetentionRule rule)
@@ -359,6 +426,8 @@ std::string_view retentionRuleName(RetentionRule rule)
         return "policy";
     case RetentionRule::OwnRules:
         return "own-rules";
+    case RetentionRule::NotUploaded:
+        return "not-uploaded";
     case RetentionRule::Young:
         break;
     }

@@ -14,6 +14,8 @@
 
 namespace core {
 
+class RemoteUploads;
+
 enum class RetentionRule : std::uint8_t {
     // It goes:
     LogStart, // it lies below the log start
@@ -25,7 +27,8 @@ enum class RetentionRule : std::uint8_t {
     HeldBack,     // an older one stays, and deleting ends at the first that does
     Policy,       // compaction alone, or no limit
     Young,        // its newest record is not old enough, and the log not large enough
-    OwnRules,     // the cluster's metadata log
+    OwnRules,     // the cluster's metadata log, or a stray partition
+    NotUploaded,  // it is past local retention, but not known to be in tiered storage
 };
 
 struct SegmentFate {
@@ -40,10 +43,18 @@ struct SegmentFate {
     Text sentence = {};
 };
 
+/// What applies to the local segments of a tiered topic.
+struct LocalRetention {
+    std::int64_t localRetentionMs = -1;
+    std::int64_t localRetentionBytes = -1;
+    std::optional<Offset> uploadedOffset = {}; // nothing: unknown
+};
+
 struct RetentionForecast {
     TimestampMs now = {};
     CleanupPolicy policy = {};
     std::int64_t retentionBytes = -1;
+    std::optional<LocalRetention> tiered = {};
     std::optional<Offset> logStart = {};
     std::optional<Offset> highWatermark = {};
     std::vector<SegmentFate> segments = {};
@@ -54,9 +65,10 @@ struct RetentionForecast {
     Text sentence = {};
 };
 
-/// `now`: nothing for the newest time that the files tell of.
+/// `now`: nothing for the newest time that the files tell of. `uploads`: null to read the partition's own log dir.
 Result<RetentionForecast> retentionForecast(const PartitionDir& partition, const Settings& settings,
-                                            std::optional<TimestampMs> now, const RunContext& context);
+                                            std::optional<TimestampMs> now, const RunContext& context,
+                                            RemoteUploads* uploads = nullptr);
 
 std::string_view retentionRuleName(RetentionRule rule);
 

@@ -39,8 +39,11 @@ SegmentRoll rollOf(const Segment& segment, const SegmentGlance& glance, const st
     }
     const auto offsetEntries = static_cast<std::int64_t>(glance.offsetEntries);
     const auto timeEntries = static_cast<std::int64_t>(glance.timeEntries);
-    const bool indexFull = offsetEntries > 0 && (offsetEntries >= slotsOf(settings, kOffsetEntryBytes) ||
-                                                 timeEntries >= slotsOf(settings, kTimeEntryBytes));
+    // A time index is full one entry early: the last slot is reserved for the entry that the roll may add. All other
+    // time entries are written together with an offset entry.
+    const std::int64_t beforeRoll = std::max(timeEntries - 1, std::min(timeEntries, offsetEntries));
+    const bool indexFull = roll.bytes > 0 && (offsetEntries >= slotsOf(settings, kOffsetEntryBytes) ||
+                                              beforeRoll >= slotsOf(settings, kTimeEntryBytes) - 1);
     if (roll.bytes > settings.segmentBytes - roll.nextBytes.value_or(0)) {
         roll.reason = RollReason::Size;
     } else if (roll.reason != RollReason::Offsets && roll.waitedMs && roll.bytes > 0 &&
@@ -77,6 +80,10 @@ std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Setti
     for (std::size_t i = 0; i + 1 < partition.segments.size(); ++i) {
         SegmentGlance next = glanceSegment(partition, partition.segments[i + 1]);
         rolls.push_back(rollOf(partition.segments[i], glance, next.firstBatch, settings));
+        if (partition.cleanerPoint > partition.segments[i].base) {
+            rolls.back().compacted = true;
+            rolls.back().reason = RollReason::Unknown;
+        }
         glance = std::move(next);
     }
     return rolls;
@@ -125,6 +132,10 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
                 {}};
     case RollReason::Unknown:
         break;
+    }
+    if (roll.compacted) {
+        return sentence(
+            CORE_TEXT("core", "Log compaction has rewritten this segment, so the reason for the roll is unknown."));
     }
     if (roll.nextBytes && roll.waitedMs && *roll.waitedMs > 0) {
         return {

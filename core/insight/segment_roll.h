@@ -27,6 +27,7 @@ struct SegmentRoll {
     std::optional<std::int64_t> waitedMs = {};  // from the first batch's largest timestamp to that of the next batch
     std::size_t indexEntries = 0;               // of the offset index
     std::size_t timeEntries = 0;
+    bool compacted = false; // the log cleaner has rewritten it
 };
 
 /// Of every segment but the active one, by file sizes, first headers and index tails.

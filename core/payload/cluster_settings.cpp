@@ -29,7 +29,7 @@ Settings settingsOfTopic(Settings known, const ClusterState& cluster, const std:
         apply(known, cluster.brokerConfigs, std::to_string(*node));
     }
     apply(known, cluster.topicConfigs, topic);
-    return known;
+    return withDescribedTopic(std::move(known), topic);
 }
 
 std::optional<std::int32_t> nodeIdOf(const MetaProperties& meta)

@@ -149,7 +149,7 @@ private:
     {
         const StartOptions& start = request_.start;
         if (start.cluster == nullptr || !partition.name) {
-            return start.settings;
+            return withDescribedTopic(start.settings, partition.name ? partition.name->topic : "");
         }
         const std::optional<MetaProperties>& meta = partition.root->meta;
         return settingsOfTopic(start.settings, *start.cluster, partition.name->topic,
@@ -282,6 +282,8 @@ private:
             return;
         }
         FindingRepairRequest wanted{request_.start.settings, request_.ids, request_.lossless};
+        wanted.restoreBits = request_.restoreBits;
+        wanted.downgrade = request_.downgrade;
         if (!request_.topicId.empty()) {
             wanted.topicId = request_.topicId;
         }

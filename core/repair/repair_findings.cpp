@@ -19,6 +19,11 @@ constexpr Sentence kGiveTopicId{
                       "id: copy it from another replica and pass it with --topic-id.")};
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
 
+bool restoresBits(const Finding& finding, const FindingRepairRequest& request)
+{
+    return request.restoreBits && finding.id == "batch-crc-mismatch" && finding.segment;
+}
+
 class FindingRepair {
 public:
     FindingRepair(RepairWork& work, std::span<const Finding> findings, const FindingRepairRequest& request)
@@ -34,6 +39,13 @@ public:
 
     void run()
     {
+        if (request_.downgrade && work_.dir().empty()) {
+            removeDirectoryIdStep(work_);
+        }
+        restoreBits();
+        if (renameSegments()) {
+            return;
+        }
         propose();
         rootFiles();
         if (work_.dir().empty()) {
@@ -68,7 +80,8 @@ private:
         if (!request_.ids.empty() && !request_.ids.contains(finding.id)) {
             return false;
         }
-        return !request_.lossless || (finding.repair.automatic && finding.repair.loses.empty());
+        return !request_.lossless || restoresBits(finding, request_) ||
+               (finding.repair.automatic && finding.repair.loses.empty());
     }
 
     /// Those of the partition dir, or of what root files say about it.
@@ -143,6 +156,45 @@ private:
             work_.omit(finding.segment, finding.file,
                        {kProposal, {arg::words(finding.id), arg::words(error.detail + ".")}});
         }
+    }
+
+    void restoreBits()
+    {
+        for (const Finding* finding : with(RepairVerb::Salvage)) {
+            if (restoresBits(*finding, request_)) {
+                attempt(*finding, [&] {
+                    if (restoreBitsStep(work_, *finding->segment)) {
+                        std::erase(findings_, finding);
+                    }
+                });
+            }
+        }
+        if (request_.restoreBits && with(RepairVerb::Salvage).empty()) {
+            std::erase_if(findings_, [](const Finding* finding) { return finding->id == "ck-rp-ahead-of-damage"; });
+        }
+    }
+
+    /// A wrong name makes valid indexes, snapshots and checkpoints look wrong, so a rename voids the other findings.
+    bool renameSegments()
+    {
+        bool renamed = false;
+        for (const Finding* finding : with(RepairVerb::Names)) {
+            if (finding->id == "log-wrong-segment-name" && finding->segment) {
+                attempt(*finding, [&] {
+                    renameSegmentStep(work_, *finding->segment);
+                    renamed = true;
+                });
+                std::erase(findings_, finding);
+            }
+        }
+        if (renamed && !findings_.empty()) {
+            work_.omit(
+                {}, {},
+                sentence(CORE_TEXT(
+                    "core",
+                    "The other findings may result from the wrong segment name. Check again after this repair.")));
+        }
+        return renamed;
     }
 
     void propose()
@@ -420,6 +472,9 @@ std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRe
 {
     if (!asksForRepair(finding)) {
         return Text{kNormal};
+    }
+    if (restoresBits(finding, request)) {
+        return std::nullopt;
     }
     switch (finding.repair.verb) {
     case RepairVerb::Propose:

@@ -17,6 +17,8 @@ struct FindingRepairRequest {
     std::set<std::string> ids = {};          // findings by id; empty: all
     bool lossless = false;                   // only what is automatic and loses nothing
     std::optional<std::string> topicId = {}; // for partition.metadata, given by a person
+    bool restoreBits = false;                // restore single flipped bits that explain a CRC mismatch
+    bool downgrade = false;                  // remove directory.id from meta.properties
 };
 
 /// A finding that asks for a repair at all.

@@ -1,6 +1,7 @@
-// partition.metadata with a topic id that a person has given (health checks 9).
+// Repairs of the identity files, partition.metadata and meta.properties.
 
 #include "core/base/kafka_names.h"
+#include "core/format/java_text.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
@@ -15,6 +16,29 @@ void partitionMetadataStep(RepairWork& work, const std::string& topicId)
     work.write(work.in(kPartitionMetadataFile), std::move(content),
                {{CORE_TEXT("core", "Write partition.metadata with topic id %1")}, {arg::words(topicId)}},
                {{CORE_TEXT("core", "The topic id was specified by the user.")}});
+}
+
+void removeDirectoryIdStep(RepairWork& work)
+{
+    const FileContent content = work.open(kMetaPropertiesFile);
+    const std::string_view text = textOf(content.bytes());
+    std::string kept;
+    LineReader lines(text);
+    while (const std::optional<TextLine> line = lines.next()) {
+        if (readMetaProperties(bytesOf(line->text)).find("directory.id") == nullptr) {
+            kept += text.substr(line->pos, line->end() - line->pos);
+        }
+    }
+    MetaProperties expected = readMetaProperties(content.bytes());
+    std::erase_if(expected.properties, [](const auto& property) { return property.first == "directory.id"; });
+    if (expected.fault || readMetaProperties(bytesOf(kept)).properties != expected.properties) {
+        refuse(sentence(CORE_TEXT(
+            "core", "meta.properties is not in the form that a broker writes. Remove directory.id manually.")));
+    }
+    work.write(
+        kMetaPropertiesFile, bytesOf(kept), sentence(CORE_TEXT("core", "Remove directory.id")),
+        sentence(CORE_TEXT("core", "Kafka 2.8 to 3.3 (to 3.6 with ZooKeeper) requires identical meta.properties in all "
+                                   "log dirs. Repeat this for each log dir. It does not lower metadata.version.")));
 }
 
 } // namespace core

@@ -5,6 +5,8 @@
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
+#include "core/segment/decode.h"
+#include "core/segment/lookup.h"
 #include "core/segment/nested_data.h"
 
 namespace core {
@@ -55,7 +57,74 @@ void renameAll(RepairWork& work, const PartitionDir& partition, Offset base)
     handOverStep(work, base);
 }
 
+struct StoredOffsets {
+    Offset first;
+    Offset firstBatchLast;
+    Offset end;
+};
+
+StoredOffsets storedOffsets(const RepairWork& work, const std::string& file)
+{
+    const FileContent log = work.open(work.in(file));
+    const WalkSummary walked = orThrow(walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; }));
+    const std::optional<BatchHeader> batch = batchAt(log.bytes(), 0);
+    if (!batch || !walked.nextOffset || walked.goodPrefix != log.size()) {
+        refuse(sentence(CORE_TEXT("core", "%1 is corrupt, so its offset range is uncertain."), {arg::path(file)}));
+    }
+    // The header of a legacy compressed message has only its last offset.
+    const Offset first = batch->isLegacy()
+                             ? BatchDecoder().decode(log.bytes(), *batch, [](const Record&) { return true; }).baseOffset
+                             : batch->baseOffset;
+    return {first, batch->lastOffset, *walked.nextOffset};
+}
+
+void requireFreeRange(const RepairWork& work, Offset segment, const StoredOffsets& own)
+{
+    const PartitionDir partition = work.partition();
+    const Segment* previous = nullptr;
+    bool fits = own.first >= Offset{0} && own.first < own.end && own.first != segment;
+    for (const Segment& other : partition.segments) {
+        if (other.base != segment) {
+            fits = fits && (other.base <= own.first || other.base >= own.end);
+            previous = other.base < own.first && other.log.size > 0 ? &other : previous;
+        }
+    }
+    if (!fits || (previous != nullptr && storedOffsets(work, previous->log.name).end > own.first)) {
+        refuse(sentence(CORE_TEXT("core", "Offsets %1 to %2 do not fit between the other segments."),
+                        {arg::offset(own.first.value), arg::offset((own.end + -1).value)}));
+    }
+    if (previous == nullptr && segment > own.first && segment <= own.firstBatchLast) {
+        refuse(sentence(CORE_TEXT(
+            "core",
+            "The name may be a log start offset inside the first batch. Renaming could expose deleted records.")));
+    }
+}
+
 } // namespace
+
+void renameSegmentStep(RepairWork& work, Offset segment)
+{
+    requireNoSwap(work.partition());
+    const StoredOffsets own = storedOffsets(work, segmentFileName(segment, ".log"));
+    requireFreeRange(work, segment, own);
+    makeRoom(work, own.first);
+    const Text why = sentence(CORE_TEXT("core", "The segment starts at offset %1."), {arg::offset(own.first.value)});
+    for (const std::string_view suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
+        const std::string from = work.in(segmentFileName(segment, suffix));
+        const std::string name = segmentFileName(own.first, suffix);
+        const bool taken = work.exists(work.in(name));
+        // The broker also takes snapshots where no segment starts.
+        if (!work.exists(from) || (suffix == ".snapshot" && (taken || segment == own.end))) {
+            continue;
+        }
+        if (taken) {
+            work.unlink(from, {kMoveOut}, why);
+        } else {
+            work.rename(from, work.in(name), sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name)}), why);
+        }
+    }
+    rebuildStep(work, {.segments = {own.first}, .settings = work.settings()});
+}
 
 void fileNameStep(RepairWork& work, const std::string& file)
 {

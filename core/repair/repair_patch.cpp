@@ -5,7 +5,9 @@
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
 #include "core/format/file_name.h"
+#include "core/health/log/bit_flip.h"
 #include "core/repair/repair_steps.h"
+#include "core/segment/decode.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -48,6 +50,26 @@ bool isKnownToEpochs(const PartitionDir& partition, std::span<const HeaderPatch>
                    return patch.bytes == kEpochBytes && patch.from == entry.epoch;
                });
            });
+}
+
+std::optional<HeaderPatch> bitRestoration(Bytes log, const WalkedBatch& batch)
+{
+    const std::optional<BitFlip> flip = findBitFlip(batch);
+    if (!flip) {
+        return std::nullopt;
+    }
+    const auto pos = static_cast<std::uint64_t>(batch.header.pos.value);
+    const Bytes stored = log.subspan(pos, batch.header.size);
+    std::vector<std::byte> restored(stored.begin(), stored.end());
+    std::byte& changed = restored[flip->byte - pos];
+    changed ^= std::byte{1} << flip->bit;
+    const std::optional<BatchHeader> header = readBatchHeader(restored, 0);
+    if (!header || BatchDecoder().decode(restored, *header, [](const Record&) { return true; }).state !=
+                       DecodeOutcome::State::Whole) {
+        return std::nullopt;
+    }
+    return HeaderPatch{flip->byte, 1, std::to_integer<std::int64_t>(log[flip->byte]),
+                       std::to_integer<std::int64_t>(changed)};
 }
 
 } // namespace
@@ -99,6 +121,42 @@ void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> pa
     }
     work.changedLog();
     handOverStep(work, segment);
+}
+
+// The result is what the broker wrote, so the indexes stay valid. Log recovery is not forced, because it would
+// truncate the log at any other corruption.
+bool restoreBitsStep(RepairWork& work, Offset segment)
+{
+    constexpr std::size_t kMaxRestoredBits = 100; // so many faults are not isolated bit flips
+    const std::string path = work.in(segmentFileName(segment, ".log"));
+    const FileContent log = work.open(path);
+    std::vector<HeaderPatch> patches;
+    std::uint64_t searchedBits = 0;
+    const WalkSummary walked = orThrow(walkLog(log, {}, work.run(), [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            if (batch.crcValid() || patches.size() == kMaxRestoredBits || work.run().stopRequested()) {
+                continue;
+            }
+            searchedBits += batch.header.size * 8;
+            if (const std::optional<HeaderPatch> patch = bitRestoration(log.bytes(), batch)) {
+                patches.push_back(*patch);
+            }
+        }
+        return true;
+    }));
+    if (patches.empty()) {
+        refuse(sentence(CORE_TEXT("core", "No single bit was found that makes the CRC match and the records decode.")));
+    }
+    // Other corruption yields any of the 2^32 CRC values, and each candidate bit explains one of them.
+    const auto odds = static_cast<std::int64_t>(std::max<std::uint64_t>(1, (std::uint64_t{1} << 32) / searchedBits));
+    work.write(
+        path, orThrow(patchedLog(log, patches, fileBehind(work, path, log.size()))),
+        sentence(CORE_TEXT("core", "Restore flipped bits: %1, starting at position %2"),
+                 {arg::count(std::ssize(patches)), arg::byte(static_cast<std::int64_t>(patches.front().filePos))}),
+        sentence(CORE_TEXT("core", "Exactly one bit per batch makes the CRC match, and the records then decode. The "
+                                   "chance that random corruption gives a false match is about 1 in %1."),
+                 {arg::count(odds)}));
+    return patches.size() == walked.badCrc;
 }
 
 } // namespace core

@@ -40,6 +40,8 @@ std::string findingWords(const RepairRequest& request)
         words += optionWords("finding", id);
     }
     words += request.lossless ? " --lossless" : "";
+    words += request.restoreBits ? " --restore-bits" : "";
+    words += request.downgrade ? " --downgrade" : "";
     words += optionWords("topic-id", request.topicId);
     if (request.depth != Depth::Walk) {
         words += optionWords("depth", request.depth == Depth::Decode ? "decode" : "glance");
@@ -61,9 +63,12 @@ std::string settingWords(const Settings& settings)
 {
     std::string broker;
     std::string topic; // these hold the effective values, and the last option wins
+    for (const std::string& file : settings.files) {
+        broker += optionWords("config-file", file);
+    }
     for (const auto& [name, value] : settings.given) {
         if (settings.sourceOf(name) == SettingSource::Given) {
-            std::string& words = name.starts_with("log.") || name == "message.max.bytes" ? broker : topic;
+            std::string& words = isBrokerSettingName(name) ? broker : topic;
             words += optionWords("config", std::string(name).append("=").append(value));
         }
     }

@@ -33,6 +33,8 @@ struct RepairRequest {
     /// The broker. Every verb uses its settings and cluster metadata. Without `now`, the run's clock counts.
     StartOptions start = {};
     std::string topicIdsFile = {}; // where `start.topicIds` was read from
+    bool restoreBits = false;      // restore single flipped bits that explain a CRC mismatch
+    bool downgrade = false;        // remove directory.id from meta.properties
 
     bool isCopy() const { return verb == Verb::Salvage; }
 };

@@ -29,6 +29,9 @@ void splitBySizeStep(RepairWork& work, Offset segment);
 
 // repair_patch.cpp: fields that no checksum covers. Every batch that a patch lies in must be a good one afterwards.
 void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> patches);
+/// Restores each batch in which one flipped bit explains the CRC mismatch, if its records then decode. Returns whether
+/// the segment has no mismatch left.
+bool restoreBitsStep(RepairWork& work, Offset segment);
 
 // repair_attributes.cpp
 /// Files and directory are given to the owner of the log dir, as far as that user may not read and write them.
@@ -44,6 +47,8 @@ void finishSwapStep(RepairWork& work);
 /// A segment file whose name is a number but not a full one gets its full name, with those of the same number; one
 /// whose name is none is moved out.
 void fileNameStep(RepairWork& work, const std::string& file);
+/// Renames a segment after its first offset. Refused if its offsets overlap those of another segment.
+void renameSegmentStep(RepairWork& work, Offset segment);
 /// A directory is moved out of the log dir.
 void moveOutStep(RepairWork& work, const std::string& dir, const Text& why);
 
@@ -72,5 +77,7 @@ void handOverStep(RepairWork& work, Offset from);
 
 // repair_metadata.cpp: nothing is made up, the id is what a person says
 void partitionMetadataStep(RepairWork& work, const std::string& topicId);
+/// Removes directory.id from meta.properties; all other lines stay byte for byte.
+void removeDirectoryIdStep(RepairWork& work);
 
 } // namespace core

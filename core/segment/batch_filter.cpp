@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <chrono>
 #include <limits>
 #include <string>
 
 #include "core/base/escape.h"
+#include "core/base/typed_value.h"
 #include "core/format/control_layout.h"
 #include "core/format/record.h"
 
@@ -97,49 +97,12 @@ std::optional<std::int64_t> wholeNumber(std::string_view text, int base)
     return fault == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
-/// Decimal with or without groups ("2,143,552"), or hexadecimal after 0x.
+/// The filter ignores commas wherever they are, so that a number stays valid while it is edited.
 std::optional<std::int64_t> numberOf(std::string_view text)
 {
-    if (text.starts_with("0x") || text.starts_with("0X")) {
-        return wholeNumber(text.substr(2), 16);
-    }
     std::string digits(text);
     std::erase(digits, ',');
-    return wholeNumber(digits, 10);
-}
-
-/// "2025-11-28", "2025-11-28T09:00", "2025-11-28T09:00:12.500", all UTC; or ms since 1970.
-std::optional<std::int64_t> timeOf(std::string_view text)
-{
-    if (text.size() < 10 || text[4] != '-' || text[7] != '-') {
-        return numberOf(text);
-    }
-    const auto part = [text](std::size_t at, std::size_t length, char before) -> std::optional<std::int64_t> {
-        if (text.size() == at - 1) {
-            return 0; // left out
-        }
-        return text.size() >= at + length && text[at - 1] == before ? wholeNumber(text.substr(at, length), 10)
-                                                                    : std::nullopt;
-    };
-    const auto year = wholeNumber(text.substr(0, 4), 10);
-    const auto month = wholeNumber(text.substr(5, 2), 10);
-    const auto day = wholeNumber(text.substr(8, 2), 10);
-    const auto hour = part(11, 2, 'T');
-    const auto minute = text.size() > 13 ? part(14, 2, ':') : 0;
-    const auto second = text.size() > 16 ? part(17, 2, ':') : 0;
-    const auto milli = text.size() > 19 ? part(20, 3, '.') : 0;
-    if (!year || !month || !day || !hour || !minute || !second || !milli || text.size() > 23) {
-        return std::nullopt;
-    }
-    const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(*year)),
-                                           std::chrono::month(static_cast<unsigned>(*month)),
-                                           std::chrono::day(static_cast<unsigned>(*day))};
-    if (!date.ok() || *hour < 0 || *hour > 23 || *minute < 0 || *minute > 59 || *second < 0 || *second > 59 ||
-        *milli < 0) {
-        return std::nullopt;
-    }
-    const std::int64_t days = std::chrono::sys_days(date).time_since_epoch().count();
-    return (((days * 24 + *hour) * 60 + *minute) * 60 + *second) * 1000 + *milli;
+    return parseTypedNumber(digits);
 }
 
 } // namespace
@@ -457,7 +420,7 @@ private:
             if (field == Field::Crc) {
                 return wholeNumber(text, 16);
             }
-            return field == Field::Time ? timeOf(text) : numberOf(text);
+            return field == Field::Time ? core::valueOf(parseTypedTime(text).time) : numberOf(text);
         };
         const std::size_t dots = token_.text.find("..");
         if (dots == std::string_view::npos || single) {

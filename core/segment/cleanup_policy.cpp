@@ -11,8 +11,9 @@ namespace {
 bool isSetForTopic(const Settings& settings, const std::string& name)
 {
     const std::string brokerName = "log." + name;
-    return settings.isGiven(name) && (settings.sourceOf(brokerName) != SettingSource::Given ||
-                                      settings.given.at(brokerName) != settings.given.at(name));
+    return settings.sourceOf(name) > SettingSource::BrokerFile &&
+           (settings.sourceOf(brokerName) != SettingSource::Given ||
+            settings.given.at(brokerName) != settings.given.at(name));
 }
 
 } // namespace
@@ -27,7 +28,10 @@ CleanupPolicy cleanupPolicyOf(const PartitionDir& partition, const Settings& set
     const std::string topic = partition.name ? partition.name->topic : std::string();
     const bool createdCompacted = topic == kOffsetsTopic || topic == kTransactionTopic;
     const bool internal = createdCompacted || topic == kShareStateTopic || topic == kRemoteLogMetadataTopic;
-    const bool configured = !settings.cleanupPolicy.empty();
+    // A cleaner checkpoint shows that the topic overrides a default of "delete" in server.properties.
+    const bool overridden = settings.sourceOf("cleanup.policy") == SettingSource::BrokerFile &&
+                            partition.cleanerPoint && !configuresCompaction(settings);
+    const bool configured = (settings.isGiven("cleanup.policy") || !settings.cleanupPolicy.empty()) && !overridden;
 
     CleanupPolicy policy;
     policy.known = configured || internal;

@@ -45,6 +45,20 @@ private:
     Largest largestTimestamp(const Segment& segment) const;
     const Segment* chooseByTime();
     FileContent openIndex(const std::optional<DirEntry>& entry) const;
+
+    /// A running broker knows how many entries its preallocated indexes have, and log recovery rebuilds them. Only a
+    /// startup after a clean shutdown takes the zeros for entries.
+    template <class View>
+    View viewOf(const FileContent& content, const Segment& segment) const
+    {
+        const View whole(content.bytes(), segment.base);
+        if (!segment.isActive() || partition_.root->cleanMarker) {
+            return whole;
+        }
+        const std::size_t entryBytes = std::is_same_v<View, TimeIndexView> ? kTimeEntryBytes : kOffsetEntryBytes;
+        return View(content.bytes().first(whole.entries() * entryBytes), segment.base);
+    }
+    std::int64_t largestUnindexed(const Segment& segment) const;
     void batchesStep(const Segment& segment, const ScanOutcome& outcome, std::uint64_t from);
     void recordStep(const Segment& segment, const ScanOutcome& outcome);
 
@@ -71,7 +85,7 @@ LookupStep::Slot slotOf(std::size_t slot, std::int64_t key, std::int64_t value, 
 std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offset key)
 {
     const FileContent content = openIndex(segment.index);
-    const OffsetIndexView index(content.bytes(), segment.base);
+    const auto index = viewOf<OffsetIndexView>(content, segment);
     LookupStep step;
     step.kind = LookupStep::Kind::OffsetIndex;
     step.segment = segment.base;
@@ -256,12 +270,30 @@ Result<LookupResult> Lookup::offset()
     return std::move(result_);
 }
 
+/// The largest timestamp from the last offset index entry on.
+std::int64_t Lookup::largestUnindexed(const Segment& segment) const
+{
+    const FileContent content = openIndex(segment.index);
+    const auto index = viewOf<OffsetIndexView>(content, segment);
+    const Result<FileContent> log = openFile(partition_, segment.log.name);
+    std::uint64_t pos = index.slots() == 0 ? 0 : static_cast<std::uint32_t>(index.at(index.slots() - 1).position);
+    std::int64_t largest = -1;
+    while (const auto batch = log && pos < log.value().size() ? batchAt(log.value().bytes(), pos) : std::nullopt) {
+        largest = std::max(largest, batch->maxTimestamp.value);
+        pos = batch->end();
+    }
+    return largest;
+}
+
 // What the broker takes for the largest timestamp of a segment that it has just loaded (indexes 4.4).
 Lookup::Largest Lookup::largestTimestamp(const Segment& segment) const
 {
     const FileContent content = openIndex(segment.timeIndex);
-    const TimeIndexView index(content.bytes(), segment.base);
-    const std::int64_t last = index.slots() > 0 ? index.at(index.slots() - 1).timestamp.value : -1;
+    const auto index = viewOf<TimeIndexView>(content, segment);
+    std::int64_t last = index.slots() > 0 ? index.at(index.slots() - 1).timestamp.value : -1;
+    if (index.bytes().size() < content.size()) { // still preallocated, so it lacks the entry that closing adds
+        last = std::max(last, largestUnindexed(segment));
+    }
     return last >= 0 ? Largest{last, false} : Largest{segment.log.mtimeMs, true};
 }
 
@@ -310,7 +342,7 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
 {
     const std::int64_t target = wanted_.timestamp->value;
     const FileContent content = openIndex(segment.timeIndex);
-    const TimeIndexView index(content.bytes(), segment.base);
+    const auto index = viewOf<TimeIndexView>(content, segment);
     LookupStep step;
     step.kind = LookupStep::Kind::TimeIndex;
     step.segment = segment.base;

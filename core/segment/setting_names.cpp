@@ -16,6 +16,7 @@ constexpr std::string_view kNames[] = {
     "compression.type",
     "compression.zstd.level",
     "delete.retention.ms",
+    "errors.deadletterqueue.group.enable",
     "file.delete.delay.ms",
     "flush.messages",
     "flush.ms",
@@ -40,6 +41,8 @@ constexpr std::string_view kNames[] = {
     "log.message.timestamp.before.max.ms",
     "log.message.timestamp.type",
     "log.preallocate",
+    "log.remote.copy.lag.bytes",
+    "log.remote.copy.lag.ms",
     "log.retention.bytes",
     "log.retention.hours",
     "log.retention.minutes",
@@ -51,6 +54,7 @@ constexpr std::string_view kNames[] = {
     "log.segment.bytes",
     "log.segment.delete.delay.ms",
     "max.compaction.lag.ms",
+    "max.decompressed.message.bytes",
     "max.message.bytes",
     "message.downconversion.enable",
     "message.format.version",
@@ -63,8 +67,13 @@ constexpr std::string_view kNames[] = {
     "min.compaction.lag.ms",
     "min.insync.replicas",
     "preallocate",
-    "remote.copy.disable",
+    "producer.id.expiration.ms",
+    "remote.copy.disable", // an alias of remote.log.copy.disable
+    "remote.copy.lag.bytes",
+    "remote.copy.lag.ms",
+    "remote.log.copy.disable",
     "remote.log.delete.on.disable",
+    "remote.log.storage.system.enable",
     "remote.storage.enable",
     "retention.bytes",
     "retention.ms",
@@ -104,6 +113,11 @@ std::string closestSettingName(std::string_view name)
 {
     return std::string(
         *std::ranges::min_element(kNames, {}, [&](std::string_view known) { return distance(name, known); }));
+}
+
+bool isBrokerSettingName(std::string_view name)
+{
+    return name.starts_with("log.") || name == "message.max.bytes";
 }
 
 } // namespace core

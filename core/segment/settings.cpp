@@ -60,9 +60,9 @@ struct KeptNumber {
 };
 
 constexpr KeptNumber kKeptNumbers[] = {
-    {"retention.bytes", -1, kMostLong},
-    {"log.retention.bytes", -1, kMostLong},
-    {"segment.ms", 1, kMostLong},
+    {"retention.bytes", -kMostLong, kMostLong},
+    {"log.retention.bytes", -kMostLong, kMostLong},
+    {"segment.ms", 0, kMostLong},
     {"transaction.max.timeout.ms", 1, kMostInt},
     {"log.roll.ms", 1, kMostLong},
     {"log.roll.hours", 1, kMostInt},
@@ -114,6 +114,14 @@ Status setCoarseRetention(Settings& settings, const std::string& name, const std
     }
     note(settings, name, value, source);
     return Done{};
+}
+
+/// Kafka reads booleans without regard to case.
+bool isSwitched(const Settings& settings, const char* name, std::string_view state)
+{
+    const auto given = settings.given.find(name);
+    return given != settings.given.end() &&
+           std::ranges::equal(given->second, state, {}, [](char c) { return static_cast<char>(c | 0x20); });
 }
 
 Status setCleanupPolicy(Settings& settings, const std::string& name, const std::string& value, SettingSource source)
@@ -202,6 +210,36 @@ std::vector<SettingValue> settingValues(const Settings& settings)
     }
     values.push_back({kCleanupPolicy, settings.cleanupPolicy, settings.sourceOf(kCleanupPolicy)});
     return values;
+}
+
+std::vector<std::string> settingWarnings(const Settings& settings)
+{
+    struct Minimum {
+        const char* name;
+        std::int64_t least;
+        int sinceMajor;
+    };
+    std::vector<std::string> warnings;
+    for (const Minimum& minimum : {Minimum{"segment.bytes", 1'048'576, 4}, Minimum{"segment.ms", 1, 2}}) {
+        const auto value = settings.isGiven(minimum.name) ? parseNumber(settings.given.at(minimum.name)) : std::nullopt;
+        if (value && *value < minimum.least && settings.release.major >= minimum.sinceMajor) {
+            warnings.push_back(fmt::format("Kafka {} rejects {}={} (the minimum is {}); the value is used anyway",
+                                           releaseText(settings.release), minimum.name, *value, minimum.least));
+        }
+    }
+    return warnings;
+}
+
+bool isTiered(const Settings& settings)
+{
+    return isSwitched(settings, "remote.storage.enable", "true") &&
+           !isSwitched(settings, "remote.log.storage.system.enable", "false");
+}
+
+bool uploadsSegments(const Settings& settings)
+{
+    return isTiered(settings) && !isSwitched(settings, "remote.log.copy.disable", "true") &&
+           !isSwitched(settings, "remote.copy.disable", "true");
 }
 
 } // namespace core

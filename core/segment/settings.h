@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,7 +14,9 @@
 namespace core {
 
 /// Who told a value; a later one wins.
-enum class SettingSource : std::uint8_t { Default, ClusterMetadata, Given };
+enum class SettingSource : std::uint8_t { Default, BrokerFile, ClusterMetadata, Given };
+
+using TopicSettings = std::map<std::string, std::map<std::string, std::string>>; // topic, name, value
 
 struct Settings {
     Release release = kNewestRelease;
@@ -23,9 +26,11 @@ struct Settings {
     std::int64_t retentionMs = 604'800'000;            // retention.ms
     std::int64_t fileDeleteDelayMs = 60'000;           // file.delete.delay.ms
     std::int32_t maxMessageBytes = 1'048'588;          // max.message.bytes
-    std::string cleanupPolicy = "";                    // cleanup.policy; empty: not known
+    std::string cleanupPolicy = "";                    // cleanup.policy; unknown unless given
     std::map<std::string, std::string> given = {};     // what was set, by Kafka's names: by hand or by the cluster
     std::map<std::string, SettingSource> sources = {}; // of those
+    std::vector<std::string> files = {};               // paths of the config files that were read
+    std::shared_ptr<const TopicSettings> topics = {};  // the topics that those files describe
 
     bool isGiven(const std::string& name) const { return given.contains(name); }
     /// By a topic's or a broker's name.
@@ -38,6 +43,21 @@ struct Settings {
 Status setSetting(Settings& settings, const std::string& name, const std::string& value,
                   SettingSource source = SettingSource::Given);
 
+/// Sets "NAME=VALUE" as typed. Malformed for an unknown name or an invalid value.
+Status setTypedSetting(Settings& settings, std::string_view assignment);
+/// Reads a server.properties, or the output of kafka-configs.sh or kafka-topics.sh with --describe, and returns the
+/// number of log settings in it. Values that are already given stay; broker settings are only defaults for topics.
+Result<std::size_t> readConfigFile(Settings& settings, std::string_view content);
+/// Adds what the config files say about this topic.
+Settings withDescribedTopic(Settings settings, const std::string& topic);
+/// A sentence for each given value that `settings.release` rejects, although older versions accepted it.
+std::vector<std::string> settingWarnings(const Settings& settings);
+
+/// Whether the topic uses tiered storage, and whether its segments are still being uploaded.
+bool isTiered(const Settings& settings);
+bool uploadsSegments(const Settings& settings);
+
+bool isBrokerSettingName(std::string_view name);
 /// Every name of a topic's settings in Kafka, and those of a broker that stand behind them.
 bool isSettingName(std::string_view name);
 /// The one of those that is spelt most like `name`.
@@ -46,7 +66,7 @@ std::string closestSettingName(std::string_view name);
 /// One value in use.
 struct SettingValue {
     const char* name = ""; // the topic's
-    std::string value;     // empty: not known
+    std::string value;     // empty by default: not known
     SettingSource source = SettingSource::Default;
 };
 /// Those that reading and judging depend on.

@@ -37,7 +37,6 @@ struct StartOptions {
     /// The cluster assigns the partitions to this log dir of the broker, so that an abandoned -future dir is promoted.
     /// Nothing: as `cluster` says, and where that is not known they are not.
     std::optional<bool> assignedHere = {};
-    bool tiered = false; // remote storage is on for the topics
     /// meta.properties counts, as for a broker that is to start with these log dirs. False: a log dir without one, or
     /// with another's, is loaded all the same.
     bool checksIdentity = false;

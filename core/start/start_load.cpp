@@ -326,7 +326,7 @@ void PartitionLoad::cutLeaderEpochs()
 
 Offset PartitionLoad::logStart() const
 {
-    return model_.options().tiered ? logStartCheckpoint_ : std::max(logStartCheckpoint_, segments_.begin()->first);
+    return isTiered(model_.settings()) ? logStartCheckpoint_ : std::max(logStartCheckpoint_, segments_.begin()->first);
 }
 
 void PartitionLoad::checkTopicId() const

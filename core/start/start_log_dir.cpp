@@ -316,7 +316,7 @@ private:
             return own;
         }
         return options.cluster == nullptr
-                   ? options.settings
+                   ? withDescribedTopic(options.settings, topic)
                    : settingsOfTopic(options.settings, *options.cluster, topic, identity_.nodeId);
     }
 

@@ -222,7 +222,7 @@ void PartitionLoad::rebuildFinalProducerState()
         states_.snapshots.list();
     }
     const Offset start =
-        model_.options().tiered ? logStartCheckpoint_ : std::max(logStartCheckpoint_, segments_.begin()->first);
+        isTiered(model_.settings()) ? logStartCheckpoint_ : std::max(logStartCheckpoint_, segments_.begin()->first);
     rebuildProducerState(states_, start, nextOffset_, model_.clean());
 }
 

@@ -9885,6 +9885,126 @@
         <source>Run seglens check, which continues after corrupt bytes and finds any valid batches behind them.</source>
         <translation>运行 seglens check，它会越过损坏的字节继续读取，并找出其后的有效批次。</translation>
     </message>
+    <message>
+        <source>Restore the partition from a healthy replica. If there is none, try `seglens repair --restore-bits` (one flipped bit at position {flippedByte} explains the mismatch), or remove only the corrupt batches.</source>
+        <translation>请从健康的副本恢复该分区。如果没有副本，可尝试 `seglens repair --restore-bits`（物理位置 {flippedByte} 处的一个位翻转可以解释该不匹配），或仅移除损坏的批次。</translation>
+    </message>
+    <message>
+        <source>Waiting for an upload to tiered storage</source>
+        <translation>等待上传到分层存储</translation>
+    </message>
+    <message>
+        <source>In a tiered topic, local.retention.ms and local.retention.bytes apply to the segments on disk. A segment is deleted only after the leader has uploaded all of its offsets.</source>
+        <translation>在分层存储主题中，local.retention.ms 和 local.retention.bytes 作用于磁盘上的日志段。只有 Leader 上传了日志段的全部偏移量后，该日志段才会被删除。</translation>
+    </message>
+    <message>
+        <source>First offset not uploaded</source>
+        <translation>第一个未上传的偏移量</translation>
+    </message>
+    <message>
+        <source>The topic is tiered (local.retention.ms={localRetentionMs}, local.retention.bytes={localRetentionBytes}). Segment {segment} exceeds local retention, but stays until offsets {firstNotUploaded} to {lastOffset} are uploaded.</source>
+        <translation>该主题使用分层存储（local.retention.ms={localRetentionMs}，local.retention.bytes={localRetentionBytes}）。日志段 {segment} 已超出本地保留限制，但会保留到偏移量 {firstNotUploaded} 至 {lastOffset} 上传完成。</translation>
+    </message>
+    <message>
+        <source>Uploads are pending or failing, or an open transaction holds them back.</source>
+        <translation>上传尚未完成或失败，或者被未结束的事务阻塞。</translation>
+    </message>
+    <message>
+        <source>Do not delete the segment. If it stays, look for RemoteLogManager errors in the leader&apos;s server.log.</source>
+        <translation>请勿删除该日志段。如果它一直存在，请在 Leader 的 server.log 中查找 RemoteLogManager 错误。</translation>
+    </message>
+    <message>
+        <source>This replica rolled at other offsets than the leader, which uploads only its own closed segments.</source>
+        <translation>此副本滚动时的偏移量与 Leader 不同，而 Leader 只上传自己已关闭的日志段。</translation>
+    </message>
+    <message>
+        <source>Do not delete the segment: the broker does that after the next upload. To make the leader roll and upload sooner, lower segment.ms and produce a record.</source>
+        <translation>请勿删除该日志段：Broker 会在下次上传后将其删除。要让 Leader 尽快滚动并上传，请调低 segment.ms 并写入一条记录。</translation>
+    </message>
+    <message>
+        <source>The topic is tiered. Segment {segment} exceeds local retention and stays until it is uploaded. This log dir has no readable record of its uploads.</source>
+        <translation>该主题使用分层存储。日志段 {segment} 已超出本地保留限制，会保留到上传完成。此日志目录中没有可读的上传记录。</translation>
+    </message>
+    <message>
+        <source>Exceeds local retention, so it is deleted once uploaded. This log dir has no readable record of its uploads.</source>
+        <translation>已超出本地保留限制，上传后即被删除。此日志目录中没有可读的上传记录。</translation>
+    </message>
+    <message>
+        <source>Log compaction has rewritten this segment, so the reason for the roll is unknown.</source>
+        <translation>日志压实已重写此日志段，因此滚动原因未知。</translation>
+    </message>
+    <message>
+        <source>The other findings may result from the wrong segment name. Check again after this repair.</source>
+        <translation>其他问题可能由错误的日志段名称引起。请在本次修复后重新检查。</translation>
+    </message>
+    <message>
+        <source>meta.properties is not in the form that a broker writes. Remove directory.id manually.</source>
+        <translation>meta.properties 不是 Broker 写入的格式。请手动移除 directory.id。</translation>
+    </message>
+    <message>
+        <source>Remove directory.id</source>
+        <translation>移除 directory.id</translation>
+    </message>
+    <message>
+        <source>Kafka 2.8 to 3.3 (to 3.6 with ZooKeeper) requires identical meta.properties in all log dirs. Repeat this for each log dir. It does not lower metadata.version.</source>
+        <translation>Kafka 2.8 至 3.3（使用 ZooKeeper 时至 3.6）要求所有日志目录的 meta.properties 完全一致。请对每个日志目录重复此操作。此操作不会降低 metadata.version。</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt, so its offset range is uncertain.</source>
+        <translation>%1 已损坏，无法确定其偏移量范围。</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2 do not fit between the other segments.</source>
+        <translation>偏移量 %1 至 %2 无法放入其他日志段之间。</translation>
+    </message>
+    <message>
+        <source>The name may be a log start offset inside the first batch. Renaming could expose deleted records.</source>
+        <translation>该名称可能是位于第一个批次内部的日志起始偏移量。重命名可能使已删除的记录重新可见。</translation>
+    </message>
+    <message>
+        <source>The segment starts at offset %1.</source>
+        <translation>该日志段从偏移量 %1 开始。</translation>
+    </message>
+    <message>
+        <source>No single bit was found that makes the CRC match and the records decode.</source>
+        <translation>未找到能使 CRC 匹配且记录可解码的单个位。</translation>
+    </message>
+    <message>
+        <source>Restore flipped bits: %1, starting at position %2</source>
+        <translation>还原翻转的位：%1 个，从物理位置 %2 开始</translation>
+    </message>
+    <message>
+        <source>Exactly one bit per batch makes the CRC match, and the records then decode. The chance that random corruption gives a false match is about 1 in %1.</source>
+        <translation>每个批次恰有一个位能使 CRC 匹配，且记录随后可以解码。随机损坏造成误匹配的概率约为 1/%1。</translation>
+    </message>
+    <message>
+        <source>broker configuration file</source>
+        <translation>Broker 配置文件</translation>
+    </message>
+    <message>
+        <source>To be deleted locally: it is in tiered storage and exceeds %1.</source>
+        <translation>从本地删除：已在分层存储中，且超出 %1。</translation>
+    </message>
+    <message>
+        <source>Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes.</source>
+        <translation>保留，直到上传完成且超出 local.retention.ms 或 local.retention.bytes。</translation>
+    </message>
+    <message>
+        <source>Retained: it is due for deletion, but extends beyond the high watermark %1.</source>
+        <translation>保留：已满足删除条件，但超出了高水位 %1。</translation>
+    </message>
+    <message>
+        <source>Retained until the next upload: it exceeds local retention, but is not completely in tiered storage.</source>
+        <translation>保留到下次上传：已超出本地保留限制，但尚未完整上传到分层存储。</translation>
+    </message>
+    <message>
+        <source>Retained: cleanup.policy is empty, so nothing is deleted by time or size.</source>
+        <translation>保留：cleanup.policy 为空，不会按时间或大小删除。</translation>
+    </message>
+    <message>
+        <source>Retained: retention does not apply to a stray partition.</source>
+        <translation>保留：保留策略不作用于 stray 分区。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

@@ -109,7 +109,7 @@ void TestArguments::wrongUsage_data()
     row("negative limit", "batches x --limit -1", "--limit");
     row("number too large", "batches x --from 99999999999999999999", "--from: 99999999999999999999 is too large");
     row("number too small", "find x --offset -9223372036854775809", "--offset: -9223372036854775809 is too small");
-    row("hexadecimal number", "batches x --from 0x10", "--from: 0x10 is not an integer");
+    row("decimal fraction", "batches x --from 1,5", "--from: 1,5 is not an integer");
     row("number that goes on", "batches x --from 1e3", "--from: 1e3 is not an integer");
     row("position too large", "fields x --at 18446744073709551616", "--at");
     row("no such choice", "records x --payload json", "--payload");

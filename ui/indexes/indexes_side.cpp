@@ -169,6 +169,7 @@ QString IndexesSide::intervalText(std::int64_t interval) const
 {
     const QString number = formatCount(interval);
     switch (settings_.sourceOf("index.interval.bytes")) {
+    case core::SettingSource::BrokerFile:
     case core::SettingSource::Given:
         return tr("index.interval.bytes %1").arg(number);
     case core::SettingSource::ClusterMetadata:

@@ -158,7 +158,8 @@ private:
 
     void noteSettings(std::size_t logDir, const core::PartitionDir& partition)
     {
-        core::Settings settings = wanted_.options.settings;
+        core::Settings settings =
+            core::withDescribedTopic(wanted_.options.settings, partition.name ? partition.name->topic : "");
         if (wanted_.options.cluster != nullptr && partition.name) {
             const std::optional<core::MetaProperties>& meta = partition.root->meta;
             settings = core::settingsOfTopic(settings, *wanted_.options.cluster, partition.name->topic,

@@ -1,11 +1,11 @@
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_table.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/payload/internal_record.h"
 #include "core/report/tables/find_rows.h"
-#include "core/report/text/time_text.h"
 #include "core/segment/search.h"
 
 namespace app {
@@ -69,9 +69,8 @@ std::optional<Wanted> wantedOf(Session& session)
         return LookupWanted{core::Offset{*arguments.offset}, {}};
     }
     if (!arguments.timestamp.empty()) {
-        const std::optional<core::TimestampMs> time = core::parseTime(arguments.timestamp);
+        const std::optional<core::TimestampMs> time = readTimeOption(session, "--timestamp", arguments.timestamp);
         if (!time) {
-            session.failUsage("--timestamp expects ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
             return std::nullopt;
         }
         return LookupWanted{{}, time};

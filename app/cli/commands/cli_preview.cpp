@@ -7,6 +7,7 @@
 #include "core/health/catalogue/finding.h"
 #include "core/report/tables/start_rows.h"
 #include "core/start/start_node.h"
+#include "core/start/what_if.h"
 
 namespace app {
 
@@ -109,8 +110,15 @@ void runPreview(Session& session)
         return;
     }
     options->checksNode = true;
+    core::Result<std::shared_ptr<const core::Directory>> logDir = path->opened.directory;
+    if (const std::string& whatIf = session.arguments().whatIf; !whatIf.empty()) {
+        logDir = core::withoutIndexFiles(path->opened.directory, options->onlyDir);
+        session.document().member("whatIf", [&](core::JsonWriter& json) { json.value(whatIf); });
+        session.document().line("Assuming that all .index and .timeindex files are deleted first. `seglens rebuild` "
+                                "replaces them without truncating any log.");
+    }
     const core::Result<core::StartPrediction> prediction =
-        core::predictStart(path->opened.directory, *options, session.context());
+        logDir ? core::predictStart(logDir.value(), *options, session.context()) : logDir.error();
     if (!prediction) {
         session.fail(prediction.error());
         return;

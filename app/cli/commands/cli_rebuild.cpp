@@ -4,6 +4,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
+#include "core/repair/repair_request.h"
 
 namespace app {
 
@@ -79,6 +80,12 @@ private:
         if (!plan) {
             session_.fail(plan.error());
             return !session_.mustEnd();
+        }
+        if (const Arguments& arguments = session_.arguments(); !arguments.outputDir.empty()) {
+            // One command writes the whole copy, however many partitions it has.
+            const core::RepairRequest copy{
+                .rebuild = request_, .output = arguments.outputDir, .start = {.settings = request_.settings}};
+            plan.value().command = core::commandLineOf(copy, arguments.paths.front());
         }
         plans_.add(std::move(plan).value(), target.dir);
         return !session_.mustEnd();

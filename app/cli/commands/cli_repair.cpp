@@ -6,6 +6,7 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
+#include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/repair/plan_repair.h"
 
@@ -33,6 +34,8 @@ core::RepairRequest repairRequestOf(const Arguments& arguments, RequestVerb verb
     request.verb = verb;
     request.ids.insert(arguments.findings.begin(), arguments.findings.end());
     request.lossless = arguments.lossless;
+    request.restoreBits = arguments.restoreBits;
+    request.downgrade = arguments.downgrade;
     request.topicId = arguments.topicId;
     request.depth = depthOf(arguments.depth);
     request.to = {arguments.toOffset.value_or(0)};
@@ -86,6 +89,12 @@ void runRequest(Session& session, RequestVerb verb)
     if (verb == RequestVerb::Truncate && path->opened.what != core::Opened::What::PartitionDir) {
         session.fail(
             {core::Errc::Unsupported, path->shown + " is a log directory; truncate expects a partition directory"});
+        return;
+    }
+    if (session.arguments().downgrade &&
+        (path->opened.what != core::Opened::What::LogDir || core::rulesOf(start->settings.release).directoryIds)) {
+        session.failUsage(
+            "--downgrade needs a log dir and a --release below 3.7; later versions need no change to meta.properties");
         return;
     }
     PlanRun plans(session, *path);

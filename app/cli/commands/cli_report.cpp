@@ -53,8 +53,8 @@ std::optional<core::ReportOptions> optionsOf(Session& session)
     options.start = std::move(*start);
     options.check.depth = depthOf(arguments.depth);
     options.payload = payloadForm(arguments);
-    if (!readNow(session, options.check.now)) {
-        return std::nullopt;
+    if (!arguments.now.empty()) {
+        options.check.now = options.start.now;
     }
     return options;
 }

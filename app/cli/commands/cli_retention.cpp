@@ -2,6 +2,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_table.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/payload/remote_uploads.h"
 #include "core/report/tables/retention_rows.h"
 
 namespace app {
@@ -35,8 +36,10 @@ private:
             return false;
         }
         const core::Settings settings = clusters_.settingsOf(target.partition, settings_);
+        const auto& logDir = target.partition.directory;
+        core::RemoteUploads& uploads = uploads_.try_emplace(logDir, std::vector{logDir}).first->second;
         const core::Result<core::RetentionForecast> forecast =
-            core::retentionForecast(target.partition, settings, now_, session_.context());
+            core::retentionForecast(target.partition, settings, now_, session_.context(), &uploads);
         if (!forecast) {
             session_.fail(forecast.error());
             return !session_.mustEnd();
@@ -83,6 +86,7 @@ private:
     const core::Settings& settings_;
     const std::optional<core::TimestampMs> now_;
     ClusterStates clusters_;
+    std::map<std::shared_ptr<const core::Directory>, core::RemoteUploads> uploads_;
 };
 
 } // namespace

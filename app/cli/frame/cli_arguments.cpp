@@ -8,6 +8,7 @@
 
 #include "app/cli/frame/cli_options.h"
 #include "core/base/escape.h"
+#include "core/base/typed_value.h"
 
 namespace app {
 
@@ -34,6 +35,7 @@ struct ValueOf<std::optional<T>> {
 template <class T>
 std::string readNumber(std::string& text)
 {
+    text = core::plainDecimal(text);
     T number = 0;
     const bool below = std::is_unsigned_v<T> && text.starts_with('-');
     const char* const begin = text.data() + (below ? 1 : 0);

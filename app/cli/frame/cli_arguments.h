@@ -55,6 +55,8 @@ struct Arguments {
     std::vector<std::string> config = {};
     std::string depth = {};
     bool verbose = false;
+    std::vector<std::string> configFiles = {};
+    std::string whatIf = {};
     std::vector<std::string> only = {};
     std::string failOn = "degraded";
     std::string now = {};
@@ -68,6 +70,8 @@ struct Arguments {
     std::optional<std::int64_t> toOffset = {};
     std::vector<std::string> findings = {};
     bool lossless = false;
+    bool restoreBits = false;
+    bool downgrade = false;
     std::string topicId = {};
     bool brokenRecords = false;
     bool dryRun = false;

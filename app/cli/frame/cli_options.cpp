@@ -73,7 +73,12 @@ Options config()
     return {{.name = "config",
              .value = "NAME=VALUE",
              .target = &Arguments::config,
-             .help = "A topic or broker config, by its Kafka name; repeatable"}};
+             .help = "A topic or broker config, by its Kafka name; repeatable"},
+            {.name = "config-file",
+             .value = "FILE",
+             .target = &Arguments::configFiles,
+             .help = "Read settings from server.properties or saved --describe output; repeatable",
+             .path = true}};
 }
 
 Options release()
@@ -411,11 +416,16 @@ Options startupTime()
 
 CommandSpec previewSpec()
 {
+    const Options own = {{.name = "what-if",
+                          .value = "CHANGE",
+                          .target = &Arguments::whatIf,
+                          .help = "Assume a change first: delete-indexes (all .index and .timeindex files)",
+                          .choices = {"delete-indexes"}}};
     return {.name = "preview",
             .help = "Predict what the broker will do to the files at its next startup",
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({brokerStart(), startupTime(), failOn(), release(), config(), output(), threads()})};
+            .options = joined({brokerStart(), own, startupTime(), failOn(), release(), config(), output(), threads()})};
 }
 
 CommandSpec reportSpec()
@@ -475,6 +485,8 @@ CommandSpec repairSpec()
          .target = &Arguments::findings,
          .help = "Only findings with this id; repeatable"},
         {.name = "lossless", .target = &Arguments::lossless, .help = "Only automatic repairs that lose no data"},
+        {.name = "restore-bits", .target = &Arguments::restoreBits, .help = "Restore single flipped bits by the CRC"},
+        {.name = "downgrade", .target = &Arguments::downgrade, .help = "Adapt meta.properties to an older --release"},
         {.name = "topic-id",
          .value = "ID",
          .target = &Arguments::topicId,

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/report/text/time_text.h"
+#include "core/base/typed_value.h"
+#include "core/format/java_text.h"
+#include "core/io/disk_file.h"
 #include "core/segment/open.h"
 
 namespace app {
@@ -25,40 +27,93 @@ std::optional<std::string> clusterIdOf(const core::Directory& directory)
     return id == nullptr ? std::nullopt : std::optional(*id);
 }
 
+bool readRelease(Session& session, core::Settings& settings)
+{
+    const std::string& text = session.arguments().release;
+    const std::optional<core::TypedRelease> typed = core::parseTypedRelease(text);
+    if (!typed) {
+        session.failUsage("--release takes a Kafka version from 0.8 to " + newestLine() +
+                          ", such as 3.9 or 3.9.1, not " + core::escapeName(text));
+        return false;
+    }
+    if (typed->confluent) {
+        session.note("--release: reading " + core::escapeName(text) +
+                     " as a Confluent Platform version, which contains Kafka " + core::releaseText(typed->release));
+    }
+    settings.release = typed->release;
+    return true;
+}
+
+bool addConfigFile(Session& session, const std::string& path, core::Settings& settings)
+{
+    const core::Result<core::FileContent> content = core::openDiskFile(path);
+    if (!content) {
+        session.fail(content.error());
+        return false;
+    }
+    const std::string option = "--config-file " + core::escapeName(path);
+    const core::Result<std::size_t> used = core::readConfigFile(settings, core::textOf(content.value().bytes()));
+    if (!used) {
+        session.failUsage(option + ": " + used.error().detail);
+        return false;
+    }
+    if (used.value() == 0) {
+        session.note(option + ": no log settings found; expected server.properties, or the output of kafka-configs.sh "
+                              "or kafka-topics.sh with --describe");
+    }
+    settings.files.push_back(path);
+    return true;
+}
+
 } // namespace
 
 std::optional<core::Settings> settingsOf(Session& session)
 {
     core::Settings settings;
     const Arguments& arguments = session.arguments();
-    if (!arguments.release.empty()) {
-        const std::optional<core::Release> release = core::parseRelease(arguments.release);
-        if (!release || !core::isKnownRelease(*release)) {
-            session.failUsage("--release expects a Kafka version from 0.8 to " + newestLine() +
-                              ", such as 3.9 or 3.9.1, not " + core::escapeName(arguments.release));
-            return std::nullopt;
-        }
-        settings.release = *release;
+    if (!arguments.release.empty() && !readRelease(session, settings)) {
+        return std::nullopt;
     }
     for (const std::string& each : arguments.config) {
-        const std::size_t equals = each.find('=');
-        if (equals == std::string::npos || equals == 0) {
-            session.failUsage("--config expects NAME=VALUE, not " + core::escapeName(each));
-            return std::nullopt;
-        }
-        const std::string name = each.substr(0, equals);
-        if (!core::isSettingName(name)) {
-            session.failUsage("--config: Kafka has no setting " + core::escapeName(name) +
-                              " for topics; the closest is " + core::closestSettingName(name));
-            return std::nullopt;
-        }
-        const core::Status set = core::setSetting(settings, name, each.substr(equals + 1));
-        if (!set) {
+        if (const core::Status set = core::setTypedSetting(settings, each); !set) {
             session.failUsage("--config: " + set.error().detail);
             return std::nullopt;
         }
     }
+    for (const std::string& path : arguments.configFiles) {
+        if (!addConfigFile(session, path, settings)) {
+            return std::nullopt;
+        }
+    }
+    if (settings.topics && settings.topics->size() == 1) {
+        session.note("--config-file: the topic settings apply only to partitions of " +
+                     core::escapeName(settings.topics->begin()->first));
+    }
+    if (!arguments.release.empty()) {
+        for (const std::string& warning : core::settingWarnings(settings)) {
+            session.note(warning);
+        }
+    }
     return settings;
+}
+
+std::optional<core::TimestampMs> readTimeOption(Session& session, const std::string& option, const std::string& text)
+{
+    using Form = core::TypedTime::Form;
+    const auto [form, time] = core::parseTypedTime(text);
+    if (form == Form::Ambiguous) {
+        session.failUsage(option + ": day and month are ambiguous in " + core::escapeName(text) + "; use YYYY-MM-DD");
+    } else if (!time) {
+        session.failUsage(option + " takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00");
+    } else if (form == Form::NoZone) {
+        session.note(option + ": no time zone given, assuming " + core::englishTime(time->value) +
+                     "; for local time, append an offset such as +08:00");
+    } else if (form == Form::Milliseconds && time->value >= 100'000'000 && time->value < 10'000'000'000) {
+        session.note(option + ": the value looks like seconds, but is read as milliseconds (" +
+                     core::englishTime(time->value) + "); for " + core::englishTime(time->value * 1000) + ", use " +
+                     std::to_string(time->value * 1000));
+    }
+    return time;
 }
 
 bool readNow(Session& session, std::optional<core::TimestampMs>& now)
@@ -67,10 +122,7 @@ bool readNow(Session& session, std::optional<core::TimestampMs>& now)
     if (given.empty()) {
         return true;
     }
-    now = core::parseTime(given);
-    if (!now) {
-        session.failUsage("--now expects ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20Z");
-    }
+    now = readTimeOption(session, "--now", given);
     return now.has_value();
 }
 
@@ -150,7 +202,7 @@ core::Settings ClusterStates::settingsOf(const core::PartitionDir& partition, co
 {
     const std::shared_ptr<const core::ClusterState> state = of(partition.directory);
     if (state == nullptr || !partition.name) {
-        return given;
+        return core::withDescribedTopic(given, partition.name ? partition.name->topic : "");
     }
     const std::optional<core::MetaProperties>& meta = partition.root->meta;
     return core::settingsOfTopic(given, *state, partition.name->topic, meta ? core::nodeIdOf(*meta) : std::nullopt);

@@ -16,6 +16,9 @@ namespace app {
 /// Nothing after a usage failure, which has been told.
 std::optional<core::Settings> settingsOf(Session& session);
 
+/// Reports assumptions about unit and time zone. Nothing after a usage failure, which has been reported.
+std::optional<core::TimestampMs> readTimeOption(Session& session, const std::string& option, const std::string& text);
+
 /// Fills in --now, where it was given. False after a usage failure, which has been told.
 bool readNow(Session& session, std::optional<core::TimestampMs>& now);
 

@@ -30,6 +30,15 @@ constexpr FindingText kDamageNotRecovered{
     .variant = "not-recovered",
     .effect = BrokerEffect::DoesNotNotice,
     .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position.")};
+constexpr FindingText kSingleBitFlip{
+    .variant = "single-bit",
+    .fix = {
+        RepairVerb::Salvage, false,
+        CORE_TEXT(
+            "core",
+            "Restore the partition from a healthy replica. If there is none, try `seglens repair --restore-bits` (one "
+            "flipped bit at position {flippedByte} explains the mismatch), or remove only the corrupt batches."),
+        CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}};
 constexpr FindingText kDamageRecovered{.variant = "recovered", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect = BrokerEffect::Repairs};
 // Startup cannot be predicted without the files of the log dir, so these two describe both possibilities.
@@ -160,7 +169,7 @@ const CheckRow kLogRows[] = {
                    "core",
                    "Restore the partition from a healthy replica. If there is none, remove only the corrupt batches."),
                CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}},
-     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+     .variants = {kSingleBitFlip, kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
                   kDamageTailMaybeRecovered}},
     {.info = {"batch-length-invalid", Depth::Walk, CORE_TEXT("core", "Corrupt batch header"),
               CORE_TEXT("core", "The length field of a batch locates the next batch. If it is wrong, the broker cannot "
@@ -336,7 +345,7 @@ const CheckRow kLogRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService =
                   CORE_TEXT("core", "The broker selects segments by name, so fetches can return the wrong records."),
-              .fix = {RepairVerb::Propose, false,
+              .fix = {RepairVerb::Names, false,
                       CORE_TEXT("core", "Rename all files of the segment after its first offset, if that fits between "
                                         "the adjacent segments.")}},
      .variants = {kLogStopsStartup}},

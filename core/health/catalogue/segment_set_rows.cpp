@@ -147,6 +147,35 @@ const CheckRow kSegmentSetRows[] = {
               .fix = {RepairVerb::Checkpoint, false,
                       CORE_TEXT("core", "Before starting the broker, lower or remove the partition's entry in "
                                         "log-start-offset-checkpoint.")}}},
+    {.info = {"tiered-segment-not-uploaded", Depth::Walk, CORE_TEXT("core", "Waiting for an upload to tiered storage"),
+              CORE_TEXT("core", "In a tiered topic, local.retention.ms and local.retention.bytes apply to the segments "
+                                "on disk. A segment is deleted only after the leader has uploaded all of its offsets."),
+              "health checks 6"},
+     .facts = {{"firstNotUploaded", FactKind::LogOffset, CORE_TEXT("core", "First offset not uploaded")},
+               kLogLastOffset,
+               {"localRetentionMs", FactKind::Number},
+               {"localRetentionBytes", FactKind::Number}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The topic is tiered (local.retention.ms={localRetentionMs}, "
+                          "local.retention.bytes={localRetentionBytes}). Segment {segment} exceeds local retention, "
+                          "but stays until offsets {firstNotUploaded} to {lastOffset} are uploaded.")},
+              .cause = CORE_TEXT("core", "Uploads are pending or failing, or an open transaction holds them back."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Do not delete the segment. If it stays, look for RemoteLogManager errors in "
+                                        "the leader's server.log.")}},
+     .variants =
+         {{.variant = "partly",
+           .cause = CORE_TEXT(
+               "core",
+               "This replica rolled at other offsets than the leader, which uploads only its own closed segments."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Do not delete the segment: the broker does that after the next upload. To make "
+                                     "the leader roll and upload sooner, lower segment.ms and produce a record.")}},
+          {.variant = "unknown",
+           .message = {CORE_TEXT("core",
+                                 "The topic is tiered. Segment {segment} exceeds local retention and stays until it is "
+                                 "uploaded. This log dir has no readable record of its uploads.")}}}},
     {.info = {"log-start-inside-batch", Depth::Walk, CORE_TEXT("core", "Log start offset inside a batch"),
               CORE_TEXT("core", "Records below the log start offset count as deleted, but stay on disk if they share a "
                                 "batch with later records. A follower's log can also start at such an offset."),

@@ -157,7 +157,7 @@ bool CheckContext::timeRetentionApplies() const
 {
     // An unknown policy may be compact,delete, so a cleaner checkpoint does not silence warnings of a loss.
     return (cleanup_.deletes || !cleanup_.known) && cleanup_.retentionMs >= 0 && !isStray() &&
-           !isTopic(partition_, kMetadataTopic);
+           !uploadsSegments(settings()) && !isTopic(partition_, kMetadataTopic);
 }
 
 bool CheckContext::isRetentionGiven() const

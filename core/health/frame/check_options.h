@@ -14,6 +14,7 @@
 namespace core {
 
 struct ClusterState;
+class RemoteUploads;
 class TransactionLog;
 
 struct CheckOptions {
@@ -24,6 +25,7 @@ struct CheckOptions {
     std::shared_ptr<const ClusterState> cluster = {};
     /// Shared by the partitions of one run; null: read from the log dir of the partition.
     std::shared_ptr<TransactionLog> transactionLog = {};
+    std::shared_ptr<RemoteUploads> uploads = {};
     std::set<std::string> only = {};     // ids; empty: all
     std::optional<bool> cleanStart = {}; // overrides what the marker says
     /// Who runs the broker, for permissions; nothing: the owner of the log dir, where it is on disk.

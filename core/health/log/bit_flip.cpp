@@ -2,6 +2,8 @@
 
 #include <bit>
 
+#include "core/format/batch_layout.h"
+
 namespace core {
 
 std::optional<BitFlip> findBitFlip(CrcKind kind, std::uint64_t covered, std::uint32_t stored, std::uint32_t computed)
@@ -24,6 +26,23 @@ std::optional<BitFlip> findBitFlip(CrcKind kind, std::uint64_t covered, std::uin
         }
     }
     return std::nullopt;
+}
+
+std::optional<BitFlip> findBitFlip(const WalkedBatch& batch)
+{
+    constexpr std::uint64_t kMaxSearchedBytes = std::uint64_t{4} << 20;
+    const BatchHeader& header = batch.header;
+    const std::uint64_t crcAt = header.isLegacy() ? at(kMessageV1, "crc") : at(kBatchV2, "crc");
+    const std::uint64_t from = crcAt + sizeof(header.crc);
+    if (header.size > kMaxSearchedBytes || header.size < from) {
+        return std::nullopt;
+    }
+    auto flip = findBitFlip(header.isLegacy() ? CrcKind::Crc32 : CrcKind::Crc32c, header.size - from, header.crc,
+                            batch.computedCrc);
+    if (flip) {
+        flip->byte += static_cast<std::uint64_t>(header.pos.value) + (flip->inChecksum ? crcAt : from);
+    }
+    return flip;
 }
 
 } // namespace core

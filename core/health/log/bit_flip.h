@@ -1,10 +1,10 @@
 #pragma once
-// Finds the single flipped bit that explains a wrong checksum, to be shown; nothing is corrected by it.
+// Finds the single flipped bit that explains a wrong checksum.
 
 #include <cstdint>
 #include <optional>
 
-#include "core/base/byte_cursor.h"
+#include "core/segment/walk.h"
 
 namespace core {
 
@@ -19,5 +19,9 @@ struct BitFlip {
 
 /// `covered`: number of bytes under the checksum. Takes one step a bit of them.
 std::optional<BitFlip> findBitFlip(CrcKind kind, std::uint64_t covered, std::uint32_t stored, std::uint32_t computed);
+
+/// For a batch with a CRC mismatch; `byte` is a position in its file. Batches above 4 MiB are not searched. At that
+/// size no two bits change a CRC in the same way, so a match is the only one.
+std::optional<BitFlip> findBitFlip(const WalkedBatch& batch);
 
 } // namespace core

@@ -13,11 +13,8 @@ namespace core {
 namespace {
 
 constexpr std::size_t kKinds = 6;
-constexpr std::size_t kCrcFrom = at(kBatchV2, "attributes");
-constexpr std::size_t kLegacyCrcFrom = at(kMessageV1, "magic");
 constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
 constexpr std::size_t kLengthAt = at(kBatchV2, "batchLength");
-constexpr std::uint64_t kMostFlipBytes = std::uint64_t{4} << 20; // looking for a flipped bit takes a step a bit
 constexpr std::size_t kSmallTail = 17; // bytes that the framing rules take for the end of the data
 
 struct RangeFault {
@@ -325,7 +322,6 @@ void LogDamageCheck::reportBadCrc()
     }
     const WalkedBatch& first = fault.first;
     const BatchHeader& header = first.header;
-    const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const bool recovered = context_.recovers(*at_.segment) == Tri::Yes;
     FindingDraft finding = draft("batch-crc-mismatch", recovered ? Severity::Loss : Severity::Wrong);
     finding.fact("storedCrc", header.crc)
@@ -336,15 +332,8 @@ void LogDamageCheck::reportBadCrc()
     if (fault.next) {
         finding.fact("nextGoodOffset", *fault.next);
     }
-    const std::uint64_t from = header.isLegacy() ? kLegacyCrcFrom : kCrcFrom;
-    const CrcKind kind = header.isLegacy() ? CrcKind::Crc32 : CrcKind::Crc32c;
-    const auto flip = header.size <= kMostFlipBytes
-                          ? findBitFlip(kind, header.size - std::min(from, header.size), header.crc, first.computedCrc)
-                          : std::nullopt;
-    if (flip) {
-        const std::uint64_t field = header.isLegacy() ? at(kMessageV1, "crc") : at(kBatchV2, "crc");
-        const std::uint64_t byte = pos + (flip->inChecksum ? field : from) + flip->byte;
-        finding.fact("flippedByte", byte).fact("flippedBit", flip->bit);
+    if (const std::optional<BitFlip> flip = findBitFlip(first)) {
+        finding.variant("single-bit").fact("flippedByte", flip->byte).fact("flippedBit", flip->bit);
     }
     finding.variant(recoveryAt(header.pos)).fact("position", header.pos);
     addPlaces(finding, std::move(fault.places));

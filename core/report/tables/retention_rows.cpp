@@ -47,6 +47,13 @@ void writeRetention(JsonWriter& json, const RetentionForecast& forecast, const s
     json.member("segment.bytes", settings.segmentBytes);
     json.member("segment.ms", segmentMsOf(settings));
     json.endObject();
+    if (forecast.tiered) {
+        json.key("tiered").beginObject();
+        json.member("local.retention.ms", forecast.tiered->localRetentionMs);
+        json.member("local.retention.bytes", forecast.tiered->localRetentionBytes);
+        json.member("uploadedOffset", valueOf(forecast.tiered->uploadedOffset));
+        json.endObject();
+    }
     json.key("told");
     writeSettings(json, toldSettings(settings));
     json.member("logStart", valueOf(forecast.logStart));
@@ -90,6 +97,13 @@ std::vector<std::string> retentionLines(const RetentionForecast& forecast, const
         forecast.policy.known ? source("cleanup.policy", forecast.policy.builtInPolicy) : "not known",
         forecast.logStart ? std::to_string(forecast.logStart->value) : "-",
         forecast.highWatermark ? std::to_string(forecast.highWatermark->value) : "-"));
+    if (const std::optional<LocalRetention>& tiered = forecast.tiered) {
+        lines.push_back(
+            fmt::format("tiered storage: local.retention.ms {}, local.retention.bytes {}, highest uploaded offset {}; "
+                        "remote retention is not predicted",
+                        tiered->localRetentionMs, tiered->localRetentionBytes,
+                        tiered->uploadedOffset ? std::to_string(tiered->uploadedOffset->value) : "unknown"));
+    }
     return lines;
 }
 

@@ -13,6 +13,8 @@ const char* settingSourceName(SettingSource source)
         return "given";
     case SettingSource::ClusterMetadata:
         return "cluster-metadata";
+    case SettingSource::BrokerFile:
+        return "config-file";
     case SettingSource::Default:
         break;
     }

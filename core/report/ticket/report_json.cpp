@@ -55,7 +55,8 @@ void writeReport(JsonWriter& json, const Report& report)
     json.member("madeMs", report.madeMs);
     json.member("depth", depthName(report.depth));
     json.key("settings");
-    writeSettings(json, settingValues(report.settings));
+    writeSettings(json,
+                  settingValues(report.partitions.size() == 1 ? report.partitions.front().settings : report.settings));
     json.key("verdict");
     writeVerdict(json, report.verdict);
     json.key("scanned").beginObject();

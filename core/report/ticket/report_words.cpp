@@ -132,6 +132,8 @@ Text sourceText(SettingSource source)
         return sentence(CORE_TEXT("core", "cluster metadata"));
     case SettingSource::Given:
         return sentence(CORE_TEXT("core", "given"));
+    case SettingSource::BrokerFile:
+        return sentence(CORE_TEXT("core", "broker configuration file"));
     case SettingSource::Default:
         break;
     }
@@ -317,8 +319,9 @@ ReportTable settingTable(const Settings& settings)
                          {}};
     for (const SettingValue& setting : settingValues(settings)) {
         table.rows.push_back({valueText(arg::name(setting.name)),
-                              setting.value.empty() ? sentence(CORE_TEXT("core", "unknown"))
-                                                    : valueText(arg::name(escapeName(setting.value))),
+                              setting.value.empty() && setting.source == SettingSource::Default
+                                  ? sentence(CORE_TEXT("core", "unknown"))
+                                  : valueText(arg::name(escapeName(setting.value))),
                               sourceText(setting.source)});
     }
     return table;

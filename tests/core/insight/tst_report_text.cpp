@@ -4,11 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/base/typed_value.h"
 #include "core/report/text/document.h"
 #include "core/report/text/java_utf8.h"
 #include "core/report/text/ordered_text.h"
 #include "core/report/text/payload_text.h"
-#include "core/report/text/time_text.h"
 #include "tests/support/bytes.h"
 
 using namespace core;
@@ -365,10 +365,10 @@ void TestReportText::times_data()
     row("", false, 0);
     row("2023-02-29", false, 0);
     row("2023-13-01", false, 0);
-    row("2023-1-1", false, 0);
+    row("2023-1-1", true, 1672531200000);
     row("2023-11-14T24:00", false, 0);
     row("2023-11-14T22:13:20.", false, 0);
-    row("2023-11-14T22:13:20+01:00", false, 0);
+    row("2023-11-14T22:13:20+01:00", true, 1699996400000);
     row("99999999999999999999", false, 0);
     row("soon", false, 0);
 }
@@ -378,7 +378,7 @@ void TestReportText::times()
     QFETCH(QString, text);
     QFETCH(bool, valid);
     QFETCH(qint64, ms);
-    const std::optional<TimestampMs> time = parseTime(text.toStdString());
+    const std::optional<TimestampMs> time = parseTypedTime(text.toStdString()).time;
     QCOMPARE(time.has_value(), valid);
     QVERIFY(!valid || time->value == ms);
 }

@@ -166,6 +166,8 @@ void TestBatchFilter::times_data()
     row("time = 2025-11-28T09:00:00.000", true);
     row("time = 2025-11-28T09:00", true);
     row("time = 2025-11-28T09", true);
+    row("time = 2025-11-28T09:00:00.000Z", true);
+    row("time = 2025-11-28T17:00+08:00", true);
     row("time >= 2025-11-28", true);
     row("time < 2025-11-28", false);
     row("time = 2025-11-28T08:59:59.999..2025-11-28T09:00:00.001", true);
@@ -238,7 +240,6 @@ void TestBatchFilter::faults_data()
     row("= 5", 0, "Unexpected “=”.");
     row("time = 2025-13-01", 7, "“2025-13-01” is not a valid value for this field.");
     row("time = 2025-11-28T9", 7, "“2025-11-28T9” is not a valid value for this field.");
-    row("time = 2025-11-28T09:00:00.000Z", 7, "“2025-11-28T09:00:00.000Z” is not a valid value for this field.");
     row("a\x01\xFF", 0, "“a\\x01\\xff” is not a kind, state, codec or offset.");
 }
 

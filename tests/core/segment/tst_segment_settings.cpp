@@ -55,8 +55,8 @@ void TestSegmentSettings::refuseWhatKafkaRefuses()
 {
     const std::pair<const char*, const char*> bad[] = {
         {"index.interval.bytes", "-1"},
-        {"retention.bytes", "-2"},
-        {"segment.ms", "0"},
+        {"retention.bytes", "1G"},
+        {"segment.ms", "-1"},
         {"log.roll.hours", "a week"},
         {"index.interval.bytes", "4k"},
         {"index.interval.bytes", ""},

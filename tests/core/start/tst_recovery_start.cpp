@@ -157,7 +157,7 @@ private Q_SLOTS:
         files["log-start-offset-checkpoint"] = line("10");
         StartOptions tiered = options();
         QCOMPARE(only(predict(files, tiered)).result->logStart, Offset{49});
-        tiered.tiered = true;
+        QVERIFY(setSetting(tiered.settings, "remote.storage.enable", "true"));
         QCOMPARE(only(predict(files, tiered)).result->logStart, Offset{10});
     }
 

@@ -1,0 +1,239 @@
+#include "core/base/typed_value.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+
+namespace core {
+
+namespace {
+
+constexpr std::string_view kDecimalDigits = "0123456789";
+
+template <class T>
+std::optional<T> numberInBase(std::string_view text, int base)
+{
+    T value = 0;
+    const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+    return fault == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+}
+
+/// Consumes a text from the front. A failure is remembered until the end.
+class TypedReader {
+public:
+    explicit TypedReader(std::string_view text)
+        : rest_(text)
+    {
+    }
+
+    std::string_view rest() const { return rest_; }
+    bool succeeded() const { return ok_ && rest_.empty(); }
+    void require(bool condition) { ok_ = ok_ && condition; }
+    std::size_t digitsAhead() const { return std::min(rest_.find_first_not_of(kDecimalDigits), rest_.size()); }
+
+    bool take(std::initializer_list<std::string_view> words)
+    {
+        const auto* const word =
+            std::ranges::find_if(words, [this](std::string_view each) { return rest_.starts_with(each); });
+        if (word != words.end()) {
+            rest_.remove_prefix(word->size());
+        }
+        return word != words.end();
+    }
+
+    void skip(std::string_view characters)
+    {
+        rest_.remove_prefix(std::min(rest_.find_first_not_of(characters), rest_.size()));
+    }
+
+    std::string digits(std::size_t least, std::size_t most)
+    {
+        std::string part(rest_.substr(0, std::min(digitsAhead(), most)));
+        require(part.size() >= least);
+        rest_.remove_prefix(part.size());
+        return part;
+    }
+
+    int number(std::size_t least, std::size_t most, int largest)
+    {
+        const int value = numberInBase<int>(digits(least, most), 10).value_or(0);
+        require(value <= largest);
+        return value;
+    }
+
+private:
+    std::string_view rest_;
+    bool ok_ = true;
+};
+
+/// Nothing if day and month could be either way round.
+std::optional<std::chrono::sys_days> readTypedDate(TypedReader& reader)
+{
+    const bool yearFirst = reader.digitsAhead() == 4;
+    int year = 0;
+    if (yearFirst) {
+        year = reader.number(4, 4, 9999);
+        reader.require(reader.take({"-", "/", "."}));
+    }
+    auto month = static_cast<unsigned>(reader.number(1, 2, 31));
+    reader.require(reader.take({"-", "/", "."}));
+    auto day = static_cast<unsigned>(reader.number(1, 2, 31));
+    if (!yearFirst) {
+        reader.require(reader.take({"-", "/", "."}));
+        year = reader.number(4, 4, 9999);
+        if (month > 12) {
+            std::swap(month, day);
+        }
+    }
+    const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(month), std::chrono::day(day)};
+    reader.require(date.ok());
+    if (!date.ok() || (!yearFirst && day <= 12 && day != month)) {
+        return std::nullopt;
+    }
+    return std::chrono::sys_days(date);
+}
+
+std::chrono::milliseconds readTypedClock(TypedReader& reader)
+{
+    const bool twoDigits = reader.digitsAhead() == 2;
+    std::chrono::milliseconds time = std::chrono::hours(reader.number(1, 2, 23));
+    if (!reader.take({":"})) {
+        reader.require(twoDigits);
+        return time;
+    }
+    time += std::chrono::minutes(reader.number(2, 2, 59));
+    if (reader.take({":"})) {
+        time += std::chrono::seconds(reader.number(2, 2, 59));
+        if (reader.take({".", ","})) {
+            std::string fraction = reader.digits(1, 9);
+            fraction.resize(3, '0');
+            time += std::chrono::milliseconds(numberInBase<int>(fraction, 10).value_or(0));
+        }
+    }
+    return time;
+}
+
+/// Abbreviations such as CST are left unread, because they name several zones.
+std::optional<std::chrono::minutes> readTypedZone(TypedReader& reader)
+{
+    reader.skip(" ");
+    const bool utc = reader.take({"Z", "z", "UTC", "GMT"});
+    const bool west = reader.take({"-"});
+    if (!west && !reader.take({"+"})) {
+        return utc ? std::optional(std::chrono::minutes(0)) : std::nullopt;
+    }
+    std::chrono::minutes offset = std::chrono::hours(reader.number(utc ? 1 : 2, 2, 18));
+    if (reader.take({":"}) || reader.digitsAhead() > 0) {
+        offset += std::chrono::minutes(reader.number(2, 2, 59));
+    }
+    return west ? -offset : offset;
+}
+
+/// Patch numbers of the two products do not correspond, so the result is a release line.
+std::optional<Release> kafkaOfConfluent(const Release& platform)
+{
+    const auto line = [](int major, int minor) {
+        return parseRelease(std::to_string(major) + "." + std::to_string(minor));
+    };
+    switch (platform.major) {
+    case 4:
+        return line(1, platform.minor);
+    case 5:
+        return platform.minor <= 5 ? line(2, platform.minor) : std::nullopt;
+    case 6:
+        return line(2, platform.minor + 6);
+    default:
+        return line(platform.major - 4, platform.minor);
+    }
+}
+
+} // namespace
+
+std::string_view trimTyped(std::string_view text)
+{
+    constexpr std::string_view kPadding = " \t\r\n\"'";
+    text.remove_prefix(std::min(text.find_first_not_of(kPadding), text.size()));
+    return text.substr(0, text.find_last_not_of(kPadding) + 1);
+}
+
+std::string plainDecimal(std::string_view text)
+{
+    text = trimTyped(text);
+    TypedReader reader(text);
+    if (reader.take({"0x", "0X"})) {
+        const auto value = numberInBase<std::uint64_t>(reader.rest(), 16);
+        return value ? std::to_string(*value) : std::string(text);
+    }
+    std::string digits = text.starts_with('-') ? "-" : "";
+    reader.take({"-", "+"});
+    const bool mayBeGrouped = reader.digitsAhead() <= 3 && !reader.rest().starts_with('0');
+    digits += reader.digits(1, text.size());
+    for (const std::string_view separator : {",", ".", "'", " ", "_", "\u00a0", "\u202f", "\u2019", "\uff0c"}) {
+        if (mayBeGrouped && reader.rest().starts_with(separator)) {
+            while (reader.take({separator})) {
+                digits += reader.digits(3, 3);
+            }
+            break; // a second kind of separator is a decimal point
+        }
+    }
+    return reader.succeeded() ? digits : std::string(text);
+}
+
+std::optional<std::int64_t> parseTypedNumber(std::string_view text)
+{
+    return numberInBase<std::int64_t>(plainDecimal(text), 10);
+}
+
+TypedTime parseTypedTime(std::string_view text)
+{
+    using Form = TypedTime::Form;
+    text = trimTyped(text);
+    if (text.starts_with('[')) {
+        text = text.substr(0, text.find(']')).substr(1);
+    }
+    TypedReader reader(text);
+    const bool labelled = reader.take({"CreateTime:", "LogAppendTime:"});
+    if (const auto number = parseTypedNumber(reader.rest())) {
+        return {labelled ? Form::Exact : Form::Milliseconds, TimestampMs{*number}};
+    }
+    const auto date = readTypedDate(reader);
+    reader.require(reader.digitsAhead() == 0);
+    reader.skip(" Tt");
+    const auto clock = reader.digitsAhead() > 0 ? readTypedClock(reader) : std::chrono::milliseconds(0);
+    const auto zone = readTypedZone(reader);
+    if (!reader.succeeded()) {
+        return {};
+    }
+    if (!date) {
+        return {Form::Ambiguous};
+    }
+    const auto time = date->time_since_epoch() + clock - zone.value_or(std::chrono::minutes(0));
+    return {zone ? Form::Exact : Form::NoZone, TimestampMs{time.count()}};
+}
+
+std::optional<TypedRelease> parseTypedRelease(std::string_view text)
+{
+    text = trimTyped(text);
+    const bool namesConfluent = TypedReader(text).take({"confluent", "Confluent", "cp", "CP"});
+    // Strimzi's tags start with the operator's version: 0.45.0-kafka-3.9.0.
+    if (const std::size_t name = text.rfind("kafka"); name != std::string_view::npos) {
+        text.remove_prefix(name);
+    }
+    TypedReader reader(text.substr(std::min(text.find_first_of(kDecimalDigits), text.size())));
+    reader.take({"2.9.1-", "2.9.2-", "2.10-", "2.11-", "2.12-", "2.13-"}); // Scala's version
+    std::string_view version = reader.rest().substr(0, reader.rest().find_first_not_of("0123456789."));
+    if (version.ends_with('.')) {
+        version.remove_suffix(1);
+    }
+    std::optional<Release> release = parseRelease(version);
+    const bool confluent = release && (namesConfluent || release->major > kNewestRelease.major);
+    if (confluent) {
+        release = kafkaOfConfluent(*release);
+    }
+    if (!release || !isKnownRelease(*release)) {
+        return std::nullopt;
+    }
+    return TypedRelease{*release, confluent};
+}
+
+} // namespace core

@@ -1,0 +1,33 @@
+#pragma once
+// How far tiered storage has uploaded each partition, according to __remote_log_metadata.
+
+#include <map>
+#include <mutex>
+
+#include "core/segment/partition.h"
+
+namespace core {
+
+/// Reads the topic once, on the first question. Thread-safe.
+class RemoteUploads {
+public:
+    explicit RemoteUploads(std::vector<std::shared_ptr<const Directory>> logDirs)
+        : unread_(std::move(logDirs))
+    {
+    }
+
+    /// The highest uploaded offset; -1 if no upload has finished. Nothing if these log dirs hold no readable record of
+    /// the partition's uploads.
+    std::optional<Offset> uploadedOffset(const PartitionDir& partition, const RunContext& context);
+
+    using ByPartition = std::map<std::pair<std::string, std::int64_t>, Offset>; // by topic id and partition
+
+private:
+    void read(const std::shared_ptr<const Directory>& logDir, const RunContext& context);
+
+    std::mutex mutex_;
+    std::vector<std::shared_ptr<const Directory>> unread_;
+    ByPartition uploaded_;
+};
+
+} // namespace core

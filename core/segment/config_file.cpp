@@ -1,0 +1,175 @@
+// Settings as people type them, and as Kafka's configuration files and tools write them.
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/typed_value.h"
+#include "core/format/java_text.h"
+#include "core/format/text_files.h"
+#include "core/segment/settings.h"
+
+namespace core {
+
+namespace {
+
+std::string plainSettingValue(std::string_view value)
+{
+    value = trimTyped(value);
+    if (value.starts_with('[') && value.ends_with(']')) {
+        value = trimTyped(value.substr(1, value.size() - 2));
+    }
+    const bool ratio = std::ranges::count(value, '.') == 1;
+    return ratio ? std::string(value) : plainDecimal(value);
+}
+
+/// PowerShell redirects output as UTF-16. Names and values are ASCII, so other characters need no decoding.
+std::string narrowConfigText(std::string_view content)
+{
+    const bool bigEndian = content.starts_with("\xfe\xff");
+    if (!bigEndian && !content.starts_with("\xff\xfe")) {
+        return std::string(content.substr(content.starts_with("\xef\xbb\xbf") ? 3 : 0));
+    }
+    std::string text;
+    for (std::size_t i = 2; i + 1 < content.size(); i += 2) {
+        text += content[bigEndian ? i : i + 1] == '\0' ? content[bigEndian ? i + 1 : i] : '?';
+    }
+    return text;
+}
+
+std::optional<std::string_view> textAfter(std::string_view line, std::string_view marker)
+{
+    const std::size_t at = line.find(marker);
+    return at == std::string_view::npos ? std::nullopt : std::optional(trimTyped(line.substr(at + marker.size())));
+}
+
+class ConfigFileReader {
+public:
+    explicit ConfigFileReader(Settings& settings)
+        : settings_(settings)
+        , before_(settings)
+        , topics_(settings.topics ? *settings.topics : TopicSettings{})
+    {
+    }
+
+    Result<std::size_t> read(std::string_view text)
+    {
+        LineReader lines(text);
+        while (const std::optional<TextLine> line = lines.next()) {
+            std::string whole(trimTyped(line->text));
+            if (whole.starts_with('#') || whole.starts_with('!')) {
+                continue;
+            }
+            while (whole.ends_with('\\') && !whole.ends_with("\\\\")) {
+                whole.pop_back();
+                whole += trimTyped(lines.next().value_or(TextLine{}).text);
+            }
+            readLine(whole);
+            if (error_) {
+                return Error{Errc::Malformed, "line " + std::to_string(line->number) + ": " + error_->detail};
+            }
+        }
+        settings_.topics = std::make_shared<const TopicSettings>(std::move(topics_));
+        return used_;
+    }
+
+private:
+    void readLine(std::string_view line)
+    {
+        if (line.starts_with("Topic:")) { // kafka-topics.sh
+            selectTopic(textAfter(line, "Topic:"));
+            readList(textAfter(line, "Configs:").value_or(""));
+        } else if (textAfter(line, " configs for ") || line.starts_with("Configs for ")) { // kafka-configs.sh
+            selectTopic(textAfter(line, " for topic "));
+            readList(textAfter(line, " are ").value_or(""));
+        } else {
+            readProperty(line.substr(0, line.find(" sensitive=")));
+        }
+    }
+
+    void selectTopic(std::optional<std::string_view> text)
+    {
+        topic_ = text ? text->substr(0, text->find_first_of(" \t'")) : "";
+    }
+
+    /// In "cleanup.policy=compact,delete,retention.ms=5", only the last comma before an "=" separates settings.
+    void readList(std::string_view list)
+    {
+        list = list.substr(0, list.find('\t'));
+        while (!list.empty()) {
+            const std::size_t nextEquals = list.find('=', list.find(','));
+            const std::size_t end = nextEquals == std::string_view::npos ? list.size() : list.rfind(',', nextEquals);
+            readProperty(list.substr(0, end));
+            list.remove_prefix(std::min(end + 1, list.size()));
+        }
+    }
+
+    void readProperty(std::string_view line)
+    {
+        const MetaProperties parsed = readMetaProperties(bytesOf(line));
+        for (const auto& [name, value] : parsed.properties) {
+            if (isSettingName(name) && trimTyped(value) != "null") {
+                use(name, plainSettingValue(value));
+            }
+        }
+    }
+
+    void use(const std::string& name, const std::string& value)
+    {
+        Settings scratch; // validates a value that does not apply to all topics
+        const bool applies = topic_.empty() && before_.sourceOf(name) != SettingSource::Given;
+        const SettingSource source = isBrokerSettingName(name) ? SettingSource::BrokerFile : SettingSource::Given;
+        if (const Status set = setSetting(applies ? settings_ : scratch, name, value, source); !set) {
+            error_ = set.error();
+        } else if (!topic_.empty()) {
+            topics_[topic_][name] = value;
+        }
+        ++used_;
+    }
+
+    Settings& settings_;
+    const Settings before_;
+    TopicSettings topics_;
+    std::string topic_; // whose description is being read; empty: none
+    std::size_t used_ = 0;
+    std::optional<Error> error_;
+};
+
+} // namespace
+
+Status setTypedSetting(Settings& settings, std::string_view assignment)
+{
+    const std::size_t equals = assignment.find('=');
+    const std::string name(trimTyped(assignment.substr(0, equals)));
+    if (equals == std::string_view::npos || name.empty()) {
+        return Error{Errc::Malformed, "expected NAME=VALUE, not " + escapeName(std::string(assignment))};
+    }
+    if (!isSettingName(name)) {
+        return Error{Errc::Malformed,
+                     "Kafka has no topic setting " + escapeName(name) + "; the closest is " + closestSettingName(name)};
+    }
+    return setSetting(settings, name, plainSettingValue(assignment.substr(equals + 1)));
+}
+
+Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
+{
+    constexpr std::size_t kMaxConfigBytes = std::size_t{64} << 20;
+    const std::string text = narrowConfigText(content.substr(0, kMaxConfigBytes));
+    if (content.size() > kMaxConfigBytes || text.find('\0') != std::string::npos) {
+        return Error{Errc::Malformed, "expected a text file of at most 64 MiB"};
+    }
+    return ConfigFileReader(settings).read(text);
+}
+
+Settings withDescribedTopic(Settings settings, const std::string& topic)
+{
+    if (settings.topics && settings.topics->contains(topic)) {
+        for (const auto& [name, value] : settings.topics->at(topic)) {
+            if (settings.sourceOf(name) != SettingSource::Given) {
+                static_cast<void>(setSetting(settings, name, value)); // validated when the file was read
+            }
+        }
+    }
+    return settings;
+}
+
+} // namespace core
