@@ -7,6 +7,7 @@
 #include <clocale>
 #include <cstdio>
 
+#include "core/base/typed_value.h"
 #include "ui/document/view.h"
 #include "ui/window/main_window.h"
 #include "ui/window/program.h"
@@ -44,13 +45,13 @@ Options readOptions(const QCommandLineParser& parser)
         options.screenshot.size = QSize(size.captured(1).toInt(), size.captured(2).toInt());
     }
     if (parser.isSet(QStringLiteral("select"))) {
-        static const QRegularExpression form(QStringLiteral("^(offset|pos)=(\\d{1,18})$"));
+        static const QRegularExpression form(QStringLiteral("^(offset|pos)=(.+)$"));
         const QRegularExpressionMatch select = form.match(parser.value(QStringLiteral("select")));
-        if (!select.hasMatch()) {
+        const std::int64_t number = core::parseTypedNumber(select.captured(2).toStdString()).value_or(-1);
+        if (number < 0) {
             options.failure = QStringLiteral("--select expects offset=O or pos=P");
         }
-        (select.captured(1) == QLatin1String("offset") ? options.screenshot.offset : options.screenshot.pos) =
-            select.captured(2).toLongLong();
+        (select.captured(1) == QLatin1String("offset") ? options.screenshot.offset : options.screenshot.pos) = number;
     }
     if (!options.screenshot.view.isEmpty() && options.screenshot.view != QLatin1String("start") &&
         options.screenshot.view != QLatin1String("help") && ui::findView(options.screenshot.view) == nullptr) {

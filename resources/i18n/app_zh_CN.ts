@@ -11193,6 +11193,10 @@ Uses Qt %1.</source>
         <source>Not recognised. Search the manual</source>
         <translation>无法识别。在手册中搜索</translation>
     </message>
+    <message>
+        <source>Day and month are ambiguous. Use YYYY-MM-DD.</source>
+        <translation>无法区分日和月。请使用 YYYY-MM-DD。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HealthFilter</name>
@@ -12673,6 +12677,14 @@ what is wrong with index files, and the way out</extracomment>
 3. 将目录 %1 移出日志目录。在副本恢复同步之前保留它。
 4. 启动 broker。它会重新创建该分区，并从 leader 拉取数据。</translation>
     </message>
+    <message>
+        <source>Restore the flipped bit</source>
+        <translation>还原翻转的位</translation>
+    </message>
+    <message>
+        <source>One bit explains the CRC mismatch. The plan states the chance of a false match. In place, with undo.</source>
+        <translation>一个位即可解释 CRC 不匹配。计划中会给出误匹配的概率。原地修改，可撤销。</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanBytes</name>
@@ -13980,6 +13992,26 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Lost at the following startup</source>
         <translation>再次启动时丢失</translation>
+    </message>
+    <message>
+        <source>Startup fails: %1</source>
+        <translation>启动失败：%1</translation>
+    </message>
+    <message>
+        <source>Lost: %1</source>
+        <translation>丢失：%1</translation>
+    </message>
+    <message>
+        <source>What if all index files are deleted?</source>
+        <translation>如果删除所有索引文件会怎样？</translation>
+    </message>
+    <message>
+        <source>Without indexes</source>
+        <translation>删除索引后</translation>
+    </message>
+    <message>
+        <source>Predicting startup without index files</source>
+        <translation>正在预测没有索引文件时的启动</translation>
     </message>
 </context>
 <context>

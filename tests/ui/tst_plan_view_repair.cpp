@@ -43,6 +43,7 @@ private Q_SLOTS:
     void truncation();
     void leftovers();
     void waysByKeyboard();
+    void restoresAFlippedBit();
     void verdictBarPlans();
     void failureHalfWay();
     void stoppedHalfWay();
@@ -79,7 +80,7 @@ void TestPlanViewRepair::salvageAndPutInPlace()
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
     QCOMPARE(plan.way().verb, Verb::Salvage);
-    QCOMPARE(plan.ways().count(), 4U);
+    QCOMPARE(plan.ways().count(), 5U);
     QCOMPARE(plan.strips().rows().size(), 3U);
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
@@ -188,6 +189,18 @@ void TestPlanViewRepair::waysByKeyboard()
     QVERIFY(!plan.executeButton()->isVisible()); // advice alone
     QCOMPARE(broken.now(), broken.before);
     QVERIFY(!fs::exists(broken.backups()));
+}
+
+void TestPlanViewRepair::restoresAFlippedBit()
+{
+    const Case broken(kBadBatch);
+    broken.planFinding("batch-crc-mismatch");
+    QTRY_VERIFY(broken.isIn(State::Ready));
+    broken.plan()->ways().card(4)->click();
+    QTRY_VERIFY(broken.isIn(State::Ready) && broken.plan()->way().restoreBits);
+    broken.execute();
+    QTRY_VERIFY(broken.isIn(State::Done));
+    QTRY_VERIFY(broken.isReady() && !broken.hasFinding("batch-crc-mismatch"));
 }
 
 void TestPlanViewRepair::verdictBarPlans()

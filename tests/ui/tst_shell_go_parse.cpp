@@ -52,6 +52,8 @@ void TestShellGoParse::readings_data()
     row(u"2025-11-28 04:00 -0500", Kind::Time, 1'764'320'400'000);
     row(u"2025-11-28 09:00:01.5", Kind::Time, 1'764'320'401'500);
     row(u"2025-11-28", Kind::Time, 1'764'288'000'000);
+    row(u"[2025-11-28 09:00:01,500] INFO Loading logs", Kind::Time, 1'764'320'401'500);
+    row(u"03/04/2025", Kind::Nothing, 0);
     row(u"2025-02-30", Kind::Nothing, 0);
     row(u"2025-11-28 25:00", Kind::Nothing, 0);
     row(u"", Kind::Nothing, 0);

@@ -114,6 +114,7 @@ private Q_SLOTS:
     void actionSelectsItsBytes();
     void timelineShowsWhatGoes();
     void directoryAsItWillBe();
+    void whatIfIndexesAreDeleted();
     void nothingToChange();
     void failureOffersAnotherTry();
     void linesToLookFor();
@@ -353,6 +354,15 @@ void TestStartupView::timelineShowsWhatGoes()
     QTRY_VERIFY(canvas->data().discarded.empty());
     QCOMPARE(std::ranges::count_if(canvas->data().markers, isCut), 0);
     bench.settle();
+}
+
+void TestStartupView::whatIfIndexesAreDeleted()
+{
+    const Bench bench("crc-active-last-clean");
+    const auto& side = bench.view->side();
+    QVERIFY(!side.factsText().contains(u"intact on disk"_s));
+    QTest::mouseClick(side.findChild<QPushButton*>(u"startup.withoutIndexes"_s), Qt::LeftButton);
+    QTRY_VERIFY(side.factsText().section(u"Without indexes: "_s, 1).contains(u"intact on disk: 0"_s));
 }
 
 void TestStartupView::directoryAsItWillBe()

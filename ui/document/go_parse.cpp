@@ -1,38 +1,18 @@
 #include "ui/document/go_parse.h"
 
 #include <QDateTime>
-#include <QLocale>
 #include <QRegularExpression>
-#include <QTimeZone>
 
-#include <limits>
+#include "core/base/typed_value.h"
 
 namespace ui {
 
 namespace {
 
-/// Digits, with or without the group separators that the window itself shows.
-std::optional<std::int64_t> readNumber(QString text)
+std::optional<std::int64_t> readNumber(const QString& text)
 {
-    if (text.startsWith(QLatin1String("0x"), Qt::CaseInsensitive)) {
-        bool ok = false;
-        const qulonglong value = text.mid(2).toULongLong(&ok, 16);
-        return ok && value <= static_cast<qulonglong>(std::numeric_limits<std::int64_t>::max())
-                   ? std::optional(static_cast<std::int64_t>(value))
-                   : std::nullopt;
-    }
-    static const QRegularExpression grouped(QStringLiteral("^\\d{1,3}([,.' _\u00a0\u202f]\\d{3})+$"));
-    if (grouped.match(text).hasMatch()) {
-        static const QRegularExpression separators(QStringLiteral("[,.' _\u00a0\u202f]"));
-        text.remove(separators);
-    }
-    static const QRegularExpression digits(QStringLiteral("^\\d+$"));
-    if (!digits.match(text).hasMatch()) {
-        return std::nullopt;
-    }
-    bool ok = false;
-    const qlonglong value = text.toLongLong(&ok);
-    return ok ? std::optional<std::int64_t>(value) : std::nullopt;
+    const auto number = core::parseTypedNumber(text.toStdString());
+    return number >= 0 ? number : std::nullopt;
 }
 
 std::optional<std::int64_t> readDuration(const QString& text)
@@ -63,27 +43,13 @@ std::optional<std::int64_t> readDuration(const QString& text)
 
 std::optional<std::int64_t> readTime(const QString& text, bool localZone)
 {
-    static const QRegularExpression form(
-        QStringLiteral("^(\\d{4})-(\\d{1,2})-(\\d{1,2})(?:[ "
-                       "T]+(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,3}))?)?)?\\s*(Z|UTC|[+-]\\d{2}:?\\d{2})?$"));
-    const QRegularExpressionMatch match = form.match(text);
-    if (!match.hasMatch()) {
-        return std::nullopt;
+    using Form = core::TypedTime::Form;
+    const auto [form, time] = core::parseTypedTime(text.toStdString());
+    if (form == Form::NoZone && localZone) {
+        const QDateTime asUtc = QDateTime::fromMSecsSinceEpoch(time->value, Qt::UTC);
+        return QDateTime(asUtc.date(), asUtc.time(), Qt::LocalTime).toMSecsSinceEpoch();
     }
-    const auto number = [&](int group) { return match.captured(group).toInt(); };
-    const QDate date(number(1), number(2), number(3));
-    const QString fraction = match.captured(7).leftJustified(3, QLatin1Char('0'));
-    const QTime time(number(4), number(5), number(6), match.captured(7).isEmpty() ? 0 : fraction.toInt());
-    if (!date.isValid() || !time.isValid()) {
-        return std::nullopt;
-    }
-    const QString zone = match.captured(8);
-    if (zone.startsWith(QLatin1Char('+')) || zone.startsWith(QLatin1Char('-'))) {
-        const int seconds = (zone.mid(1, 2).toInt() * 60 + zone.right(2).toInt()) * 60;
-        return QDateTime(date, time, QTimeZone(zone.startsWith(QLatin1Char('-')) ? -seconds : seconds))
-            .toMSecsSinceEpoch();
-    }
-    return QDateTime(date, time, zone.isEmpty() && localZone ? Qt::LocalTime : Qt::UTC).toMSecsSinceEpoch();
+    return form == Form::Milliseconds ? std::nullopt : core::valueOf(time); // a bare number is an offset
 }
 
 GoTarget ofNumber(GoTarget::Kind kind, std::optional<std::int64_t> number)

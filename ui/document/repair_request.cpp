@@ -46,6 +46,17 @@ RepairRequest rebuildOf(const core::Finding& finding)
     return request;
 }
 
+void addBitRestoration(std::vector<RepairRequest>& ways, std::span<const core::Finding> findings)
+{
+    for (const core::Finding& finding : findings) {
+        if (std::ranges::count(finding.evidence, std::string_view("flippedBit"), &core::Evidence::key) > 0) {
+            ways.push_back(ownRepair(finding));
+            ways.back().restoreBits = true;
+            return;
+        }
+    }
+}
+
 void addSalvage(std::vector<RepairRequest>& ways)
 {
     ways.push_back(way(Verb::Salvage));
@@ -124,6 +135,7 @@ std::vector<RepairRequest> waysFor(const core::Finding& finding)
             cut.to = *finding.places.front().offset;
             ways.insert(ways.begin() + 1, cut);
         }
+        addBitRestoration(ways, {&finding, 1});
         break;
     default:
         ways.push_back(ownRepair(finding));
@@ -155,6 +167,7 @@ std::vector<RepairRequest> waysForAll(std::span<const core::Finding> findings)
         ways.insert(ways.begin(), way(Verb::Salvage));
         ways.push_back(way(Verb::Recover));
         ways.push_back(way(Verb::Refetch));
+        addBitRestoration(ways, findings);
         return ways;
     }
     if (std::ranges::any_of(findings,

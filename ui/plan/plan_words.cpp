@@ -26,6 +26,10 @@ WayWords wordWay(const RepairRequest& way)
         return {Say::tr("Rebuild index files"),
                 Say::tr("Rebuilds them from the logs, as the broker's log recovery would. In place, with undo.")};
     case Verb::Findings:
+        if (way.restoreBits) {
+            return {Say::tr("Restore the flipped bit"), Say::tr("One bit explains the CRC mismatch. The plan states "
+                                                                "the chance of a false match. In place, with undo.")};
+        }
         return way.lossless
                    ? WayWords{Say::tr("Apply all lossless repairs"),
                               Say::tr("Only repairs that the files fully determine. In place, with undo.")}

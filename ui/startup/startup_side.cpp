@@ -6,6 +6,7 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include "core/start/what_if.h"
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
@@ -67,6 +68,16 @@ QString segmentsText(const core::PartitionStart::Result& result)
         .arg(formatBytes(bytes));
 }
 
+QString whatIfText(const core::Result<StartHandle>& start)
+{
+    if (!start) {
+        return QString::fromStdString(start.error().detail);
+    }
+    const auto& failure = start.value()->prediction->failure;
+    return failure ? StartupSide::tr("Startup fails: %1").arg(localized(failure->reason))
+                   : StartupSide::tr("Lost: %1").arg(lostText(start.value()->loss));
+}
+
 QString whyText(const Starts& starts)
 {
     const QString found =
@@ -89,6 +100,7 @@ StartupSide::StartupSide(QWidget* parent)
     , facts_(new QWidget(this))
     , grid_(new QGridLayout(facts_))
     , after_(new QPushButton(this))
+    , withoutIndexes_(new QPushButton(this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(14, 8, 8, 10);
@@ -99,6 +111,7 @@ StartupSide::StartupSide(QWidget* parent)
     column->addWidget(why_);
     column->addWidget(facts_);
     column->addWidget(after_, 0, Qt::AlignLeft);
+    column->addWidget(withoutIndexes_, 0, Qt::AlignLeft);
     column->addStretch(1);
     grid_->setContentsMargins(0, 0, 0, 0);
     grid_->setHorizontalSpacing(12);
@@ -108,6 +121,8 @@ StartupSide::StartupSide(QWidget* parent)
     all_->setObjectName(QStringLiteral("startup.all"));
     after_->setObjectName(QStringLiteral("startup.after"));
     facts_->setObjectName(QStringLiteral("startup.facts"));
+    withoutIndexes_->setObjectName(QStringLiteral("startup.withoutIndexes"));
+    connect(withoutIndexes_, &QPushButton::clicked, this, &StartupSide::withoutIndexesRequested);
     connect(all_, &QPushButton::clicked, this, &StartupSide::allRequested);
     connect(after_, &QPushButton::clicked, this, &StartupSide::afterRequested);
     applyFonts();
@@ -163,6 +178,8 @@ void StartupSide::refresh(const Document& document)
     after_->setText(tr("Show the directory after startup…"));
     const StartHandle start = starts.current();
     after_->setEnabled(start != nullptr);
+    withoutIndexes_->setText(tr("What if all index files are deleted?"));
+    withoutIndexes_->setEnabled(start != nullptr);
     std::vector<std::pair<QString, QString>> facts;
     if (start != nullptr) {
         facts.emplace_back(tr("Lost"), lostText(start->loss));
@@ -180,8 +197,33 @@ void StartupSide::refresh(const Document& document)
         if (start->prediction->next != nullptr) {
             facts.emplace_back(tr("Lost at the following startup"), lostText(start->nextLoss));
         }
+        if (start == whatIfBase_) {
+            facts.emplace_back(tr("Without indexes"), whatIfText(whatIf_));
+        }
     }
     setFacts(facts);
+}
+
+void StartupSide::predictWithoutIndexes(Document& document)
+{
+    if (document.partition() == nullptr) {
+        return;
+    }
+    document.run<StartHandle>(
+        this, QStringLiteral("what-if"), tr("Predicting startup without index files"),
+        [partition = document.sharedPartition(),
+         options = document.checkOptions()](const core::RunContext& context) -> core::Result<StartHandle> {
+            const auto logDir = core::withoutIndexFiles(partition->directory, partition->dir);
+            const auto changed =
+                logDir ? core::glancePartition(logDir.value(), partition->dir, partition->root) : logDir.error();
+            return changed ? core::StartCache(logDir.value()).ofPartition(changed.value(), options, context)
+                           : changed.error();
+        },
+        [this, &document, base = document.starts().current()](const core::Result<StartHandle>& result) {
+            whatIfBase_ = base;
+            whatIf_ = result;
+            refresh(document);
+        });
 }
 
 QString StartupSide::factsText() const

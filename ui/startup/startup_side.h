@@ -6,6 +6,7 @@
 
 #include <vector>
 
+#include "core/health/start_cache.h"
 #include "ui/startup/startup_matrix.h"
 
 class QGridLayout;
@@ -25,12 +26,15 @@ public:
     QPushButton* afterButton() const { return after_; }
     QPushButton* allButton() const { return all_; }
     void refresh(const Document& document);
+    /// Shows what the chosen startup does once the index files are deleted, until another startup is chosen.
+    void predictWithoutIndexes(Document& document);
     /// The facts below the matrix as text, a line each.
     QString factsText() const;
 
 signals:
     void afterRequested();
     void allRequested();
+    void withoutIndexesRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -48,6 +52,9 @@ private:
     QGridLayout* grid_;
     std::vector<std::pair<QLabel*, QLabel*>> rows_;
     QPushButton* after_;
+    QPushButton* withoutIndexes_;
+    core::StartHandle whatIfBase_; // the prediction that whatIf_ varies
+    core::Result<core::StartHandle> whatIf_ = core::StartHandle();
 };
 
 } // namespace ui

@@ -70,6 +70,8 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
         refresh();
     });
     connect(side_, &StartupSide::afterRequested, this, &StartupView::showAfter);
+    connect(side_, &StartupSide::withoutIndexesRequested, this,
+            [this] { side_->predictWithoutIndexes(context_.document); });
     connect(table_, &RowTable::rowChosen, this, &StartupView::chooseAction);
     setHelpTopic(this, QStringLiteral("startup.md"));
     connect(table_, &RowTable::clicked, this, [this](const QModelIndex& index) {

@@ -8,6 +8,7 @@
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
+#include "core/base/typed_value.h"
 #include "core/manual/log_messages.h"
 #include "ui/document/actions.h"
 #include "ui/document/navigator.h"
@@ -126,6 +127,9 @@ void GoField::refresh()
         listExplanation(tr("Explain: %1").arg(localizedSource(matches.front().message->title)));
     } else if (target.kind == GoTarget::Kind::Command) {
         listCommands(target.text);
+    } else if (core::parseTypedTime(text().toStdString()).form == core::TypedTime::Form::Ambiguous) {
+        say(tr("Day and month are ambiguous. Use YYYY-MM-DD."), false);
+        return;
     } else if (!text().trimmed().isEmpty()) {
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
         if (!reading.isEmpty()) {

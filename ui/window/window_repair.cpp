@@ -9,6 +9,7 @@
 #include <QPushButton>
 
 #include "core/base/escape.h"
+#include "core/base/typed_value.h"
 #include "ui/document/change_work.h"
 #include "ui/document/selection.h"
 #include "ui/indexes/indexes_answer.h"
@@ -39,13 +40,10 @@ QString nameOf(const core::ChangeRecord& change)
 }
 
 /// As typed, with or without separators; nothing: no offset.
-std::optional<std::int64_t> offsetIn(QString text)
+std::optional<std::int64_t> offsetIn(const QString& text)
 {
-    text.remove(QLatin1Char(',')).remove(QLatin1Char(' ')).remove(QLatin1Char('.')).remove(QChar(0x00a0));
-    text.remove(QChar(0x202f));
-    bool ok = false;
-    const qlonglong offset = text.toLongLong(&ok);
-    return ok && offset >= 0 ? std::optional<std::int64_t>(offset) : std::nullopt;
+    const auto offset = core::parseTypedNumber(text.toStdString());
+    return offset >= 0 ? offset : std::nullopt;
 }
 
 } // namespace
