@@ -1,7 +1,7 @@
 // What people type or files are called: file names, names of partition dirs, filters of batches, settings.
 
 #include "core/format/file_name.h"
-#include "core/segment/batch_filter.h"
+#include "core/query/batch_filter.h"
 #include "core/segment/settings.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -27,7 +27,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/format"},
     {"core/codec", "core/input"},
     {"core/segment"},
-    {"core/payload", "core/compare"},
+    {"core/payload", "core/compare", "core/query"},
     {"core/start"},
     {"core/insight", "core/change"},
     {"core/health/catalogue"},

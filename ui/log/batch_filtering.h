@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/segment/batch_filter.h"
+#include "core/query/batch_filter.h"
 #include "ui/document/batch_rows.h"
 #include "ui/document/selected_unit.h"
 

@@ -3,7 +3,7 @@
 
 #include <QTimer>
 
-#include "core/segment/batch_filter.h"
+#include "core/query/batch_filter.h"
 #include "ui/document/view.h"
 #include "ui/log/batch_table_model.h"
 

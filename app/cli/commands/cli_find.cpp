@@ -5,8 +5,8 @@
 #include "app/cli/frame/cli_table.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/payload/internal_record.h"
+#include "core/query/search.h"
 #include "core/report/tables/find_rows.h"
-#include "core/segment/search.h"
 
 namespace app {
 

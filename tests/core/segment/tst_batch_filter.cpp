@@ -1,7 +1,7 @@
 #include <QTest>
 
 #include "core/format/record.h"
-#include "core/segment/batch_filter.h"
+#include "core/query/batch_filter.h"
 
 using namespace core;
 using namespace Qt::StringLiterals;

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "core/segment/search.h"
+#include "core/query/search.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/walked.h"

@@ -1,4 +1,4 @@
-#include "core/segment/batch_filter.h"
+#include "core/query/batch_filter.h"
 
 #include <algorithm>
 #include <array>

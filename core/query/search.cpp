@@ -1,4 +1,4 @@
-#include "core/segment/search.h"
+#include "core/query/search.h"
 
 #include <algorithm>
 #include <cstring>
