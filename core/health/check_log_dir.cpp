@@ -5,8 +5,8 @@
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
+#include "core/insight/remote_uploads.h"
 #include "core/payload/cluster_settings.h"
-#include "core/payload/remote_uploads.h"
 #include "core/payload/transaction_log.h"
 
 namespace core {

@@ -6,7 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/insight/given_setting.h"
-#include "core/payload/remote_uploads.h"
+#include "core/insight/remote_uploads.h"
 #include "core/segment/walk.h"
 
 namespace core {

@@ -2,7 +2,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_table.h"
 #include "app/cli/frame/cli_targets.h"
-#include "core/payload/remote_uploads.h"
+#include "core/insight/remote_uploads.h"
 #include "core/report/tables/retention_rows.h"
 
 namespace app {

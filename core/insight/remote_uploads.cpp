@@ -1,12 +1,12 @@
-#include "core/payload/remote_uploads.h"
+#include "core/insight/remote_uploads.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "core/base/kafka_names.h"
 #include "core/format/uuid.h"
+#include "core/insight/record_range.h"
 #include "core/payload/internal_record.h"
-#include "core/segment/decode.h"
 
 namespace core {
 
@@ -47,23 +47,9 @@ struct UploadEvents {
 /// False if any record is unreadable, because it may be the latest upload.
 bool readUploadEvents(const PartitionDir& partition, const RunContext& context, UploadEvents& events)
 {
-    BatchDecoder decoder;
-    return std::ranges::all_of(partition.segments, [&](const Segment& segment) {
-        const Result<FileContent> log = openFile(partition, segment.log.name);
-        bool intact = true;
-        const auto onRecord = [&](const Record& record) { return intact = events.apply(record); };
-        const auto onBlock = [&](const WalkBlock& block) {
-            intact = block.damage.empty();
-            for (const WalkedBatch& batch : block.batches) {
-                if (!intact || !batch.crcValid() ||
-                    decoder.decode(log.value().bytes(), batch.header, onRecord).state != DecodeOutcome::State::Whole) {
-                    return intact = false;
-                }
-            }
-            return intact;
-        };
-        return log && walkLog(log.value(), {}, context, onBlock) && intact;
-    });
+    const RangeRead read = readRecordRange(
+        partition, {}, context, [&](const BatchHeader&, const Record& record) { return events.apply(record); });
+    return read.complete && read.intact;
 }
 
 } // namespace
