@@ -39,7 +39,7 @@ function(seglens_suites area)
   target_include_directories(${target} PRIVATE ${generated})
   target_link_libraries(${target} PRIVATE seglens_test_support ${ARGN})
   # Optimizing the suites takes longer than it saves.
-  target_compile_options(${target} PRIVATE -O0)
+  target_compile_options(${target} PRIVATE -O0 -g0)
 
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${area}/tst_*.cpp)
   set(units)
