@@ -6,6 +6,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/io/path_status.h"
+#include "core/payload/cluster_state.h"
 
 namespace core {
 
