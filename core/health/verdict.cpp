@@ -253,7 +253,7 @@ Recommendation recommend(std::span<const Finding> findings, const Verdict& verdi
     action.explanation = leading != nullptr ? leading->repair.how : sentence(row.explanation);
     if (action.advice == Advice::Rebuild) {
         action.headline.count = action.filesToRebuild;
-    } else if (action.advice == Advice::NothingToDo && outlook.wholeLogDir && !outlook.incompatible.empty()) {
+    } else if (action.advice == Advice::NothingToDo && !outlook.incompatible.empty()) {
         action.headline = sentence(CORE_TEXT("core", "Check again with the Kafka version that the broker runs"));
     }
     return action;
