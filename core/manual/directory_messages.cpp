@@ -183,7 +183,7 @@ const LogMessage kDirectoryMessages[] = {
      {"Error while reading the Quorum status"},
      "3.8+ (KRaft)",
      "quorum-state",
-     "",
+     "kraft-file-corrupt",
      CORE_TEXT("core", "quorum-state cannot be read"),
      CORE_TEXT("core", "The election state of the metadata log is empty or malformed, and the node does not start."),
      CORE_TEXT("core", "Move quorum-state away; the node recreates it. The node forgets its vote, so do this on one "
@@ -209,7 +209,7 @@ const LogMessage kDirectoryMessages[] = {
      {"Found duplicate TopicRecord"},
      "3.6+ (KRaft)",
      "",
-     "",
+     "kraft-duplicate-topic",
      CORE_TEXT("core", "Topic created twice in the metadata log"),
      CORE_TEXT("core", "The metadata log creates a topic that already exists, for example because two quorums wrote to "
                        "it. The controller stops."),
