@@ -84,8 +84,8 @@ std::map<std::string, std::string> LocalReplicas::topicNames() const
 
 Offset LocalReplicas::fetchableFrom(const PartitionDir& partition) const
 {
-    const bool tiered = cluster_ != nullptr && partition.name &&
-                        settingsOfTopic({}, *cluster_, partition.name->topic).given["remote.storage.enable"] == "true";
+    const bool tiered =
+        cluster_ != nullptr && partition.name && isTiered(settingsOfTopic({}, *cluster_, partition.name->topic));
     return (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
 }
 

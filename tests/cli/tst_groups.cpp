@@ -8,6 +8,7 @@
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 
 namespace {
 
@@ -70,6 +71,13 @@ private Q_SLOTS:
         verifyFirstScreen("24-share-group-gave-up",
                           {"packers archived offsets 19, 39 of jobs-0", "3 delivery attempts", "2026-11-30"});
         verifyFirstScreen("25-connect-offsets-with-delete", {"Kafka Connect", "cleanup.policy=compact", "7 d"});
+    }
+
+    void backfilledRecordsDoNotBlameTheCleaner()
+    {
+        const test::CliRun run = test::runCli(
+            {"check", test::sourceDir() + "/resources/demo/prices-0", "--only", "compaction-pending", "--json"});
+        QVERIFY(run.json().at("findings").empty());
     }
 
     void groupsMatchTheAdminClient()

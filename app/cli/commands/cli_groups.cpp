@@ -46,6 +46,12 @@ std::map<std::string, ClusterFiles> clustersOf(Session& session)
                 {core::Errc::Unsupported, core::escapeName(partition.dir) +
                                               " is skipped: this command needs a directory named TOPIC-PARTITION"});
         }
+        // Archives and version control lose file times.
+        if (const std::optional<core::Offset> end = core::glanceLogEnd(partition); end && !now) {
+            const core::RunContext context = session.context();
+            const core::TimestampMs last = core::timestampAt(partition, *end + -1, context).value_or(files.now);
+            files.now = last <= context.clock() ? std::max(files.now, last) : files.now;
+        }
         for (const core::NamedFile& file : partition.files) {
             files.now = now.value_or(std::max(files.now, {file.entry.mtimeMs}));
         }

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/base/kafka_names.h"
 #include "core/health/producers/open_transactions.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
@@ -71,7 +72,8 @@ private:
             return true;
         });
         finding_.fact("records", records).fact("keys", keys.count());
-        return records >= keys.count() + std::max(kMinSuperseded, records / 10);
+        // Some duplicates are normal between two runs of the cleaner.
+        return records >= keys.count() + std::max(kMinSuperseded, records / (cleanBytes_ > 0 ? 3 : 10));
     }
 
     void measureSegments()
@@ -111,6 +113,14 @@ private:
         const auto maxLagMs = givenNumber(settings_, {"max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"});
         return maxLagMs &&
                ranUntil_ - timestampAt(topic_.partition, firstDirty_, topic_.run).value_or(ranUntil_) > *maxLagMs;
+    }
+
+    /// Such records were probably loaded later, so their timestamps do not tell how long the cleaner has had.
+    bool predatesCluster(TimestampMs time) const
+    {
+        const std::optional<PartitionDir> metadata = topic_.replicas.open({kMetadataTopic, 0});
+        return cleanBytes_ == 0 && metadata && metadata->logStart() == Offset{0} &&
+               timestampAt(*metadata, {0}, topic_.run) > time + kCleanerOverdueMs;
     }
 
     bool isDisabled() const
@@ -161,11 +171,13 @@ private:
         }
         const std::optional<TimestampMs> due =
             timestampAt(topic_.partition, dueFrom_.value_or(active_.base), topic_.run);
-        if (!due || !topic_.policy.known || ranUntil_ - (*due + kCleanerOverdueMs) < minLagMs_) {
+        if (!due || !topic_.policy.known || ranUntil_ - (*due + kCleanerOverdueMs) < minLagMs_ ||
+            predatesCluster(ranUntil_)) {
             return false;
         }
         finding_.variant("stalled").fact("offset", firstDirty_).fact("cleanableAt", *due + minLagMs_);
-        finding_.severity = Severity::Degraded;
+        // A log that was never cleaned may just have been loaded with old records.
+        finding_.severity = cleanBytes_ > 0 ? Severity::Degraded : Severity::Info;
         return true;
     }
 

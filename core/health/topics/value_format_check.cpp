@@ -130,7 +130,9 @@ std::optional<Offset> checkNextPoll(const TopicContext& topic, const GroupPositi
     for (std::size_t i = 0; i < sample.runs.size(); ++i) {
         const FormatRun& run = sample.runs[i];
         const FormatRun* const usual = sample.usualBeside(i, run.first == committed);
-        if (usual != nullptr && run.first >= committed) {
+        // JSON topics are often mixed, and a group that stopped at the log end stands before whatever came next.
+        const bool surrounded = i + 1 < sample.runs.size();
+        if (usual != nullptr && run.first >= committed && (usual->format == ValueFormat::Registry || surrounded)) {
             topic.check.report(describeOutlier(topic, run, *usual, &position));
             return run.first;
         }

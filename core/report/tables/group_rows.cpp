@@ -109,6 +109,10 @@ std::vector<GroupRow> groupRows(const GroupTable& table, const LocalReplicas& re
             rows.push_back({&group, now});
         }
     }
+    std::ranges::stable_sort(rows, {}, [](const GroupRow& row) {
+        static const PartitionKey kNoPartition;
+        return std::tie(row.group->id, row.partition != nullptr ? *row.partition : kNoPartition);
+    });
     return rows;
 }
 
