@@ -4,7 +4,6 @@
 #include <charconv>
 #include <cmath>
 
-#include "core/base/kafka_names.h"
 #include "core/health/producers/open_transactions.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
@@ -16,7 +15,7 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kMinSuperseded = 10;
-constexpr std::int64_t kCleanerOverdueMs = 86'400'000;
+constexpr std::int64_t kCleanerOverdueMs = std::int64_t{2} * 86'400'000;
 
 double minDirtyRatio(const Settings& settings)
 {
@@ -115,14 +114,6 @@ private:
                ranUntil_ - timestampAt(topic_.partition, firstDirty_, topic_.run).value_or(ranUntil_) > *maxLagMs;
     }
 
-    /// Such records were probably loaded later, so their timestamps do not tell how long the cleaner has had.
-    bool predatesCluster(TimestampMs time) const
-    {
-        const std::optional<PartitionDir> metadata = topic_.replicas.open({kMetadataTopic, 0});
-        return cleanBytes_ == 0 && metadata && metadata->logStart() == Offset{0} &&
-               timestampAt(*metadata, {0}, topic_.run) > time + kCleanerOverdueMs;
-    }
-
     bool isDisabled() const
     {
         return (settings_.isGiven("log.cleaner.enable") && settings_.given.at("log.cleaner.enable") == "false") ||
@@ -171,8 +162,7 @@ private:
         }
         const std::optional<TimestampMs> due =
             timestampAt(topic_.partition, dueFrom_.value_or(active_.base), topic_.run);
-        if (!due || !topic_.policy.known || ranUntil_ - (*due + kCleanerOverdueMs) < minLagMs_ ||
-            predatesCluster(ranUntil_)) {
+        if (!due || !topic_.policy.known || ranUntil_ - (*due + kCleanerOverdueMs) < minLagMs_) {
             return false;
         }
         finding_.variant("stalled").fact("offset", firstDirty_).fact("cleanableAt", *due + minLagMs_);
