@@ -48,11 +48,15 @@ Status NodeOutlook::addRoot(const std::vector<LogDirFacts>& logDirs, std::size_t
             others.push_back(other.directory);
         }
     }
-    const Result<StartPrediction> prediction = starts.ofRoot(options_, context_, others);
+    Result<StartPrediction> prediction = starts.ofRoot(options_, context_, others);
     if (!prediction) {
         return prediction.error();
     }
-    const std::optional<StartFailure>& failure = prediction.value().failure;
+    std::optional<StartFailure>& failure = prediction.value().failure;
+    if (failure && outlook_.failure && failure->file == kMetaPropertiesFile &&
+        outlook_.failure->file == failure->file && outlook_.failure->effect == failure->effect) {
+        failure = outlook_.failure; // the broker validates these files together, starting with the first log dir
+    }
     if (failure && failure->file == kMetaPropertiesFile && std::ranges::none_of(findings, blamesMetaProperties)) {
         findings[index].push_back(draftOfLogDir("meta-invalid", Severity::Offline, {}, kMetaPropertiesFile).finish());
     }

@@ -263,6 +263,12 @@ void TestArchive::aStartNeedsOneLogDir()
     const CliRun info = test::runCli({"info", "--json", replicas});
     QCOMPARE(info.exitCode, 0);
     QVERIFY(info.out.find("broker2/orders-0") != std::string::npos);
+    const auto meta = test::ofText("version=0\nbroker.id=1\n");
+    test::writeFile(at("disks.zip"), test::packed(test::membersOf({{"a/meta.properties", meta},
+                                                                   {"b/meta.properties", meta},
+                                                                   {"b/orders-0/00000000000000000000.log", {}}}),
+                                                  "zip"));
+    QCOMPARE(test::runCli({"preview", at("disks.zip"), "--release", "2.8"}).exitCode, 0);
 }
 
 QTEST_GUILESS_MAIN(TestArchive)

@@ -5,6 +5,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding.h"
+#include "core/input/log_dir_set.h"
 #include "core/report/tables/start_rows.h"
 #include "core/start/start_node.h"
 #include "core/start/what_if.h"
@@ -52,6 +53,20 @@ std::vector<core::Text> versionNotes(const std::shared_ptr<const core::Directory
     return notes;
 }
 
+/// Selects the only log dir of several that has partitions.
+void skipEmptyLogDirs(core::Opened& opened)
+{
+    if (opened.logDirs == nullptr) {
+        return;
+    }
+    std::vector<core::LogDirSet::Member> members = opened.logDirs->members();
+    std::erase_if(members, [](const core::LogDirSet::Member& member) { return member.partitions.empty(); });
+    if (members.size() == 1) {
+        opened.directory = members.front().directory;
+        opened.logDirs = nullptr;
+    }
+}
+
 void show(core::DocumentWriter& document, const core::StartPrediction& prediction, const std::vector<core::Text>& notes)
 {
     document.members([&](core::JsonWriter& json) { core::writeStart(json, prediction); });
@@ -88,7 +103,7 @@ void runPreview(Session& session)
     if (!options) {
         return;
     }
-    const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
+    std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
     if (!path) {
         return;
     }
@@ -97,6 +112,7 @@ void runPreview(Session& session)
                       path->shown + " is a file; preview expects a partition directory or a log directory"});
         return;
     }
+    skipEmptyLogDirs(path->opened);
     if (path->opened.logDirs != nullptr) {
         session.fail({core::Errc::Unsupported, std::string("preview takes one log dir; ") +
                                                    (path->opened.archive != nullptr ? "unpack the archive and " : "") +

@@ -43,6 +43,7 @@ public:
             if (fault.check == kDuplicateTopicCheck) {
                 addSides(finding, *quorum_.duplicateTopic);
             }
+            finding.broker = fault.reason;
             report(std::move(finding));
         }
     }
