@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/health/check_log_dir.h"
 #include "core/io/disk_place.h"
@@ -14,6 +15,7 @@
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/repair_verbs.h"
+#include "core/start/start_loss.h"
 
 namespace core {
 
@@ -97,6 +99,9 @@ public:
         if (error_ && (!made_.after || error_->code == Errc::Cancelled || (stopped_ && !events_.failed))) {
             return *error_;
         }
+        if (const Status safe = checkNextStartup(); !safe) {
+            return safe.error();
+        }
         return resultOf(planChanges(made_, commandName(request_.verb), commandLine(), context_));
     }
 
@@ -164,6 +169,61 @@ private:
         options.place = placeOf(*target_.logDir);
         options.now = options.now.value_or(context_.clock());
         return options;
+    }
+
+    /// The intact records that a startup on `logDir` discards, by partition dir.
+    Result<std::map<std::string, std::uint64_t>>
+    discardedAtStartup(const std::shared_ptr<const Directory>& logDir) const
+    {
+        const Result<StartPrediction> prediction =
+            predictStart(logDir, {.settings = request_.start.settings}, context_);
+        if (!prediction) {
+            return prediction.error();
+        }
+        std::map<std::string, std::uint64_t> discarded;
+        for (const PartitionStart& partition : prediction.value().partitions) {
+            const Result<StartLoss> loss = startLoss(*logDir, partition, context_);
+            if (!loss) {
+                return loss.error();
+            }
+            if (loss.value().intact() > 0) {
+                discarded[partition.dir] = loss.value().intact();
+            }
+        }
+        return discarded;
+    }
+
+    /// A plan that forces log recovery makes the broker truncate at any corruption that is left, in every partition of
+    /// the log dir. The plan says so; a lossless one is refused.
+    Status checkNextStartup()
+    {
+        const bool forcesRecovery = std::ranges::any_of(made_.notes, [](const RepairNote& note) {
+            return note.path == kCleanShutdownFile || note.path == kRecoveryPointFile;
+        });
+        if (!forcesRecovery || (request_.verb != Verb::Findings && request_.verb != Verb::Truncate)) {
+            return Done{};
+        }
+        const auto after = discardedAtStartup(made_.after);
+        auto before = after && !after.value().empty() ? discardedAtStartup(target_.logDir) : after;
+        if (!before) {
+            return request_.lossless || before.error().code == Errc::Cancelled ? Status(before.error()) : Done{};
+        }
+        for (const auto& [dir, records] : after.value()) {
+            const std::uint64_t without = before.value()[dir];
+            if (records <= without) {
+                continue;
+            }
+            const Text warning = sentence(
+                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
+                                  "startup: %2 instead of %3. Salvage or restore that partition first."),
+                {arg::path(dir), arg::count(static_cast<std::int64_t>(records)),
+                 arg::count(static_cast<std::int64_t>(without))});
+            if (request_.lossless) {
+                return Error{Errc::Refused, english(warning) + " Nothing was changed"};
+            }
+            made_.omissions.push_back({{}, {}, warning});
+        }
+        return Done{};
     }
 
     Result<RepairPlan> rebuild() const

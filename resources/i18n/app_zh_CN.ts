@@ -582,44 +582,12 @@
         <translation>名称 %1 不以数字开头。</translation>
     </message>
     <message>
-        <source>Opening a checkpoint makes the file that is missing.</source>
-        <translation>打开检查点时会创建缺少的文件。</translation>
-    </message>
-    <message>
         <source>Line %1 of leader-epoch-checkpoint is malformed.</source>
         <translation>leader-epoch-checkpoint 第 %1 行格式有误。</translation>
     </message>
     <message>
         <source>leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.</source>
         <translation>leader-epoch-checkpoint 含负数条目：Epoch %1 始于偏移量 %2。</translation>
-    </message>
-    <message>
-        <source>The start is unclean and segment %1 may hold records from the recovery point %2 on.</source>
-        <translation>上次为非正常关闭，日志段 %1 可能含有从恢复点 %2 起的记录。</translation>
-    </message>
-    <message>
-        <source>Segment %1, which comes before it, was cut, so all later segments go.</source>
-        <translation>它之前的日志段 %1 被截断，因此之后的日志段全部删除。</translation>
-    </message>
-    <message>
-        <source>The log ends at %1, before its start at %2 by log-start-offset-checkpoint.</source>
-        <translation>日志止于 %1，早于 log-start-offset-checkpoint 给出的起点 %2。</translation>
-    </message>
-    <message>
-        <source>No segment is left, so an empty one is made at offset %1.</source>
-        <translation>没有剩余的日志段，因此在偏移量 %1 处新建一个空日志段。</translation>
-    </message>
-    <message>
-        <source>The indexes of the active segment get their full size, segment.index.bytes.</source>
-        <translation>活跃段的索引扩展到完整大小 segment.index.bytes。</translation>
-    </message>
-    <message>
-        <source>%1 has %2 bytes of entries, more than segment.index.bytes allows, %3.</source>
-        <translation>%1 的条目有 %2 字节，超过 segment.index.bytes 允许的 %3。</translation>
-    </message>
-    <message>
-        <source>Leader epochs from the log end %1 on are dropped, and those below the log start are cut to it.</source>
-        <translation>从日志末端偏移量 %1 起的 Leader Epoch 被丢弃，日志起始偏移量以下的被截断到起点。</translation>
     </message>
     <message>
         <source>Line %1 of partition.metadata is missing or malformed.</source>
@@ -630,140 +598,20 @@
         <translation>%2 第 %1 行格式有误。</translation>
     </message>
     <message>
-        <source>Two directories hold partition %1 of topic %2.</source>
-        <translation>有两个目录都是主题 %2 的分区 %1。</translation>
-    </message>
-    <message>
-        <source>The cluster does not know the topic id of this directory.</source>
-        <translation>集群不认识此目录的主题 id。</translation>
-    </message>
-    <message>
-        <source>No current log stands beside this future one, so it takes its place.</source>
-        <translation>此 future 日志旁边没有当前日志，因此由它取代。</translation>
-    </message>
-    <message>
-        <source>A start uses the marker up.</source>
-        <translation>启动会用掉标记。</translation>
-    </message>
-    <message>
-        <source>Producer snapshots outside of the range that is needed now are removed.</source>
-        <translation>超出所需范围的生产者快照被删除。</translation>
-    </message>
-    <message>
-        <source>The state of producers up to here is kept as a snapshot.</source>
-        <translation>到此为止的生产者状态保存为快照。</translation>
-    </message>
-    <message>
-        <source>The producer snapshot is damaged; the next older one is used.</source>
-        <translation>生产者快照已损坏，改用前一个较旧的。</translation>
-    </message>
-    <message>
         <source>The producer snapshot belongs to no segment and is not the newest one.</source>
         <translation>该生产者快照不属于任何日志段，也不是最新的。</translation>
-    </message>
-    <message>
-        <source>The last batch of %1, at byte %2, is torn.</source>
-        <translation>%1 的最后一个批次（第 %2 字节处）不完整。</translation>
-    </message>
-    <message>
-        <source>No batch starts at byte %2 of %1: its size field is less than the least.</source>
-        <translation>%1 第 %2 字节处没有批次：其长度字段小于最小值。</translation>
-    </message>
-    <message>
-        <source>The batch at byte %2 of %1 is damaged.</source>
-        <translation>%1 第 %2 字节处的批次已损坏。</translation>
-    </message>
-    <message>
-        <source>The batch at offset %1 has leader epoch %2, which was not known.</source>
-        <translation>偏移量 %1 处的批次带有此前未知的 Leader Epoch %2。</translation>
     </message>
     <message>
         <source>An index of segment %1 is full: segment.index.bytes is too small for it.</source>
         <translation>日志段 %1 的一个索引已满：segment.index.bytes 对它太小。</translation>
     </message>
     <message>
-        <source>Recovery of segment %1 builds its indexes anew.</source>
-        <translation>恢复日志段 %1 时重建其索引。</translation>
-    </message>
-    <message>
-        <source>Recovery of segment %1 failed half-way and left its indexes as they were then.</source>
-        <translation>日志段 %1 的恢复中途失败，索引停留在当时的状态。</translation>
-    </message>
-    <message>
-        <source>An offset of segment %1 goes backwards, so the segment is emptied.</source>
-        <translation>日志段 %1 的某个偏移量倒退，因此该日志段被清空。</translation>
-    </message>
-    <message>
-        <source>The offset index was missing and is made, pre-allocated, when it is first used.</source>
-        <translation>偏移量索引缺失，在首次使用时按预分配大小创建。</translation>
-    </message>
-    <message>
-        <source>There is no %1 for this index.</source>
-        <translation>该索引没有对应的 %1。</translation>
-    </message>
-    <message>
-        <source>A .log with number %1 is opened under its padded name, which is made.</source>
-        <translation>编号为 %1 的 .log 按补零后的名称打开，该文件会被创建。</translation>
-    </message>
-    <message>
-        <source>The broker may not write %1.</source>
-        <translation>broker 无权写入 %1。</translation>
-    </message>
-    <message>
-        <source>%1 has %2 bytes, more than a segment can have.</source>
-        <translation>%1 有 %2 字节，超过一个日志段的上限。</translation>
-    </message>
-    <message>
-        <source>Opening the segment makes index files that are missing.</source>
-        <translation>打开该日志段时会创建缺少的索引文件。</translation>
-    </message>
-    <message>
         <source>The offset index of segment %1 is missing.</source>
         <translation>日志段 %1 缺少偏移量索引。</translation>
     </message>
     <message>
-        <source>%1 fails its check.</source>
-        <translation>%1 未通过检查。</translation>
-    </message>
-    <message>
-        <source>An offset of segment %1 goes backwards, so its index cannot be built.</source>
-        <translation>日志段 %1 的某个偏移量倒退，因此无法建立其索引。</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 is missing; an empty one takes its place.</source>
-        <translation>日志段 %1 缺少时间索引；由一个空索引代替。</translation>
-    </message>
-    <message>
         <source>Entry %1 of %2 has an unknown version, %3.</source>
         <translation>%2 的条目 %1 版本未知：%3。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has an offset that does not fit it, but not as its last one, so it cannot be split.</source>
-        <translation>日志段 %1 有放不下的偏移量，但不在最后，因此无法拆分。</translation>
-    </message>
-    <message>
-        <source>Segment %1 holds offsets that do not fit it and is split.</source>
-        <translation>日志段 %1 存在偏移量溢出，因此被拆分。</translation>
-    </message>
-    <message>
-        <source>A leftover of a deletion.</source>
-        <translation>删除操作的残留。</translation>
-    </message>
-    <message>
-        <source>A leftover of a cleaning or a split that did not get to its end.</source>
-        <translation>未完成的清理或拆分的残留。</translation>
-    </message>
-    <message>
-        <source>The start completes an interrupted swap.</source>
-        <translation>启动会完成被中断的交换。</translation>
-    </message>
-    <message>
-        <source>The broker may not read %1.</source>
-        <translation>broker 无权读取 %1。</translation>
-    </message>
-    <message>
-        <source>Its number lies in the range that swapped-in segments cover, %1 to %2.</source>
-        <translation>其编号落在换入的日志段所覆盖的范围 %1 至 %2 内。</translation>
     </message>
     <message>
         <source>Owner</source>
@@ -1226,14 +1074,6 @@
         <translation>移除文件</translation>
     </message>
     <message>
-        <source>No log dir has a meta.properties that can be read.</source>
-        <translation>没有日志目录含有可读的 meta.properties。</translation>
-    </message>
-    <message>
-        <source>Two log dirs hold %1.</source>
-        <translation>两个日志目录都含有 %1。</translation>
-    </message>
-    <message>
         <source>meta.properties of the log dir with %1 cannot be read.</source>
         <translation>含有 %1 的日志目录的 meta.properties 无法读取。</translation>
     </message>
@@ -1254,10 +1094,6 @@
         <translation>meta.properties 的 node.id 是 %1，而不是 %2。</translation>
     </message>
     <message>
-        <source>meta.properties has directory.id %1, which has a meaning of its own.</source>
-        <translation>meta.properties 的 directory.id 是 %1，该值另有专门含义。</translation>
-    </message>
-    <message>
         <source>Two log dirs have the directory.id %1.</source>
         <translation>两个日志目录的 directory.id 都是 %1。</translation>
     </message>
@@ -1266,56 +1102,12 @@
         <translation>meta.properties 无法读取。</translation>
     </message>
     <message>
-        <source>The disk is full when segment %1 is recovered; the broker takes that for an invalid offset and empties the segment.</source>
-        <translation>恢复日志段 %1 时磁盘已满；broker 把这当作无效偏移量，并清空该日志段。</translation>
-    </message>
-    <message>
-        <source>The broker may not write what recovery of segment %1 makes; it takes that for an invalid offset and empties the segment.</source>
-        <translation>broker 无权写入恢复日志段 %1 时生成的内容；它把这当作无效偏移量，并清空该日志段。</translation>
-    </message>
-    <message>
         <source>The log dir has no directory.id, so it gets a new one.</source>
         <translation>日志目录没有 directory.id，因此会得到一个新的。</translation>
     </message>
     <message>
-        <source>The broker may not read the log dir.</source>
-        <translation>broker 无权读取日志目录。</translation>
-    </message>
-    <message>
-        <source>The broker may not make %1 in the log dir.</source>
-        <translation>broker 无权在日志目录中创建 %1。</translation>
-    </message>
-    <message>
-        <source>The broker may not remove %1 from the log dir.</source>
-        <translation>broker 无权从日志目录中删除 %1。</translation>
-    </message>
-    <message>
-        <source>Another log dir of the broker holds the partition of %1 too, as %2.</source>
-        <translation>broker 的另一个日志目录也含有 %1 的分区，即 %2。</translation>
-    </message>
-    <message>
-        <source>A snapshot that was not written to its end.</source>
-        <translation>没有写完的快照。</translation>
-    </message>
-    <message>
-        <source>The snapshot ends before the log start, %1.</source>
-        <translation>快照的结尾早于日志起始偏移量 %1。</translation>
-    </message>
-    <message>
-        <source>The metadata log starts at %1 and no snapshot reaches that far.</source>
-        <translation>元数据日志始于 %1，而没有快照到达该处。</translation>
-    </message>
-    <message>
-        <source>The broker may not make or remove files in %1.</source>
-        <translation>broker 无权在 %1 中创建或删除文件。</translation>
-    </message>
-    <message>
         <source>The disk is full: %1 needs %2, and %3 are free.</source>
         <translation>磁盘已满：%1 需要 %2，可用 %3。</translation>
-    </message>
-    <message>
-        <source>The directory has no topic id, and the cluster goes by it.</source>
-        <translation>目录没有主题 id，而集群以它为准。</translation>
     </message>
     <message>
         <source>The cluster has no replica of partition %1 of this topic on this broker.</source>
@@ -1732,10 +1524,6 @@
         <translation>broker 只加载直接位于其日志目录中的分区。其中任何名为 TOPIC-PARTITION 的目录都会被当作分区，并可能被重命名或删除。</translation>
     </message>
     <message>
-        <source>Do not delete this directory: %1 contains other partitions. Copy them to a safe place before the broker starts.</source>
-        <translation>不要删除此目录：%1 中包含其他分区。请在 broker 启动前将它们复制到安全位置。</translation>
-    </message>
-    <message>
         <source>%1 is not inside a log directory, so it is left in place.</source>
         <translation>%1 不在日志目录中，因此保留原位。</translation>
     </message>
@@ -2076,10 +1864,6 @@
     <message>
         <source>Let the broker run log recovery. First remove any checkpoint entries that are beyond the log end offset.</source>
         <translation>让 broker 执行日志恢复。先删除超出日志末端偏移量的检查点条目。</translation>
-    </message>
-    <message>
-        <source>Checkpoints are ahead of the log in {aheadOfLog} of {partitions} partitions. The broker crashed or was copied while running.</source>
-        <translation>{partitions} 个分区中有 {aheadOfLog} 个的检查点超前于日志。broker 崩溃过或在运行时被复制。</translation>
     </message>
     <message>
         <source>The broker serves the segments below the recovery points without validating them.</source>
@@ -3778,10 +3562,6 @@
         <translation>日志段中含有不小于下一个日志段起始偏移量的偏移量。两者在同一偏移量上可能存有不同的记录。</translation>
     </message>
     <message>
-        <source>Overlapping segments: segment {segment} ends at offset {lastOffset}, but the next segment starts at {nextBase}.</source>
-        <translation>日志段重叠：日志段 {segment} 到偏移量 {lastOffset} 结束，而下一个日志段从 {nextBase} 开始。</translation>
-    </message>
-    <message>
         <source>An interrupted segment swap, a restored segment, or mixed files from two replicas.</source>
         <translation>日志段替换被中断、还原了某个日志段，或混用了两个副本的文件。</translation>
     </message>
@@ -4104,10 +3884,6 @@
         <translation>日志段 {segment} 中偏移量 {offset} 处的时间戳在未来：{maxTimestamp}。</translation>
     </message>
     <message>
-        <source>A producer has a wrong clock, or sends microseconds or nanoseconds instead of milliseconds. Kafka before 4.0 accepts this by default.</source>
-        <translation>生产者的时钟错误，或发送的是微秒、纳秒而非毫秒。Kafka 4.0 之前默认接受这样的时间戳。</translation>
-    </message>
-    <message>
         <source>Time-based retention does not apply to this partition, but segments can roll early.</source>
         <translation>基于时间的保留策略不适用于此分区，但日志段可能提前滚动。</translation>
     </message>
@@ -4160,10 +3936,6 @@
         <translation>
             <numerusform>从日志段 {segment} 起有 %n 个日志段已超过保留时间。该日志段最新记录（偏移量 {offset}）的时间戳为 {maxTimestamp}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Old data, records replayed with their original timestamps, or a producer that sends seconds instead of milliseconds.</source>
-        <translation>数据较旧、记录带着原始时间戳被重放，或生产者发送的是秒而非毫秒。</translation>
     </message>
     <message>
         <source>To keep the records, increase retention.ms before starting the broker.</source>
@@ -4410,10 +4182,6 @@
     <message>
         <source>The broker is running, or it did not shut down cleanly.</source>
         <translation>Broker 正在运行，或未正常关闭。</translation>
-    </message>
-    <message>
-        <source>The broker does not trim indexes in a directory that is marked for deletion.</source>
-        <translation>Broker 不会裁剪已标记为删除的目录中的索引。</translation>
     </message>
     <message>
         <source>The broker trims an index when it rolls the segment. Remaining zeros count as entries and make fetches scan the segment from the beginning.</source>
@@ -4694,28 +4462,12 @@
         <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（默认值）。Broker 无法调整其大小。</translation>
     </message>
     <message>
-        <source>A clean shutdown trims the indexes of an empty active segment to 0 bytes. Some old Kafka versions treat such an index as full and then fail to roll the segment (KAFKA-6388).</source>
-        <translation>正常关闭会把空活跃段的索引裁剪为 0 字节。某些旧版 Kafka 会把这样的索引视为已满，随后滚动日志段失败（KAFKA-6388）。</translation>
-    </message>
-    <message>
         <source>Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.</source>
         <translation>正常：正常关闭后，空的活跃段 {segment} 的偏移量索引为空。</translation>
     </message>
     <message>
         <source>The broker stopped before any record was written to the segment.</source>
         <translation>Broker 停止时，该日志段尚未写入任何记录。</translation>
-    </message>
-    <message>
-        <source>The offset index of the empty active segment {segment} has no room for an entry. This Kafka version can treat it as full and fail to roll the segment.</source>
-        <translation>空的活跃段 {segment} 的偏移量索引容纳不下任何索引项。此 Kafka 版本可能将其视为已满，并在滚动日志段时失败。</translation>
-    </message>
-    <message>
-        <source>The partition accepts no new records while the roll fails.</source>
-        <translation>滚动失败期间，该分区无法写入新记录。</translation>
-    </message>
-    <message>
-        <source>Delete the empty segment&apos;s index files and force log recovery at the next startup.</source>
-        <translation>删除该空日志段的索引文件，并在下次启动时强制执行日志恢复。</translation>
     </message>
     <message>
         <source>The broker serves stored batches to consumers unchanged.</source>
@@ -6092,10 +5844,6 @@
         <translation>%1 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
     </message>
     <message>
-        <source>%1 has no topic id, which this Kafka version requires.</source>
-        <translation>%1 没有主题 ID，而此 Kafka 版本要求必须有。</translation>
-    </message>
-    <message>
         <source>The control record at position %1 of %2 (offset %3) cannot be decoded.</source>
         <translation>%2 中物理位置 %1 处（偏移量 %3）的控制记录无法解码。</translation>
     </message>
@@ -6958,10 +6706,6 @@
     <message>
         <source>Retained: an empty active segment is never deleted.</source>
         <translation>不删除：空的活跃段从不删除。</translation>
-    </message>
-    <message>
-        <source>Retained: it is old enough, but extends past the high watermark %1.</source>
-        <translation>不删除：它已足够旧，但超出高水位 %1。</translation>
     </message>
     <message>
         <source>Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.</source>
@@ -10005,6 +9749,10 @@
         <source>Retained: retention does not apply to a stray partition.</source>
         <translation>保留：保留策略不作用于 stray 分区。</translation>
     </message>
+    <message>
+        <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Salvage or restore that partition first.</source>
+        <translation>此计划会触发日志恢复并截断 %1。启动时丢弃的完好记录将从 %3 条增至 %2 条。请先抢救或恢复该分区。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>
@@ -10861,10 +10609,6 @@ Uses Qt %1.</source>
         <translation>单位：%1。</translation>
     </message>
     <message>
-        <source>Specification: %1.</source>
-        <translation>规范：%1。</translation>
-    </message>
-    <message>
         <source>%1 ≠ %2</source>
         <extracomment>a stored checksum that differs from the one that was computed</extracomment>
         <translation>%1 ≠ %2</translation>
@@ -11057,10 +10801,6 @@ Uses Qt %1.</source>
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Why it matters</source>
-        <translation>影响</translation>
-    </message>
-    <message>
         <source>Detail: %1</source>
         <extracomment>the detail of a finding, as a screen reader speaks it</extracomment>
         <translation>详情：%1</translation>
@@ -11156,10 +10896,6 @@ Uses Qt %1.</source>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>Go to offset, time, @position, or &gt; a command</source>
-        <translation>转到偏移量、时间、@物理位置，或 &gt; 命令</translation>
     </message>
     <message>
         <source>Go to offset, time or position, or run a command</source>

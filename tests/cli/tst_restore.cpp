@@ -48,6 +48,7 @@ private Q_SLOTS:
     void undecodableBatchIsLeft();
     void misnamedSegment();
     void overlappingSegmentKeepsItsName();
+    void forcedRecoveryIsNotLossless();
     void downgrade();
     void deletingIndexesTruncates();
     void rebuildCommandKeepsOutput();
@@ -67,6 +68,19 @@ void TestRestore::flippedBit()
         QCOMPARE(copy.change("undo").exitCode, 0);
         QCOMPARE(filesIn(copy.path), corrupt);
     }
+}
+
+void TestRestore::forcedRecoveryIsNotLossless()
+{
+    const ScratchCopy copy(littleLog("clean"));
+    flip(copy, 380, 3);                                               // offset 23, which a clean startup does not read
+    std::filesystem::resize_file(segmentPath(copy, 30, ".log"), 250); // the log now ends below the recovery point
+    const auto corrupt = filesIn(copy.path);
+    const CliRun refused = copy.change("repair", {"--lossless"});
+    QCOMPARE(refused.exitCode, 4);
+    QVERIFY2(mentions(refused.err, "8 instead of"), refused.err.c_str()); // offsets 24 to 31
+    QCOMPARE(filesIn(copy.path), corrupt);
+    QVERIFY(mentions(copy.change("repair", {"--dry-run"}).out, "8 instead of"));
 }
 
 void TestRestore::twoBitsInOneBatchAreLeft()

@@ -123,7 +123,8 @@ void PlanRun::end()
         return; // there may be something to do in what could not be read
     }
     if (count == 0) {
-        document_.line("Nothing to do.");
+        const bool repairs = !plans_.empty() && plans_.front().verb == "repair";
+        document_.line(repairs ? "No repair applies. `seglens check` lists what remains." : "Nothing to do.");
     } else if (mayExecute() && mayChange(session_, question(count))) {
         outputDir_.empty() ? executeAll() : writeCopy();
     }
