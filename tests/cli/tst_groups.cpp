@@ -73,7 +73,7 @@ private Q_SLOTS:
         verifyFirstScreen("25-connect-offsets-with-delete", {"Kafka Connect", "cleanup.policy=compact", "7 d"});
     }
 
-    void aCleanerOneDayBehindIsNotReported()
+    void aNewLogIsNotOverdueForCleaning()
     {
         const test::CliRun run = test::runCli(
             {"check", test::sourceDir() + "/resources/demo/prices-0", "--only", "compaction-pending", "--json"});

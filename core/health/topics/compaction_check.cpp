@@ -15,7 +15,8 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kMinSuperseded = 10;
-constexpr std::int64_t kCleanerOverdueMs = std::int64_t{2} * 86'400'000;
+constexpr std::int64_t kCleanerOverdueMs = 86'400'000;
+constexpr std::int64_t kFirstCleaningOverdueMs = 3 * kCleanerOverdueMs;
 
 double minDirtyRatio(const Settings& settings)
 {
@@ -162,11 +163,12 @@ private:
         }
         const std::optional<TimestampMs> due =
             timestampAt(topic_.partition, dueFrom_.value_or(active_.base), topic_.run);
-        if (!due || !topic_.policy.known || ranUntil_ - (*due + kCleanerOverdueMs) < minLagMs_) {
+        // A log that was never cleaned may just have been loaded with old records.
+        const std::int64_t overdueMs = cleanBytes_ > 0 ? kCleanerOverdueMs : kFirstCleaningOverdueMs;
+        if (!due || !topic_.policy.known || ranUntil_ - (*due + overdueMs) < minLagMs_) {
             return false;
         }
         finding_.variant("stalled").fact("offset", firstDirty_).fact("cleanableAt", *due + minLagMs_);
-        // A log that was never cleaned may just have been loaded with old records.
         finding_.severity = cleanBytes_ > 0 ? Severity::Degraded : Severity::Info;
         return true;
     }

@@ -54,12 +54,12 @@ bool says(const Checked& result, const std::string& id, const char* phrase)
     return result.has(id) && core::english(result.only(id).sentence).find(phrase) != std::string::npos;
 }
 
-/// Four segments a day apart, each with 20 records of one key.
+/// Four segments two days apart, each with 20 records of one key.
 FileMap duplicates(bool transactional = false)
 {
     PartitionBuilder builder;
     for (int day = 0; day < 4; ++day) {
-        BuiltBatch batch{.records = std::vector<BuiltRecord>(20, {"k", "v", kStart + day * kDay})};
+        BuiltBatch batch{.records = std::vector<BuiltRecord>(20, {"k", "v", kStart + 2 * kDay * day})};
         if (transactional && day == 0) {
             batch = {.producerId = 7,
                      .producerEpoch = 0,
