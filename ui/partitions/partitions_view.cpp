@@ -320,6 +320,11 @@ VerdictWords PartitionsView::words() const
     const auto& rows = model_->rows();
     const auto affected = std::ranges::count_if(
         rows, [](const PartitionRow& row) { return !row.foreign && row.look().value_or(Look::Info) < Look::Ok; });
+    // No plan will tell what to do, so the bar has to.
+    if (verdict_.complete && words.hasFinding && words.advice == Advice::Review && !verdict_.action.repairable) {
+        words.details = {words.details.value(0), words.adviceDetail};
+        return words;
+    }
     if (affected > 0 && verdict_.complete) {
         words.details = {
             words.details.value(0),

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "core/health/catalogue/topic_rows.h"
 #include "core/health/check_log_dir.h"
 #include "ui/document/document.h"
 #include "ui/document/health_words.h"
@@ -17,7 +18,7 @@ namespace {
 
 bool isOfLogDir(const core::Finding& finding)
 {
-    return finding.dir.empty() || finding.file.empty();
+    return finding.dir.empty() || finding.file.empty() || core::isTopicFinding(finding);
 }
 
 class Reading {
