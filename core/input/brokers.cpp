@@ -116,7 +116,9 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
         return CORE_TEXT("core", "Reading %1 log dirs, including copies of the same one, separately. A broker fails to "
                                  "start if its log.dirs lists two copies.");
     }
-    return CORE_TEXT("core", "Reading %1 log dirs as %3 brokers of one cluster (node IDs %2).");
+    return CORE_TEXT(
+        "core",
+        "Reading %1 log dirs as %3 brokers of one cluster (node IDs %2). The startup result covers each of them.");
 }
 
 } // namespace

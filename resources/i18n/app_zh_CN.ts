@@ -7752,8 +7752,8 @@
         <translation>分别读取 %1 个日志目录，其中有同一目录的多份拷贝。如果 log.dirs 列出两份拷贝，broker 将无法启动。</translation>
     </message>
     <message>
-        <source>Reading %1 log dirs as %3 brokers of one cluster (node IDs %2).</source>
-        <translation>将 %1 个日志目录作为同一集群的 %3 个 broker 读取（节点 ID：%2）。</translation>
+        <source>Reading %1 log dirs as %3 brokers of one cluster (node IDs %2). The startup result covers each of them.</source>
+        <translation>将 %1 个日志目录作为同一集群的 %3 个 broker 读取（节点 ID：%2）。启动结果涵盖其中每一个。</translation>
     </message>
     <message>
         <source>%1 contains Redpanda data, whose on-disk format is not Kafka&apos;s. Read its records with tools/offline_log_viewer from the Redpanda repository, or with rpk topic consume from a running cluster.</source>
@@ -8504,8 +8504,8 @@
         <translation>meta.properties 无效</translation>
     </message>
     <message>
-        <source>A KRaft node validates meta.properties of all its log dirs before it loads any log.</source>
-        <translation>KRaft 节点在加载任何日志之前会校验所有日志目录的 meta.properties。</translation>
+        <source>A KRaft node validates meta.properties of all its log dirs before it loads any log. An invalid file stops it or takes that log dir offline.</source>
+        <translation>KRaft 节点在加载任何日志之前会校验所有日志目录的 meta.properties。文件无效会导致启动失败或该日志目录离线。</translation>
     </message>
     <message>
         <source>This Kafka version rejects meta.properties of the log dir.</source>
@@ -9752,6 +9752,18 @@
     <message>
         <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Salvage or restore that partition first.</source>
         <translation>此计划会触发日志恢复并截断 %1。启动时丢弃的完好记录将从 %3 条增至 %2 条。请先抢救或恢复该分区。</translation>
+    </message>
+    <message>
+        <source>Kafka rejected a batch as corrupt</source>
+        <translation>Kafka 因批次损坏而拒绝了它</translation>
+    </message>
+    <message>
+        <source>A batch has a wrong CRC or size. A producer can also get this error for a record without a key in a compacted topic.</source>
+        <translation>某个批次的 CRC 或大小有误。向压实主题写入没有键的记录时，生产者也可能收到此错误。</translation>
+    </message>
+    <message>
+        <source>For a consumer or follower, run seglens check on the leader&apos;s files. For a producer, look for the reason in the broker&apos;s log.</source>
+        <translation>如果是消费者或 follower，请对 leader 的文件运行 seglens check；如果是生产者，请在 broker 的日志中查找原因。</translation>
     </message>
 </context>
 <context>

@@ -128,8 +128,9 @@ const CheckRow kStartupRows[] = {
                {CORE_TEXT_N("core", "The metadata log is empty, but there are %n partitions with records here."),
                 "The metadata log is empty, but there is %n partition with records here."},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Start this node only if other controllers still have the metadata. Otherwise "
-                                     "restore the old __cluster_metadata-0 first.")}},
+                   CORE_TEXT("core",
+                             "Start this node only if other controllers still have the metadata. Otherwise "
+                             "restore the old __cluster_metadata-0 first.")}},
           {.variant = "set-aside",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT(
@@ -170,18 +171,18 @@ const CheckRow kStartupRows[] = {
               CORE_TEXT("core", "A rolling upgrade is unfinished, or a node was removed without being unregistered."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "The controller rejects a higher metadata.version."),
-          .fix =
-              {RepairVerb::Propose, false,
-               CORE_TEXT(
-                   "core",
-                   "Upgrade broker {node}. If it is gone for good, run kafka-cluster.sh unregister --id {node}.")}},
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT(
+                      "core",
+                      "Upgrade broker {node}. If it is gone for good, run kafka-cluster.sh unregister --id {node}.")}},
      .variants = {{.variant = "controller",
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT(
                                "core",
                                "Start controller {node} with the new Kafka version, so that it registers again.")}}}},
     {.info = {"meta-invalid", Depth::Glance, CORE_TEXT("core", "Invalid meta.properties"),
-              CORE_TEXT("core", "A KRaft node validates meta.properties of all its log dirs before it loads any log."),
+              CORE_TEXT("core", "A KRaft node validates meta.properties of all its log dirs before it loads any log. "
+                                "An invalid file stops it or takes that log dir offline."),
               kNodeSection},
      .text = {.message = {CORE_TEXT("core", "This Kafka version rejects meta.properties of the log dir.")},
               .cause = CORE_TEXT("core", "The file is corrupt, was edited, or is from another Kafka version."),

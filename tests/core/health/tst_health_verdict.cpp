@@ -126,7 +126,8 @@ void TestHealthVerdict::unreadDataIsNotHealthy()
     QCOMPARE(verdictOn(healthy).problem.rating, core::Rating::Healthy);
     QCOMPARE(verdictOn(healthy).startup.rating, core::Rating::Healthy);
     QVERIFY(english(verdictOn(healthy).notChecked.at(0)).starts_with("Records were not decoded"));
-    QVERIFY(verdictOn(healthy, {.depth = core::Depth::Decode}).notChecked.empty());
+    const auto gaps = verdictOn(healthy, {.depth = core::Depth::Decode}).notChecked;
+    QVERIFY(gaps.size() == 1 && english(gaps[0]).starts_with("The metadata log was not read"));
 
     const core::Verdict denied = verdictOn({std::make_shared<PartlyUnreadable>(files)});
     QVERIFY(english(denied.notChecked.at(0)).starts_with("orders-0/00000000000000000010.log "));
