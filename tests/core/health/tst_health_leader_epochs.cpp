@@ -122,7 +122,7 @@ void TestHealthLeaderEpochs::malformedFile_data()
     QTest::newRow("count") << QByteArray("0\n3\n0 0\n") << "4.4" << offline << "2";
     QTest::newRow("fields") << QByteArray("0\n1\n0\n") << "3.9" << offline << "3";
     QTest::newRow("no number") << QByteArray("0\n1\n0 x\n") << "4.4" << fatal << "3";
-    QTest::newRow("no number, 3.0") << QByteArray("0\n1\n0 x\n") << "3.0" << offline << "3";
+    QTest::newRow("no number, 3.0") << QByteArray("0\n1\n0 x\n") << "3.0" << fatal << "3";
 }
 
 void TestHealthLeaderEpochs::malformedFile()
