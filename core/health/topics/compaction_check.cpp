@@ -45,7 +45,8 @@ public:
     void run(bool owned)
     {
         // Without the cleaner checkpoint, clean and dirty segments look alike.
-        if (!topic_.partition.root->known && topic_.partition.segments.size() > 1) {
+        const RootState& root = *topic_.partition.root;
+        if (root.cleanerPoints.fault || (!root.known && topic_.partition.segments.size() > 1)) {
             return;
         }
         measureSegments();
