@@ -69,17 +69,17 @@ void skipEmptyLogDirs(core::Opened& opened)
 
 void show(core::DocumentWriter& document, const core::StartPrediction& prediction, const std::vector<core::Text>& notes)
 {
-    document.members([&](core::JsonWriter& json) { core::writeStart(json, prediction); });
-    for (const core::StartLine& line : core::startLines(prediction)) {
-        document.line(line.text, line.tone);
-    }
-    document.member("notes", [&](core::JsonWriter& json) {
-        json.beginArray();
+    document.members([&](core::JsonWriter& json) {
+        core::writeStart(json, prediction);
+        json.key("notes").beginArray();
         for (const core::Text& note : notes) {
             json.value(core::english(note));
         }
         json.endArray();
     });
+    for (const core::StartLine& line : core::startLines(prediction)) {
+        document.line(line.text, line.tone);
+    }
     for (const core::Text& note : notes) {
         document.line(core::english(note));
     }

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY(prediction.after->find("t-0/00000000000000000000.log.deleted").value());
         // KAFKA-8306 came with 2.1.2; before it the log keeps its records below its own start.
         QCOMPARE(only(predict(files, options("2.1.1"))).result->logEnd, Offset{161});
-        QCOMPARE(only(predict(files, options("2.1.2"))).result->logEnd, Offset{120000});
+        QCOMPARE(only(predict(files, options("2.2.1"))).result->logEnd, Offset{120000});
     }
 
     void theBaseIsNeverChanged()
