@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(result.logStart == Offset{120000} && result.logEnd == Offset{120000} && result.segments.size() == 1);
         QVERIFY(has(only(prediction), StartOp::StartEmpty) && has(only(prediction), StartOp::RenameToDeleted));
         QVERIFY(prediction.after->find("t-0/00000000000000000000.log.deleted").value());
-        // KAFKA-8306 came with 2.1.2; before it the log keeps its records below its own start.
+        // KAFKA-8306 came with 2.2.1; before it the log keeps its records below its own start.
         QCOMPARE(only(predict(files, options("2.1.1"))).result->logEnd, Offset{161});
         QCOMPARE(only(predict(files, options("2.2.1"))).result->logEnd, Offset{120000});
     }
