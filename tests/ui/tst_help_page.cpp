@@ -54,7 +54,6 @@ private Q_SLOTS:
         QTRY_VERIFY(helpShows(shown, u"confirms a problem"_s));
         QTRY_COMPARE(shown.workspace().selection().current().file.toStdString(), kIndex);
         QTRY_VERIFY(shown.isReady());
-        shown.window->grab().save(u"/tmp/n/s1.png"_s);
 
         QTest::mouseClick(shown.window->findChild<QPushButton*>(u"help.plan"_s), Qt::LeftButton);
         auto* plan = shown.view<ui::PlanView>("plan");
@@ -89,8 +88,6 @@ private Q_SLOTS:
         shown.window->findChild<QWidget*>(u"fieldTree"_s)->setFocus();
         ShownWindow::key(Qt::Key_F1);
         QVERIFY(helpShows(shown, u"relativeOffset"_s));
-        QTest::qWait(100);
-        shown.window->grab().save(u"/tmp/n/s2.png"_s);
 
         shown.window->showPage(u"startup"_s);
         QTRY_VERIFY(shown.isReady());

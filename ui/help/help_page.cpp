@@ -98,13 +98,15 @@ HelpPage::HelpPage(QWidget* parent)
     setTitleBarWidget(new QWidget(this));
     auto* row = new QHBoxLayout(titleBarWidget());
     row->setContentsMargins(8, 6, 8, 6);
-    row->addWidget(search_, 1);
-    for (QPushButton* button : {back_, contents_, close_}) {
-        row->addWidget(button);
-    }
+    row->addWidget(back_);
+    row->addWidget(contents_);
+    row->addStretch();
+    row->addWidget(close_);
     auto* body = new QWidget(this);
     auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(0, 0, 0, 6);
+    column->setContentsMargins(8, 0, 8, 6);
+    column->addWidget(search_);
+    body->setMinimumWidth(400);
     column->addWidget(browser_, 1);
     column->addWidget(plan_, 0, Qt::AlignHCenter);
     setWidget(body);
@@ -301,8 +303,11 @@ std::string HelpPage::topicMarkdown() const
         }
         markdown += hits.empty() ? hits : "## " + tr("Search results").toStdString() + "\n\n" + hits;
     }
-    return markdown.empty() ? tr("Not recognised: no known storage error or entry of the manual matches.").toStdString()
-                            : markdown;
+    if (markdown.empty() || (entries.empty() && search_->text().isEmpty())) {
+        markdown.insert(0, tr("Not recognised: no known storage error or entry of the manual matches.").toStdString() +
+                               "\n\n");
+    }
+    return markdown;
 }
 
 void HelpPage::refresh()

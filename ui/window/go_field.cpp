@@ -134,6 +134,9 @@ void GoField::refresh()
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
         if (!reading.isEmpty()) {
             list_->addItem(reading);
+            if (target.kind == GoTarget::Kind::Time && text().simplified().count(QLatin1Char(' ')) > 3) { // a log line
+                listExplanation(tr("Not recognised. Search the manual"));
+            }
         } else if (target.kind == GoTarget::Kind::Nothing) {
             listCommands(text().trimmed());
             if (text().startsWith(QLatin1Char('/'))) {

@@ -40,8 +40,12 @@ void MainWindow::explain(const QString& what)
         help_ = new HelpPage(this);
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
         addDockWidget(Qt::RightDockWidgetArea, help_);
+        // Files makes room for the help page, and returns when it closes.
+        connect(
+            help_, &QDockWidget::visibilityChanged, help_,
+            [this] { layout_->setPage(workspace_ == nullptr ? QString() : workspace_->page()); }, Qt::QueuedConnection);
         help_->show();
-        resizeDocks({help_}, {scaled(480)}, Qt::Horizontal);
+        resizeDocks({help_}, {scaled(420)}, Qt::Horizontal);
     }
     help_->explain(what);
 }

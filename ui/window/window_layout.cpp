@@ -20,6 +20,7 @@ constexpr int kBottomHeight = 262;
 constexpr int kFieldsWidth = 420;
 constexpr int kLeastBytesWidth = 380;
 constexpr int kPercent = 100;
+constexpr int kWidthForFilesAndHelp = 1800;
 constexpr int kJobsWidth = 340;
 constexpr int kSizeColumn = FilesPanel::kSizeColumn;
 
@@ -31,6 +32,13 @@ QString filesId()
 QString jobsId()
 {
     return QStringLiteral("jobs");
+}
+
+/// 0 unless the help page is open and docked.
+int helpWidth(const QMainWindow& window)
+{
+    const auto* help = window.findChild<QDockWidget*>(QStringLiteral("help"), Qt::FindDirectChildrenOnly);
+    return help == nullptr || help->isHidden() || help->isFloating() ? 0 : help->width();
 }
 
 QSet<QString> defaultsOf(const QString& page)
@@ -176,6 +184,9 @@ void WindowLayout::setShown(const QString& id, bool shown)
 
 void WindowLayout::keepSizes()
 {
+    if (helpWidth(*window_) > 0) {
+        return; // the docks are squeezed for now
+    }
     const auto shown = [this](const char* id) {
         const QDockWidget* dock = docks_.value(QString::fromLatin1(id));
         const bool sized = sized_.contains(QString::fromLatin1(id));
@@ -216,7 +227,7 @@ void WindowLayout::applySizes()
         window_->resizeDocks({bytes, fields}, {height, height}, Qt::Vertical);
         if (!narrow_ && bytes->isVisible() && fields->isVisible()) {
             const int rest = window_->width() - (files->isVisible() ? filesWidth : 0) -
-                             (jobs->isVisible() ? jobs->width() : 0) - fieldsWidth;
+                             (jobs->isVisible() ? jobs->width() : 0) - helpWidth(*window_) - fieldsWidth;
             window_->resizeDocks({bytes, fields}, {rest, fieldsWidth}, Qt::Horizontal);
         }
     }
@@ -231,7 +242,10 @@ void WindowLayout::applySizes()
 void WindowLayout::apply()
 {
     keepSizes();
-    const QSet<QString> shown = shownOn(page_);
+    QSet<QString> shown = shownOn(page_);
+    if (helpWidth(*window_) > 0 && window_->width() < scaled(kWidthForFilesAndHelp)) {
+        shown.remove(filesId());
+    }
     const bool any = workspace_ != nullptr && workspace_->document().hasGlance();
     for (const QString& id : order_) {
         const bool show = any && shown.contains(id);
