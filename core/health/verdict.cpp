@@ -327,7 +327,12 @@ Text headlineOf(const Problem& problem, const Translate& translate)
 {
     Text text = problem.title;
     const auto soFar = [&] { return arg::words(translate(text)); };
-    if (problem.segment) {
+    if (problem.segment && std::string_view(text.sentence.many).find("segment") != std::string_view::npos) {
+        // Avoids "Missing segment in segment 554".
+        const std::string log = segmentFileName(*problem.segment, ".log");
+        text = sentence(CORE_TEXT("core", "%1 (%2)"),
+                        {soFar(), arg::path(problem.dir.empty() ? log : problem.dir + '/' + log)});
+    } else if (problem.segment) {
         text = sentence(problem.dir.empty() ? CORE_TEXT("core", "%1 in segment %2")
                                             : CORE_TEXT("core", "%1 in segment %2 of %3"),
                         {soFar(), arg::offset(problem.segment->value), arg::path(problem.dir)});

@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "core/health/check_log_dir.h"
+#include "core/payload/cluster_state.h"
 #include "core/report/text/readable.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/checked.h"
@@ -157,6 +158,18 @@ private Q_SLOTS:
             QCOMPARE(verdict.incidents.size(), 1U);
             QVERIFY(english(verdict.problem.details.at(0)).ends_with("offsets 0 to at least 59."));
         }
+    }
+
+    void gapInATopicOfTheClusterIsALoss()
+    {
+        FileMap files = threeSegments().files();
+        std::erase_if(files, [](const auto& file) { return file.first.find("020.") != std::string::npos; });
+        const auto cluster = std::make_shared<core::ClusterState>();
+        cluster->topicIdByName["orders"] = "id";
+        cluster->topics["id"].name = "orders";
+        const core::Problem problem = checked(files, "orders-0", {.cluster = cluster}).verdict().problem;
+        QCOMPARE(problem.severity, core::Severity::Loss);
+        QCOMPARE(english(headlineOf(problem)), "Offset gap between segments (00000000000000000040.log)");
     }
 
     void onePartitionShowsALiveCopy()

@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/io/path_status.h"
+#include "core/payload/cluster_state.h"
 
 namespace core {
 
@@ -53,6 +54,10 @@ CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& op
     , start_(startKind(partition, options))
     , wallClock_(wallClock.value)
 {
+    // The cluster metadata has every topic override, and compaction by broker default leaves a cleaner checkpoint.
+    compactionRuledOut_ = options.cluster != nullptr && partition.root->known && partition.name &&
+                          partition.name->state == PartitionDirState::Live &&
+                          options.cluster->topicNamed(partition.name->topic) != nullptr;
     brokerUid_ = options.brokerUid;
     const std::optional<std::string> path =
         partition.directory != nullptr ? partition.directory->diskPath() : std::nullopt;

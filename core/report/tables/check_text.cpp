@@ -164,8 +164,8 @@ private:
         addFixLines(block, findings_[incident.fix]);
         for (std::size_t i = 1; !brief && i < std::min(repeats.size(), kListedExamples); ++i) {
             const std::size_t other = repeats[i]->cause;
-            addDetailLine(block, fmt::format("also {}: ", findingPath(origins_[other], findings_[other])),
-                          readable(findings_[other].sentence));
+            const std::string path = findingPath(origins_[other], findings_[other]);
+            addDetailLine(block, path.empty() ? "also: " : "also " + path + ": ", readable(findings_[other].sentence));
         }
         return block;
     }
