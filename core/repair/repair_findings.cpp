@@ -44,6 +44,10 @@ public:
         }
         restoreBits();
         if (renameSegments()) {
+            rootFiles(); // these repairs do not depend on offsets
+            names();
+            permissions();
+            metadata();
             return;
         }
         propose();

@@ -116,11 +116,13 @@ private:
     void use(const std::string& name, const std::string& value)
     {
         Settings scratch; // validates a value that does not apply to all topics
-        const bool applies = topic_.empty() && before_.sourceOf(name) != SettingSource::Given;
         const SettingSource source = isBrokerSettingName(name) ? SettingSource::BrokerFile : SettingSource::Given;
+        const bool applies = topic_.empty() && before_.sourceOf(name) < source;
+        const bool described =
+            before_.topics && before_.topics->contains(topic_) && before_.topics->at(topic_).contains(name);
         if (const Status set = setSetting(applies ? settings_ : scratch, name, value, source); !set) {
             error_ = set.error();
-        } else if (!topic_.empty()) {
+        } else if (!topic_.empty() && !described) {
             topics_[topic_][name] = value;
         }
         ++used_;

@@ -118,6 +118,7 @@ void TestRestore::misnamedSegment()
             for (const char* suffix : suffixes) {
                 std::filesystem::rename(segmentPath(copy, right, suffix), segmentPath(copy, wrong, suffix));
             }
+            copy.write("log-0/junk.log", "junk");
             const auto misnamed = filesIn(copy.path);
             const CliRun run = copy.change("repair", {"--config", "index.interval.bytes=250"});
             QVERIFY2(filesIn(copy.path) == filesIn(littleLog("clean")), (run.out + run.err).c_str());
@@ -144,6 +145,10 @@ void TestRestore::downgrade()
     const auto meta = [&] { return asText(readFile(copy.path + "/meta.properties")); };
     const std::string before = meta();
     QCOMPARE(copy.change("repair", {"--downgrade", "--release", "3.7"}).exitCode, 2);
+    QCOMPARE(copy.change("repair", {"--downgrade", "--release", "3.3", "--finding", "idx-missing"}).exitCode, 2);
+    const ScratchCopy tooNew(fixture("situations/01-downgrade-metadata-version") + "/kafka-logs");
+    QCOMPARE(tooNew.change("repair", {"--downgrade", "--release", "3.3"}).exitCode, 4);
+    QVERIFY(mentions(asText(readFile(tooNew.path + "/meta.properties")), "directory.id"));
     copy.change("repair", {"--release", "3.3"});
     QCOMPARE(meta(), before);
     QCOMPARE(copy.change("repair", {"--downgrade", "--release", "3.3"}).exitCode, 0);

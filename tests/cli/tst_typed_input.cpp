@@ -33,6 +33,7 @@ private Q_SLOTS:
     void settings();
     void configFiles();
     void configFilePrecedence();
+    void lastConfigFileWins();
     void invalidConfigFiles();
 };
 
@@ -159,6 +160,16 @@ void TestTypedInput::configFilePrecedence()
     QCOMPARE(retention("retention.ms=5", "retention.ms=6"), 6);
     QCOMPARE(retention("Topic: __remote_log_metadata Configs: retention.ms=5"), 5);
     QCOMPARE(retention("Topic: __remote_log_metadata Configs: retention.ms=5", "retention.ms=6"), 6);
+}
+
+void TestTypedInput::lastConfigFileWins()
+{
+    const ScratchCopy copy(littleLog("full-0"));
+    for (const std::string name : {"retention.ms", "log.retention.ms", "Topic: log Configs: retention.ms"}) {
+        const CliRun run = onLittleLog("retention", {"--config-file", copy.write("a", name + "=1"), "--config-file",
+                                                     copy.write("b", name + "=2")});
+        QCOMPARE(settingsIn(run).at("retention.ms"), 2);
+    }
 }
 
 void TestTypedInput::invalidConfigFiles()

@@ -9,6 +9,7 @@
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/repair/plan_repair.h"
+#include "core/start/start_node.h"
 
 namespace app {
 
@@ -79,6 +80,20 @@ void addRequestedPlan(Session& session, const core::Opened& opened, const core::
     plans.add(std::move(plan));
 }
 
+/// Removing directory.id is harmful if the older version cannot read the metadata log anyway.
+bool mayDowngrade(Session& session, const core::StartOptions& start)
+{
+    if (session.arguments().downgrade && start.cluster != nullptr) {
+        for (const core::NodeFault& fault : core::nodeFaults(*start.cluster, start.settings.release)) {
+            if (fault.check == core::kLevelCheck) {
+                session.fail({core::Errc::Refused, "--downgrade: " + core::english(fault.reason)});
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
 void runRequest(Session& session, RequestVerb verb)
 {
     std::optional<core::StartOptions> start = startOptionsOf(session);
@@ -98,7 +113,7 @@ void runRequest(Session& session, RequestVerb verb)
         return;
     }
     PlanRun plans(session, *path);
-    if (addLogDirs(session, *path, *start) && plans.begin()) {
+    if (addLogDirs(session, *path, *start) && mayDowngrade(session, *start) && plans.begin()) {
         addRequestedPlan(session, path->opened, repairRequestOf(session.arguments(), verb, *start), plans);
         plans.end();
     }
@@ -113,6 +128,10 @@ void runRecover(Session& session)
 
 void runRepair(Session& session)
 {
+    if (session.arguments().downgrade && !session.arguments().findings.empty()) {
+        session.failUsage("--downgrade cannot be combined with --finding");
+        return;
+    }
     for (const std::string& id : session.arguments().findings) {
         if (core::findCheck(id) == nullptr) {
             session.failUsage("--finding: unknown finding id " + core::escapeName(id));

@@ -61,7 +61,6 @@ bool addConfigFile(Session& session, const std::string& path, core::Settings& se
         session.note(option + ": no log settings found; expected server.properties, or the output of kafka-configs.sh "
                               "or kafka-topics.sh with --describe");
     }
-    settings.files.push_back(path);
     return true;
 }
 
@@ -80,7 +79,9 @@ std::optional<core::Settings> settingsOf(Session& session)
             return std::nullopt;
         }
     }
-    for (const std::string& path : arguments.configFiles) {
+    settings.files = arguments.configFiles;
+    // A file does not replace known values, so the last one is read first.
+    for (const std::string& path : std::vector(settings.files.rbegin(), settings.files.rend())) {
         if (!addConfigFile(session, path, settings)) {
             return std::nullopt;
         }
