@@ -61,7 +61,7 @@ public:
         if (unknown < (cluster_.topics.empty() ? 1 : 2) || countOlder(PartitionDirState::Live, true) > 0) {
             return;
         }
-        FindingDraft finding = draftOfLogDir("kraft-metadata-reset", Severity::Offline, kClusterMetadataDir, {});
+        FindingDraft finding = draftOfLogDir("kraft-metadata-reset", Severity::Loss, kClusterMetadataDir, {});
         finding.plural(unknown).fact("topics", cluster_.topics.size());
         if (empty) {
             finding.variant("empty");
