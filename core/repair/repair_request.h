@@ -25,6 +25,8 @@ struct RepairRequest {
     RebuildRequest rebuild = {};    // its settings are taken from `start`
     std::set<std::string> ids = {}; // empty: all findings
     bool lossless = false;          // only what is automatic and loses nothing
+    bool restoreBits = false;       // restore single flipped bits that explain a CRC mismatch
+    bool downgrade = false;         // remove directory.id from meta.properties
     std::string topicId = {};       // for partition.metadata; empty: unknown
     Depth depth = Depth::Walk;
     Offset to = {};
@@ -33,8 +35,6 @@ struct RepairRequest {
     /// The broker. Every verb uses its settings and cluster metadata. Without `now`, the run's clock counts.
     StartOptions start = {};
     std::string topicIdsFile = {}; // where `start.topicIds` was read from
-    bool restoreBits = false;      // restore single flipped bits that explain a CRC mismatch
-    bool downgrade = false;        // remove directory.id from meta.properties
 
     bool isCopy() const { return verb == Verb::Salvage; }
 };
