@@ -17,6 +17,7 @@ struct PartitionKey {
     std::int32_t partition = 0;
 
     std::string shown() const; // TOPIC-PARTITION, escaped
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const PartitionKey&, const PartitionKey&) = default;
 };
 

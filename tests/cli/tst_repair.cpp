@@ -130,7 +130,7 @@ void TestRepair::recoverSaysThatItCutsALog()
         if (step["op"] == "truncate") {
             ++cuts;
             QCOMPARE(step["file"], Json("00000000000000000049.log"));
-            QCOMPARE(step["what"], Json("Cut 00000000000000000049.log to 0 bytes"));
+            QCOMPARE(step["what"], Json("Truncate 00000000000000000049.log to 0 bytes"));
             QCOMPARE(step["why"], Json("The batch at position 0 of 00000000000000000049.log is corrupt."));
         }
     }

@@ -88,7 +88,7 @@ void TestPartitionsView::rootFindingsStandAboveThePartitions()
     QVERIFY(view.logDir().isVisible());
     QCOMPARE(listed(view),
              (QStringList{u"dir-foreign-name"_s, u"meta-missing"_s, u"ck-malformed"_s, u"ck-tmp-left"_s}));
-    QVERIFY(view.logDir().geometry().bottom() < view.table()->geometry().top());
+    QTRY_VERIFY(view.logDir().geometry().bottom() < view.table()->geometry().top());
     // Sentence, place, severity, chip.
     const FindingModel& model = view.logDir().model();
     const QModelIndex malformed = model.index(0, 0, model.index(1, 0));

@@ -20,6 +20,7 @@ core::Finding finding(Severity severity, BrokerEffect effect = BrokerEffect::Lea
     made.repair.verb = core::RepairVerb::Salvage;
     made.severity = severity;
     made.effect = effect;
+    made.harmless = effect == BrokerEffect::Normal;
     made.dir = "orders-3";
     made.file = "00000000000000000000.log";
     made.sentence = {{"The file is odd."}, {}, {}};

@@ -17,6 +17,7 @@ enum class Requirement : std::uint8_t { CompactOnly, Compact, NoCompaction, Keep
 
 using Globs = std::array<const char*, 6>;
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): ordered for reading a short table
 struct TopicOwner {
     const char* name;
     Requirement requirement;
