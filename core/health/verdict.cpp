@@ -251,7 +251,12 @@ Recommendation recommend(std::span<const Finding> findings, const Verdict& verdi
     action.headline = {row.headline};
     const Finding* const leading = action.advice == Advice::Review ? leadingTopicFinding(findings) : nullptr;
     action.explanation = leading != nullptr ? leading->repair.how : sentence(row.explanation);
-    if (action.advice == Advice::Rebuild) {
+    if (action.advice == Advice::RepairFirst && !verdict.incidents.empty()) {
+        const Repair& fix = findings[verdict.incidents.front().fix].repair;
+        if (fix.verb == RepairVerb::Propose) { // no plan will show it
+            action.explanation = fix.how;
+        }
+    } else if (action.advice == Advice::Rebuild) {
         action.headline.count = action.filesToRebuild;
     } else if (action.advice == Advice::NothingToDo && !outlook.incompatible.empty()) {
         action.headline = sentence(CORE_TEXT("core", "Check again with the Kafka version that the broker runs"));
