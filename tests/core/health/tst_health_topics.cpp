@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(at(commit(61, kStart - kDay)).only(beyond).severity, Severity::Degraded);
         QVERIFY(!at(commit(20)).has("group-offset-below-start"));
         QVERIFY(says(at(commit(5)), "group-offset-below-start", "offsets 5 to 19"));
-        const Checked behind = at(commit(5));
+        const auto behind = at(commit(5));
         QCOMPARE(behind.verdict().action.advice, core::Advice::Review);
         QVERIFY(behind.verdict().action.explanation == behind.only("group-offset-below-start").repair.how);
     }
@@ -141,7 +141,7 @@ private Q_SLOTS:
         records.back() = commit({}, kStart + 7 * kDay);
         QCOMPARE(checkedBroker(withCommits(threeSegments(), records)).only(id).severity, Severity::Info);
         records.push_back(commit(60, kStart + 8 * kDay));
-        const Checked returned = checkedBroker(withCommits(threeSegments(), records));
+        const auto returned = checkedBroker(withCommits(threeSegments(), records));
         QVERIFY(says(returned, id, "offset 5 of orders-0") && returned.only(id).severity == Severity::Degraded);
     }
 
