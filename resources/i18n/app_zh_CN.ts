@@ -12884,16 +12884,16 @@ what is wrong with index files, and the way out</extracomment>
         <translation>不更改任何内容</translation>
     </message>
     <message>
-        <source>After broker startup</source>
-        <translation>broker 启动后</translation>
-    </message>
-    <message>
         <source>Replace original…</source>
         <translation>替换原目录…</translation>
     </message>
     <message>
         <source>Plan steps</source>
         <translation>计划的步骤</translation>
+    </message>
+    <message>
+        <source>Without this plan</source>
+        <translation>不执行此计划</translation>
     </message>
 </context>
 <context>

@@ -321,7 +321,8 @@ VerdictWords PartitionsView::words() const
     const auto affected = std::ranges::count_if(
         rows, [](const PartitionRow& row) { return !row.foreign && row.look().value_or(Look::Info) < Look::Ok; });
     // No plan will tell what to do, so the bar has to.
-    if (verdict_.complete && words.hasFinding && words.advice == Advice::Review && !verdict_.action.repairable) {
+    if (verdict_.complete && words.hasFinding && !words.adviceDetail.isEmpty() && !verdict_.action.repairable &&
+        (words.advice == Advice::Review || words.advice == Advice::RepairFirst)) {
         words.details = {words.details.value(0), words.adviceDetail};
         return words;
     }

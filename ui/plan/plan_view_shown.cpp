@@ -415,7 +415,7 @@ void PlanView::refreshStrips()
         const StartHandle start = document.starts().current();
         if (start != nullptr && start->partition() != nullptr) {
             const StartWords words = wordStart(document.verdict().startup);
-            PlanStrips::Row broker{tr("After broker startup"), {}, words.headline, words.look, {}};
+            PlanStrips::Row broker{tr("Without this plan"), {}, words.headline, words.look, {}};
             const bool started = start->outcome() == core::StartPrediction::Outcome::Started;
             if (start->partition()->result) {
                 for (const auto& size : start->partition()->result->segments) {
