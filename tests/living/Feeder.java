@@ -58,6 +58,9 @@ public class Feeder {
             for (Topic topic : topics) {
                 made.add(new NewTopic(topic.name, 1, (short) 1).configs(config));
             }
+            // Roll it early: log recovery can fail on a segment that filled the broker's small time index.
+            made.add(new NewTopic("__transaction_state", 1, (short) 1)
+                .configs(Map.of("cleanup.policy", "compact", "segment.ms", "300")));
             admin.createTopics(made).all().get(90, TimeUnit.SECONDS);
         }
     }

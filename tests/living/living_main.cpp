@@ -25,6 +25,7 @@
 #include "tests/living/living_broker.h"
 #include "tests/living/living_damage.h"
 #include "tests/support/bytes.h"
+#include "tests/support/sample.h"
 
 namespace fs = std::filesystem;
 
@@ -536,8 +537,7 @@ private:
 std::optional<Arguments> parse(int argc, char** argv)
 {
     Arguments arguments;
-    arguments.seed =
-        static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch().count()) % 1'000'000;
+    arguments.seed = test::isFullRun() ? std::random_device()() % 1'000'000 : test::sampleSeed();
     if (argc < 2 || !core::parseRelease(argv[1])) {
         return std::nullopt;
     }
