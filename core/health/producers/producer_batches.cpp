@@ -83,10 +83,14 @@ void ProducerBatches::noteIdentical(const BatchHeader& header)
         isMetadata_ || isOffsets_) {
         return;
     }
-    for (const Fingerprint& seen : fingerprints_) {
-        if (seen.crc == header.crc && seen.timestamp == header.maxTimestamp && seen.offset < header.baseOffset) {
-            add(Identical, header, seen.offset.value);
-            break;
+    if (header.maxTimestamp > newestFingerprint_) { // the usual case: nothing can match
+        newestFingerprint_ = header.maxTimestamp;
+    } else {
+        for (const Fingerprint& seen : fingerprints_) {
+            if (seen.crc == header.crc && seen.timestamp == header.maxTimestamp && seen.offset < header.baseOffset) {
+                add(Identical, header, seen.offset.value);
+                break;
+            }
         }
     }
     fingerprints_[fingerprinted_++ % fingerprints_.size()] = {header.crc, header.maxTimestamp, header.baseOffset};

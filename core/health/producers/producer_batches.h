@@ -83,6 +83,7 @@ private:
     /// Of the last batches without a producer ID. A copy beyond the five requests in flight is more likely a replay.
     std::array<Fingerprint, 5> fingerprints_ = {};
     std::size_t fingerprinted_ = 0;
+    TimestampMs newestFingerprint_ = {};
     std::vector<FindingDraft> heldGaps_; // until the whole log has shown no sign of compaction
 };
 
