@@ -41,6 +41,7 @@ private Q_SLOTS:
     void aBrokenRuleIsSeen();
     void whatIsAllowedIsNotBlamed();
     void aCircleIsSeen();
+    void twoTypesOfOneNameAreSeen();
 };
 
 void TestSourceRules::theTreeKeepsTheRules()
@@ -157,6 +158,19 @@ void TestSourceRules::aCircleIsSeen()
     const std::vector<std::string> expected = {"core/health", "core/repair", "core/lab", "core/health"};
     QVERIFY(test::moduleCircle(files) == expected);
     QVERIFY(test::moduleCircle({files.front(), files[1]}).empty());
+}
+
+void TestSourceRules::twoTypesOfOneNameAreSeen()
+{
+    const auto clashes = [](const std::string& text) {
+        return brokenRules({{"core/base/a.cpp", "namespace core {\nstruct Row {\n};\n"}, {"core/io/b.cpp", text}})
+                   .size() == 1;
+    };
+    QVERIFY(clashes("namespace core {\nclass Row : public Base {\n};\n"));
+    QVERIFY(clashes("namespace core {\nnamespace {\n} // namespace\nstruct Row {};\n"));
+    QVERIFY(!clashes("namespace core {\nnamespace {\nstruct Row {};\n"));
+    QVERIFY(!clashes("namespace core {\nstruct Row;\nstruct Table {\n    struct Row {};\n};\n"));
+    QVERIFY(!clashes("namespace ui {\nstruct Row {};\n"));
 }
 
 QTEST_APPLESS_MAIN(TestSourceRules)

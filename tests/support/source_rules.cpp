@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <sstream>
@@ -204,10 +205,38 @@ private:
             broken.push_back(fmt::format("{} reads the system clock: use RunContext::clock", file.path));
         }
         checkPortability(file);
+        checkTypeNames(file);
         for (const std::string& include : includesOf(file)) {
             checkForm(file, include);
             checkBans(file, include);
             checkHeight(file, include);
+        }
+    }
+
+    /// The linker silently merges the inline members of two types with one name. This relies on clang-format, which
+    /// indents nested and local types.
+    void checkTypeNames(const SourceFile& file)
+    {
+        if (fs::path(file.path).filename().string().starts_with("tst_")) {
+            return; // each suite gets a namespace of its own
+        }
+        std::vector<std::string> scopes = {""};
+        std::istringstream lines(file.text);
+        for (std::string line; std::getline(lines, line);) {
+            const std::size_t from = line.find(' ') + 1;
+            const std::string name = line.substr(from, line.find(' ', from) - from);
+            if (line.starts_with("namespace ") && line.ends_with('{')) {
+                // An anonymous namespace spans its translation unit, which in the product is the folder.
+                scopes.push_back(
+                    fmt::format("{}{}::", scopes.back(), name == "{" ? moduleOf(file.path).value_or(file.path) : name));
+            } else if (line.starts_with("} // namespace") && scopes.size() > 1) {
+                scopes.pop_back();
+            } else if ((line.starts_with("struct ") || line.starts_with("class ")) && !name.ends_with(';') &&
+                       !name.starts_with("[[")) {
+                if (const auto [first, isNew] = types_.emplace(scopes.back() + name, file.path); !isNew) {
+                    broken.push_back(fmt::format("{} and {} both define {}", first->second, file.path, first->first));
+                }
+            }
         }
     }
 
@@ -258,6 +287,7 @@ private:
     }
 
     std::set<std::string, std::less<>> paths_;
+    std::map<std::string, std::string> types_; // qualified name -> file
 };
 
 } // namespace
