@@ -2,6 +2,7 @@
 
 #include <cassert>
 #include <cstring>
+#include <optional>
 
 #include "core/codec/codecs.h"
 
@@ -22,11 +23,8 @@ Decompressed copyThrough(Bytes input, Output& out)
     return taken < input.size() || out.overLimit() ? overLimitAt(taken) : Decompressed{};
 }
 
-} // namespace
-
-Decompressed decompress(CodecId codec, std::int8_t magic, Bytes input, std::uint64_t limit, std::vector<std::byte>& out)
+Decompressed decompressTo(CodecId codec, std::int8_t magic, Bytes input, Output& output)
 {
-    Output output(out, limit);
     if (codec == CodecId::None) {
         return copyThrough(input, output);
     }
@@ -49,6 +47,34 @@ Decompressed decompress(CodecId codec, std::int8_t magic, Bytes input, std::uint
     default:
         return decompressZstd(input, output);
     }
+}
+
+/// The size up to the end or the first corrupt byte; nothing if it exceeds the limit.
+std::optional<std::uint64_t> measureDecompressed(CodecId codec, std::int8_t magic, Bytes input, std::uint64_t limit)
+{
+    std::vector<std::byte> scratch;
+    Output counter(scratch, limit);
+    counter.discard();
+    const bool over = decompressTo(codec, magic, input, counter).state == Decompressed::State::OverLimit;
+    return over ? std::nullopt : std::optional(limit - counter.left());
+}
+
+} // namespace
+
+Decompressed decompress(CodecId codec, std::int8_t magic, Bytes input, std::uint64_t limit, std::vector<std::byte>& out)
+{
+    const auto attempt = [&](std::uint64_t maxBytes, std::uint64_t expected) {
+        Output output(out, maxBytes);
+        output.expect(expected);
+        return decompressTo(codec, magic, input, output);
+    };
+    Decompressed result = attempt(std::min(limit, kUnmeasuredBytes), 0);
+    if (result.state == Decompressed::State::OverLimit && limit > kUnmeasuredBytes) {
+        if (const std::optional<std::uint64_t> size = measureDecompressed(codec, magic, input, limit)) {
+            result = attempt(limit, *size + 1); // a full buffer would be doubled
+        }
+    }
+    return result;
 }
 
 std::vector<std::byte> compress(CodecId codec, std::int8_t magic, Bytes input)

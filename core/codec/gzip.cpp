@@ -5,6 +5,7 @@
 #include <isa-l/igzip_lib.h>
 #include <limits>
 #include <memory>
+#include <new>
 #include <zlib.h>
 
 #include "core/codec/codecs.h"
@@ -73,7 +74,7 @@ private:
         for (std::size_t i = 1; i <= 4; ++i) {
             claimed = claimed << 8 | static_cast<std::uint32_t>(input_[input_.size() - i]);
         }
-        return std::min<std::uint64_t>(claimed, input_.size() * kMostExpansion);
+        return std::min<std::uint64_t>({claimed, input_.size() * kMostExpansion, kUnmeasuredBytes});
     }
 
     void give(std::size_t from)
@@ -149,17 +150,19 @@ std::vector<std::byte> compressGzip(Bytes input)
     header.os = 255;
     constexpr int kWindowBits = 15;
     constexpr int kGzipWrapper = 16;
-    [[maybe_unused]] int code = deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kWindowBits + kGzipWrapper, 8,
-                                             Z_DEFAULT_STRATEGY); // NOLINT: zlib's macro has the C cast
-    assert(code == Z_OK);
+    int code = deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kWindowBits + kGzipWrapper, 8,
+                            Z_DEFAULT_STRATEGY); // NOLINT: zlib's macro has the C cast
+    if (code != Z_OK) {
+        throw std::bad_alloc();
+    }
     deflateSetHeader(&stream, &header);
     std::vector<std::byte> out(deflateBound(&stream, input.size()));
     stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(input.data()));
     stream.avail_in = static_cast<uInt>(input.size());
     stream.next_out = reinterpret_cast<Bytef*>(out.data());
     stream.avail_out = static_cast<uInt>(out.size());
-    code = deflate(&stream, Z_FINISH);
-    assert(code == Z_STREAM_END);
+    [[maybe_unused]] const int finished = deflate(&stream, Z_FINISH);
+    assert(finished == Z_STREAM_END);
     out.resize(stream.total_out);
     deflateEnd(&stream);
     return out;

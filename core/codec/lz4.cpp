@@ -135,7 +135,9 @@ Decompressed decompressLz4(std::int8_t magic, Bytes input, Output& out)
     LZ4F_dctx* const frame = context.fresh();
     std::size_t written = 0;
     std::size_t taken = plain.size();
-    LZ4F_decompress(frame, nullptr, &written, plain.data(), &taken, nullptr);
+    if (LZ4F_isError(LZ4F_decompress(frame, nullptr, &written, plain.data(), &taken, nullptr)) != 0) {
+        throw std::bad_alloc(); // the header is valid, and makes the library allocate its buffers
+    }
     assert(taken == plain.size());
 
     for (std::size_t at = header.bytes;;) {

@@ -9,6 +9,9 @@
 
 namespace core {
 
+/// A larger batch is measured before memory is allocated for it.
+inline constexpr std::uint64_t kUnmeasuredBytes = std::uint64_t{32} << 20;
+
 class Output {
 public:
     /// The old content of `out` is overwritten, so that a buffer that serves batch after batch need not be filled with
@@ -21,6 +24,9 @@ public:
     Output(const Output&) = delete;
     Output& operator=(const Output&) = delete;
     ~Output() { out_.resize(used_); }
+
+    /// From now on bytes only count against the limit, and the same room is used again.
+    void discard() { discards_ = true; }
 
     std::uint64_t left() const { return limit_ - used_; } // until the limit
     bool overLimit() const { return overLimit_; }
@@ -54,6 +60,8 @@ public:
     {
         if (left() == 0) {
             overLimit_ = overLimit_ || bytes > 0;
+        } else if (discards_) {
+            limit_ -= bytes;
         } else {
             used_ += bytes;
         }
@@ -66,6 +74,7 @@ private:
     std::uint64_t limit_;
     std::uint64_t used_ = 0;
     bool overLimit_ = false;
+    bool discards_ = false;
     std::array<std::byte, 64> spare_ = {};
 };
 

@@ -1,9 +1,9 @@
 // zstd (spec: record batches 6.2): standard frames, mostly without a content size, one behind the other.
 
-#include <cassert>
 #include <memory>
 #include <new>
 #include <zstd.h>
+#include <zstd_errors.h>
 
 #include "core/codec/codecs.h"
 
@@ -51,6 +51,9 @@ Decompressed decompressZstd(Bytes input, Output& out)
         const std::size_t hint = ZSTD_decompressStream(context, &target, &source);
         out.advance(target.pos);
         if (ZSTD_isError(hint) != 0) {
+            if (ZSTD_getErrorCode(hint) == ZSTD_error_memory_allocation) {
+                throw std::bad_alloc();
+            }
             return damagedAt(source.pos, std::string("zstd: ") + ZSTD_getErrorName(hint));
         }
         if (out.overLimit()) {
@@ -80,8 +83,10 @@ std::vector<std::byte> compressZstd(Bytes input)
     ZSTD_outBuffer to{out.data(), out.size(), 0};
     // Kafka flushes the stream before closing it, which ends the frame with an empty block.
     for (const ZSTD_EndDirective directive : {ZSTD_e_flush, ZSTD_e_end}) {
-        [[maybe_unused]] const std::size_t left = ZSTD_compressStream2(context.get(), &to, &from, directive);
-        assert(left == 0);
+        if (ZSTD_compressStream2(context.get(), &to, &from, directive) != 0) { // the output always fits
+            ZSTD_CCtx_reset(context.get(), ZSTD_reset_session_only);
+            throw std::bad_alloc();
+        }
     }
     out.resize(to.pos);
     return out;
