@@ -31,11 +31,6 @@ constexpr auto kLossWords = std::to_array<LossWords>({
     {"unreadable", CORE_TEXT("core", "Files and directories left out because they cannot be read: %1 (first: %2).")},
 });
 
-TextArg countArg(std::uint64_t count)
-{
-    return arg::count(static_cast<std::int64_t>(count));
-}
-
 } // namespace
 
 std::string_view scrubLossName(ScrubLoss loss)
@@ -45,7 +40,8 @@ std::string_view scrubLossName(ScrubLoss loss)
 
 Text scrubLossText(ScrubLoss loss, const ScrubResult::Lost& lost)
 {
-    return sentence(kLossWords[static_cast<std::size_t>(loss)].text, {countArg(lost.count), arg::path(lost.firstFile)});
+    return sentence(kLossWords[static_cast<std::size_t>(loss)].text,
+                    {arg::count(static_cast<std::int64_t>(lost.count)), arg::path(lost.firstFile)});
 }
 
 std::vector<Text> scrubPromise()
@@ -62,13 +58,15 @@ std::vector<Text> scrubSummary(const ScrubResult& result)
     constexpr std::size_t kMaxListed = 20;
     std::vector<Text> lines = {
         sentence(CORE_TEXT("core", "Wrote a scrubbed copy of %1 (files: %2, records: %3)."),
-                 {arg::fileSize(result.bytes), countArg(result.files), countArg(result.records)})};
+                 {arg::fileSize(result.bytes), arg::count(static_cast<std::int64_t>(result.files)),
+                  arg::count(static_cast<std::int64_t>(result.records))})};
     const std::span changed(result.changedFindings);
-    lines.push_back(changed.empty()
-                        ? sentence(CORE_TEXT("core", "The copy has the same findings as the original (%1)."),
-                                   {countArg(result.sameFindings)})
-                        : sentence(CORE_TEXT("core", "Findings preserved: %1. Findings that differ: %2."),
-                                   {countArg(result.sameFindings), countArg(changed.size())}));
+    lines.push_back(
+        changed.empty()
+            ? sentence(CORE_TEXT("core", "The copy has the same findings as the original (%1)."),
+                       {arg::count(static_cast<std::int64_t>(result.sameFindings))})
+            : sentence(CORE_TEXT("core", "Findings preserved: %1. Findings that differ: %2."),
+                       {arg::count(static_cast<std::int64_t>(result.sameFindings)), arg::count(std::ssize(changed))}));
     for (const ScrubResult::ChangedFinding& finding : changed.first(std::min(changed.size(), kMaxListed))) {
         lines.push_back(sentence(
             finding.inCopy ? CORE_TEXT("core", "Only in the copy: %1 (%2) in %3.")

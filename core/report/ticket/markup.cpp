@@ -28,7 +28,7 @@ std::string mapped(std::string_view text, const One& one)
             one(out, text.front());
             text.remove_prefix(1);
         } else {
-            out += text.substr(0, length);
+            out += escapeName(text.substr(0, length));
             text.remove_prefix(length);
         }
     }

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 
@@ -102,7 +103,7 @@ void addFileChecksums(Report& report, const ReportInput& input)
     std::ranges::sort(report.checksums, {}, &ReportChecksum::path);
     if (skipped > 0) {
         report.omitted.push_back(sentence(
-            CORE_TEXT("core", "Checksums of further files (%1). The full report has them."), {countArg(skipped)}));
+            CORE_TEXT("core", "Checksums of further files (%1). The full report has them."), {cell::count(skipped)}));
     }
 }
 

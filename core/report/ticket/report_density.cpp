@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <set>
 
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/markup.h"
 #include "core/report/ticket/report_tables.h"
 
@@ -90,7 +91,7 @@ std::string densitySvg(const ReportDensity& density, const ReportLanguage& langu
     label(kPlotLeft - 6, kPlotBottom + 4, "end", valueText(arg::count(0)));
     label(kPlotLeft + kPlotWidth / 2, kPlotBottom + 16, "middle",
           sentence(CORE_TEXT("core", "position in the .log file")));
-    label(kPlotLeft + kPlotWidth, kPlotBottom + 16, "end", valueText(countArg(density.logBytes)));
+    label(kPlotLeft + kPlotWidth, kPlotBottom + 16, "end", valueText(cell::count(density.logBytes)));
     return svg + "</g></svg>";
 }
 
@@ -102,7 +103,7 @@ ReportTable densityTable(std::span<const ReportDensity> densities)
     for (const ReportDensity& density : densities) {
         const IndexDensity& index = density.index;
         table.rows.push_back(
-            {valueText(arg::offset(density.segment.value)), valueText(countArg(index.offsetFill.entries))});
+            {valueText(arg::offset(density.segment.value)), valueText(cell::count(index.offsetFill.entries))});
         for (const std::int64_t bytes :
              {index.medianSpacing, index.p95Spacing, index.largestSpacing, std::int64_t{index.interval}}) {
             table.rows.back().push_back(valueText(bytes > 0 ? arg::count(bytes) : arg::words("-")));

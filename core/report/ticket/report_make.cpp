@@ -6,6 +6,7 @@
 #include "core/health/check_log_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/payload/cluster_settings.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_density.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
@@ -259,7 +260,7 @@ private:
         if (!all && wanted.size() > kDetailedPartitions) {
             report_.omitted.push_back(sentence(
                 CORE_TEXT("core", "Details of further partitions with findings (%1). The full report has them."),
-                {countArg(wanted.size() - kDetailedPartitions)}));
+                {cell::count(wanted.size() - kDetailedPartitions)}));
             wanted.resize(kDetailedPartitions);
         }
         return wanted;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_density.h"
 #include "core/report/ticket/report_tables.h"
 #include "core/report/ticket/report_timeline.h"
@@ -105,7 +106,7 @@ private:
     {
         if (count > listed(count)) {
             add(Kind::Aside,
-                sentence(CORE_TEXT("core", "%1 more in the full report."), {countArg(count - listed(count))}));
+                sentence(CORE_TEXT("core", "%1 more in the full report."), {cell::count(count - listed(count))}));
         }
     }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/report/sheets/sheet.h"
 
 namespace core {
 
@@ -48,8 +49,8 @@ std::pair<Text, Text> beforeAndAfter(const JournalStep& step)
     case StepKind::Attributes:
         return {attributeCell(step.attributes), attributeCell(step.attributesAfter.value_or(step.attributes))};
     case StepKind::Truncate: // a few bytes matter here
-        return {sentence(CORE_TEXT("core", "ends at position %1"), {countArg(step.size)}),
-                sentence(CORE_TEXT("core", "ends at position %1"), {countArg(step.after ? step.after->size : 0)})};
+        return {sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.size)}),
+                sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.after ? step.after->size : 0)})};
     default:
         return {contentCell(step.before), contentCell(step.after)};
     }
@@ -107,7 +108,7 @@ std::vector<ReportLine> fixLines(const ReportIncident& incident, bool brief)
     std::vector<ReportLine> lines = {{sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how},
                                      {sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses}};
     if (const std::size_t others = incident.related.size() + incident.repeats.size(); brief && others > 0) {
-        lines.push_back({sentence(CORE_TEXT("core", "Related findings")), valueText(countArg(others))});
+        lines.push_back({sentence(CORE_TEXT("core", "Related findings")), valueText(cell::count(others))});
     } else if (!brief) {
         lines.push_back({sentence(CORE_TEXT("core", "Likely cause")), incident.cause.finding.cause});
         lines.push_back({sentence(CORE_TEXT("core", "Broker behaviour")), incident.cause.finding.broker});

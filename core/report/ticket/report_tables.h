@@ -8,11 +8,6 @@
 
 namespace core {
 
-inline TextArg countArg(std::uint64_t count)
-{
-    return arg::count(static_cast<std::int64_t>(count));
-}
-
 /// Journals are read from disk, so their times may be anything.
 inline std::int64_t mtimeMsOf(std::int64_t seconds)
 {

@@ -6,6 +6,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/input/brokers.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 
@@ -87,7 +88,7 @@ public:
         if (partitions.size() < all) {
             report_.omitted.push_back(sentence(
                 CORE_TEXT("core", "Startup by Kafka version for %1 of %2 partitions in %3. The full report has it."),
-                {countArg(all - partitions.size()), countArg(all), arg::path(logDir.path)}));
+                {cell::count(all - partitions.size()), cell::count(all), arg::path(logDir.path)}));
         }
         if (partitions.empty()) {
             return;
@@ -117,7 +118,7 @@ public:
                 : CORE_TEXT(
                       "core",
                       "Covers only the loading of partitions (%1 of %2), not whether the version fits the cluster."),
-            {countArg(partitions.size()), countArg(all)});
+            {cell::count(partitions.size()), cell::count(all)});
         logDir.versionScope = sentence(clean ? CORE_TEXT("core", "After a clean shutdown. %1")
                                              : CORE_TEXT("core", "After an unclean shutdown. %1"),
                                        {arg::text(covered)});
