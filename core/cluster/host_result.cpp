@@ -105,7 +105,7 @@ public:
     bool read(std::string_view line, bool terminated)
     {
         ++lines_;
-        if (line.empty() || (started_ && terminated && skips(line))) {
+        if (line.find_first_not_of(" \t\r") == std::string_view::npos || (started_ && terminated && skips(line))) {
             return true;
         }
         if (isTooLarge(line)) {

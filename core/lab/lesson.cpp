@@ -71,9 +71,11 @@ private:
         checkLabLimit(bytes, kMaxProseBytes, CORE_TEXT("core", "a text in a lesson can have at most %1 bytes"));
     }
 
-    void takeMarkdown(std::string_view raw, std::string_view text)
+    void takeMarkdown(std::string_view raw, std::string_view trimmed)
     {
         checkProse(raw.size());
+        const std::string plain = withPlainSpaces(trimmed);
+        const std::string_view text = plain;
         if (text.starts_with("```")) {
             const std::string_view language = withoutBlanks(text.substr(3));
             fenceLine_ = line_;

@@ -241,6 +241,8 @@ void MessageScanner::scan(std::string_view text)
 void MessageScanner::endLine()
 {
     ++lineNumber_;
+    std::erase(line_, '\0'); // PowerShell redirects output as UTF-16, and the messages are ASCII
+    line_ = withPlainSpaces(line_);
     const std::string_view line = withoutBlanks(line_);
     const bool exception = startsWithException(line);
     if (!isStackFrame(line)) {

@@ -2,6 +2,7 @@
 // Splitting text into lines, words and table cells.
 
 #include <algorithm>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +23,19 @@ inline std::vector<std::string_view> piecesOf(std::string_view text, std::string
         text.remove_prefix(std::min(pieces.back().size() + 1, text.size()));
     }
     return pieces;
+}
+
+/// Browsers and editors put no-break spaces into copied text.
+inline std::string withPlainSpaces(std::string_view text)
+{
+    constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+    std::string plain;
+    for (std::size_t at = text.find(kNoBreakSpace); at != std::string_view::npos; at = text.find(kNoBreakSpace)) {
+        plain.append(text.substr(0, at)).append(" ");
+        text.remove_prefix(at + kNoBreakSpace.size());
+    }
+    plain.append(text);
+    return plain;
 }
 
 } // namespace core
