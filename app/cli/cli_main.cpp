@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <new>
 #include <stop_token>
 #include <system_error>
 #include <thread>
@@ -121,6 +122,11 @@ int main(int argc, char** argv)
     const char* const noColour = std::getenv("NO_COLOR");
     streams.noColour = noColour != nullptr && noColour[0] != '\0';
     streams.stop = interrupts.token();
-    const int exitCode = app::runCli({argv + 1, argv + argc}, streams);
+    int exitCode = app::kExitIo;
+    try {
+        exitCode = app::runCli({argv + 1, argv + argc}, streams);
+    } catch (const std::bad_alloc&) {
+        streams.err("seglens: out of memory\n");
+    }
     ::_exit(exitCode); // nothing is buffered, and the waiting thread must not outlive what it refers to
 }

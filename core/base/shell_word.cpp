@@ -19,4 +19,9 @@ std::string shellWord(const std::string& text)
     return quoted + "'";
 }
 
+std::string shellPath(const std::string& path)
+{
+    return shellWord(path.size() > 1 && path.front() == '-' ? "./" + path : path);
+}
+
 } // namespace core

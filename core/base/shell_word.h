@@ -8,4 +8,7 @@ namespace core {
 /// The text itself where the shell takes it literally, else quoted; bytes that cannot be shown as $'\xNN'.
 std::string shellWord(const std::string& text);
 
+/// The same for a path, which must not look like an option.
+std::string shellPath(const std::string& path);
+
 } // namespace core

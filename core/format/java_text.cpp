@@ -6,6 +6,8 @@ namespace core {
 
 std::optional<TextLine> LineReader::next()
 {
+    constexpr std::size_t kMaxTextFileBytes = std::size_t{64} << 20;
+    text_ = text_.substr(0, kMaxTextFileBytes);
     if (pos_ == text_.size()) {
         return std::nullopt;
     }

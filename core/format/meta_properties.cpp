@@ -218,7 +218,8 @@ MetaProperties readMetaProperties(Bytes file)
 {
     MetaProperties out;
     std::vector<TextLine> places;
-    LineReader lines(textOf(file));
+    constexpr std::size_t kMaxPropertiesBytes = std::size_t{1} << 20;
+    LineReader lines(textOf(file).substr(0, kMaxPropertiesBytes));
     while (const std::optional<LogicalLine> line = nextLogicalLine(lines)) {
         const RawProperty raw = splitProperty(line->text);
         std::optional<std::string> key = Unescaper().decode(raw.key);

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/health/check_log_dir.h"
 #include "core/health/dirs/replica_check.h"
+#include "core/health/unread_data.h"
 #include "core/input/brokers.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
@@ -132,7 +133,7 @@ private:
 
     void forward(const RootSink& sink, const InputPart& part, Finding finding) const
     {
-        if (!applies(part, finding)) {
+        if (!applies(part, finding) || restsOnUnreadData(finding, *part.logDir.directory, failures_)) {
             return;
         }
         std::string& path = finding.dir.empty() ? finding.file : finding.dir;
@@ -167,7 +168,8 @@ private:
             };
         }
         if (events.summary) {
-            events.summary = [this](const PartitionDir& partition, const PartitionChecked& one) {
+            events.summary = [this](const PartitionDir& partition, PartitionChecked one) {
+                addReadFailures(one.coverage, failures_.affecting(partition.directory->displayPath(partition.dir)));
                 events_.summary(asInInput(partition), one);
             };
         }
@@ -215,6 +217,13 @@ private:
             peers.push_back(parts_[i].logDir.directory);
         }
         LogDirsChecked checked = checkBroker(logDirs, options, context_, eventsOf(broker), peers);
+        for (const LogDirToCheck& logDir : logDirs) {
+            if (const auto failed = failures_.affecting(logDir.directory->displayPath("")); !failed.empty()) {
+                addReadFailures(checked.coverage, failed);
+                checked.outlook = {};
+                checked.error = checked.error.value_or(failed.front().error);
+            }
+        }
         checked.outlook.brokers = checked.outlook.known ? 1 : 0;
         if (lone) {
             checked.outlook = {};
@@ -286,6 +295,7 @@ private:
     std::vector<InputPart> parts_;
     std::vector<BrokerDirs> brokers_;
     std::vector<Error> unsearched_;
+    ReadFailures failures_;
 };
 
 } // namespace

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <new>
 
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/insight/remote_uploads.h"
+#include "core/io/syscalls.h"
 #include "core/payload/cluster_settings.h"
 #include "core/payload/transaction_log.h"
 
@@ -93,7 +95,11 @@ public:
                     ended_ = true;
                     break;
                 }
-                checkDir(i, dir);
+                try {
+                    checkDir(i, dir);
+                } catch (const std::bad_alloc&) {
+                    keep(dir, ioError("read", logDirs_[i].directory->displayPath(dir), ENOMEM));
+                }
                 if (ended_) {
                     break;
                 }

@@ -11,6 +11,7 @@
 
 #include "core/base/escape.h"
 #include "core/io/archive_source.h"
+#include "core/io/decompressed_stream.h"
 #include "core/io/spool.h"
 #include "core/io/syscalls.h"
 
@@ -20,11 +21,6 @@ namespace {
 
 constexpr std::size_t kMostInnerArchives = 1000;
 constexpr std::int64_t kFarthestSecond = std::int64_t{1} << 40; // from 1970; no sane clock is past it
-
-struct FreeReader {
-    void operator()(archive* reader) const { archive_read_free(reader); }
-};
-using Reader = std::unique_ptr<archive, FreeReader>;
 
 std::string lastEndingCut(const std::string& name)
 {
@@ -56,17 +52,14 @@ public:
 
     Status run()
     {
-        // Members that a zip stores as they are need no reading: libarchive would check their sums, which takes as
-        // long as reading them. So they come first, and the others in a second pass that checks.
-        inPlacePass_ = source_.kind() == ArchiveKind::Zip && !source_.bytes().empty();
         Status done = pass();
-        if (done && inPlacePass_ && !deferred_.empty()) {
-            inPlacePass_ = false;
-            done = pass();
+        if (done && decompressed_) {
+            done = verifyCompression();
         }
         if (!done) {
             return done;
         }
+        tree_.setDiskBytesLeft(diskBudget() - std::min(diskBudget(), spool_ ? spool_->writtenBytes() : 0));
         if (spool_) {
             Result<FileContent> unpacked = spool_->finish();
             if (!unpacked) {
@@ -80,37 +73,41 @@ public:
 private:
     Status pass()
     {
-        reader_.reset(archive_read_new());
-        if (reader_ == nullptr) {
-            throw std::bad_alloc();
-        }
         archive* const a = reader_.get();
         // Named one by one: "all" would start other programs for some formats.
         archive_read_support_format_tar(a);
         archive_read_support_format_zip(a);
         archive_read_support_filter_gzip(a);
-        archive_read_support_filter_zstd(a);
-        archive_read_support_filter_xz(a);
-        archive_read_support_filter_bzip2(a);
-        archive_read_support_filter_lz4(a);
         if (source_.kind() == ArchiveKind::Compressed) {
             archive_read_support_format_raw(a);
+            // Skipped members and padding count too; the second term is for headers.
+            decompressed_.emplace(source_, context_, tree_.limits().unpackedBytes + tree_.limits().nameBytes);
         } else if (source_.kind() == ArchiveKind::SevenZip) {
             archive_read_support_format_7zip(a);
         } else if (source_.kind() == ArchiveKind::Rar) {
             archive_read_support_format_rar(a);
             archive_read_support_format_rar5(a);
         }
-        if (inPlacePass_) {
-            archive_read_set_format_option(a, "zip", "ignorecrc32", "1");
-        }
-        number_ = 0;
-        nextDeferred_ = 0;
-        if (source_.openIn(a) != ARCHIVE_OK) {
+        if ((decompressed_ ? decompressed_->openIn(a) : source_.openIn(a)) != ARCHIVE_OK) {
             noteDamage({});
             return context_.stopRequested() ? Status(cancelled()) : Status(Done{});
         }
         return members();
+    }
+
+    Status verifyCompression()
+    {
+        decompressed_->drain();
+        if (context_.stopRequested()) {
+            return cancelled();
+        }
+        if (decompressed_->overLimit()) {
+            return tree_.mayUnpack(~std::uint64_t{0});
+        }
+        if (!decompressed_->failure().empty()) {
+            noteDamage({});
+        }
+        return Done{};
     }
 
     Status members()
@@ -139,13 +136,6 @@ private:
                 noteDamage({});
                 return Done{};
             }
-            // A single packed file: but what no filter could unpack is nothing at all.
-            if (archive_format(reader_.get()) == ARCHIVE_FORMAT_RAW &&
-                archive_filter_code(reader_.get(), 0) == ARCHIVE_FILTER_NONE) {
-                noteDamage({});
-                return Done{};
-            }
-            ++number_;
             fatal_ = false;
             if (Status done = take(entry); !done || fatal_) {
                 return done;
@@ -155,9 +145,6 @@ private:
 
     Status take(archive_entry* entry)
     {
-        if (!inPlacePass_ && !deferred_.empty()) {
-            return takeDeferred(entry);
-        }
         if (pathOf(entry).starts_with("__MACOSX/")) {
             return Done{}; // file attributes that Finder stores; never part of the packed directory
         }
@@ -173,27 +160,7 @@ private:
         if (!isFile || path.value().empty()) {
             return Done{};
         }
-        if (inPlacePass_ && !isStored()) {
-            deferred_.push_back({number_, path.value()});
-            return Done{};
-        }
         return readData(entry, path.value());
-    }
-
-    Status takeDeferred(archive_entry* entry)
-    {
-        if (nextDeferred_ == deferred_.size() || deferred_[nextDeferred_].number != number_) {
-            return Done{};
-        }
-        const Deferred& deferred = deferred_[nextDeferred_++];
-        const ArchiveTree::Member* const member = tree_.member(deferred.path);
-        return member != nullptr && member->number == number_ ? readData(entry, deferred.path) : Status(Done{});
-    }
-
-    /// The member is in a zip as it is.
-    bool isStored() const
-    {
-        return textOf(archive_format_name(reader_.get())).find("(uncompressed)") != std::string::npos;
     }
 
     std::string pathOf(archive_entry* entry) const
@@ -211,7 +178,6 @@ private:
     ArchiveTree::Member describe(archive_entry* entry) const
     {
         ArchiveTree::Member member;
-        member.number = number_;
         member.entry.kind = kindOfMember(archive_entry_filetype(entry));
         member.entry.mode = archive_entry_perm(entry) & 07777U;
         member.entry.uid = static_cast<std::uint32_t>(archive_entry_uid(entry));
@@ -244,12 +210,15 @@ private:
         Data data;
         data.inPlace = !source_.bytes().empty() && source_.kind() != ArchiveKind::Compressed &&
                        archive_entry_sparse_count(entry) == 0;
+        const auto stated =
+            static_cast<std::uint64_t>(std::max<std::int64_t>(0, archive_entry_size(entry))); // 0 where it is not
+        if (Status may = tree_.mayUnpack(data.inPlace && source_.kind() == ArchiveKind::Tar ? 0 : stated); !may) {
+            return may;
+        }
         const Result<bool> whole = readBlocks(data, path);
         if (!whole) {
             return whole.error();
         }
-        const auto stated =
-            static_cast<std::uint64_t>(std::max<std::int64_t>(0, archive_entry_size(entry))); // 0 where it is not
         ArchiveTree::Member& member = *tree_.member(path);
         member.entry.size = whole.value() ? std::max(stated, data.end) : data.end;
         if (!whole.value() && data.end == 0 && !fatal_) { // locked or packed in a way that nobody knows
@@ -372,12 +341,17 @@ private:
         return Done{};
     }
 
+    std::uint64_t diskBudget() const
+    {
+        const ArchiveLimits& limits = tree_.limits();
+        const std::uint64_t packed = source_.totalBytes() != 0 ? source_.totalBytes() : place();
+        return limits.diskBytes.value_or(std::max(limits.ratioFrom, packed * limits.ratio));
+    }
+
     Status checkRatio() const
     {
         const ArchiveLimits& limits = tree_.limits();
-        const std::uint64_t written = spool_->writtenBytes();
-        const std::uint64_t packed = source_.totalBytes() != 0 ? source_.totalBytes() : place();
-        if (written > limits.ratioFrom && written / limits.ratio > packed) {
+        if (spool_->writtenBytes() > diskBudget()) {
             return makeError(Errc::Unsupported,
                              CORE_TEXT("core", "cannot open %1: it expands to more than %2 times its size"),
                              {arg::path(tree_.name()), arg::count(static_cast<std::int64_t>(limits.ratio))});
@@ -385,51 +359,83 @@ private:
         return Done{};
     }
 
-    /// A plain tar that was cut between two members looks whole but for the two blocks of zeros behind the last one.
+    /// An archive that was truncated between two members looks complete, except for its end marker.
     void lookForEndMark()
     {
-        if (source_.kind() != ArchiveKind::Tar || source_.bytes().empty()) {
-            return;
+        archive* const a = reader_.get();
+        if ((archive_format(a) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR) {
+            const la_int64_t end = archive_filter_bytes(a, 0);
+            if (end == archive_read_header_position(a)) {
+                tree_.setDamage(
+                    makeError(Errc::Io, CORE_TEXT("core", "%1 has no tar end-of-archive marker and may be incomplete"),
+                              {arg::path(tree_.name())}, place()),
+                    "");
+            } else if (source_.kind() == ArchiveKind::Tar && continuesAfter(place())) {
+                noteDamage({}, "it continues after an end-of-archive marker");
+            }
+        } else if (source_.kind() == ArchiveKind::Zip && !source_.bytes().empty()) {
+            constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
+            const Bytes tail = source_.bytes().last(std::min(source_.bytes().size(), kMaxEndRecordBytes));
+            if (std::string_view(reinterpret_cast<const char*>(tail.data()), tail.size()).rfind("PK\x05\x06") ==
+                std::string_view::npos) {
+                noteDamage({}, "truncated");
+            }
         }
-        const std::uint64_t end = place();
+    }
+
+    /// Zeros in place of a header read as the end marker, but a real one is only followed by padding.
+    bool continuesAfter(std::uint64_t end) const
+    {
         const Bytes all = source_.bytes();
-        const auto isMark = [&](std::uint64_t from) {
-            return from <= all.size() && all.size() - from >= kTarBlock &&
-                   std::ranges::all_of(all.subspan(from, kTarBlock), [](std::byte b) { return b == std::byte{0}; });
-        };
-        if (!isMark(end) && (end < kTarBlock || !isMark(end - kTarBlock))) {
-            tree_.setDamage(makeError(Errc::Io,
-                                      CORE_TEXT("core", "%1 has no tar end-of-archive marker and may be incomplete"),
-                                      {arg::path(tree_.name())}, end));
+        constexpr std::uint64_t kMaxPaddingBytes = std::uint64_t{4} << 20;
+        if (all.size() > end + kMaxPaddingBytes) {
+            return true;
         }
+        for (std::uint64_t pos = end; pos + kTarBlock <= all.size(); pos += kTarBlock) {
+            if (archiveKind(all.subspan(pos, kTarBlock)) == ArchiveKind::Tar) {
+                return true;
+            }
+        }
+        return false;
     }
 
     std::uint64_t place() const
     {
-        return static_cast<std::uint64_t>(std::max<la_int64_t>(0, archive_filter_bytes(reader_.get(), -1)));
+        const la_int64_t pos =
+            decompressed_ ? decompressed_->compressedPosition() : archive_filter_bytes(reader_.get(), -1);
+        return static_cast<std::uint64_t>(std::max<la_int64_t>(0, pos));
     }
 
     void report() const { context_.report(place(), source_.totalBytes()); }
 
     void noteDamage(const std::string& path)
     {
-        const std::string said = textOf(archive_error_string(reader_.get()));
-        const char* pattern =
-            path.empty() ? CORE_TEXT("core", "%1 is corrupt: %3") : CORE_TEXT("core", "%1: %2 cannot be extracted: %3");
-        if (said.find("runcated") != std::string::npos) {
+        const bool ofCodec = decompressed_ && !decompressed_->failure().empty();
+        noteDamage(path, ofCodec ? decompressed_->failure() : textOf(archive_error_string(reader_.get())));
+    }
+
+    /// libarchive's error numbers don't distinguish the causes, so its text is searched.
+    void noteDamage(const std::string& path, const std::string& said)
+    {
+        const auto mentions = [&](const char* word) { return said.find(word) != std::string::npos; };
+        if (said == kStreamReadFailed || mentions("llocat") || mentions("memory")) {
+            tree_.setDamage(ioError("read", tree_.name(), said == kStreamReadFailed ? EIO : ENOMEM));
+            return;
+        }
+        std::optional<std::string> truncatedMember;
+        const char* pattern = path.empty() || decompressed_ ? CORE_TEXT("core", "%1 is corrupt: %3")
+                                                            : CORE_TEXT("core", "%1: %2 cannot be extracted: %3");
+        if (mentions("runcated") || mentions("No progress is possible")) {
+            truncatedMember = path.empty() ? path : joinPath(tree_.name(), path);
             pattern = path.empty() ? CORE_TEXT("core", "%1 ends unexpectedly")
                                    : CORE_TEXT("core", "%1 ends in the middle of %2");
         }
         const TextArg reason = said.empty() ? arg::text(sentence(CORE_TEXT("core", "invalid data"))) : arg::path(said);
-        tree_.setDamage(makeError(Errc::Io, pattern, {arg::path(tree_.name()), arg::path(path), reason}, place()));
+        tree_.setDamage(makeError(Errc::Io, pattern, {arg::path(tree_.name()), arg::path(path), reason}, place()),
+                        truncatedMember);
     }
 
     Error cancelled() const { return {Errc::Cancelled, "reading of " + escapeName(tree_.name()) + " was cancelled"}; }
-
-    struct Deferred {
-        std::uint64_t number = 0;
-        std::string path;
-    };
 
     static constexpr std::uint64_t kCopyBlock = std::uint64_t{16} << 20;
     static constexpr std::size_t kTarBlock = 512;
@@ -440,12 +446,9 @@ private:
     std::size_t ownSource_;
     std::size_t spoolSource_;
     std::optional<Spool> spool_ = {};
-    Reader reader_ = {};
-    bool inPlacePass_ = false;
-    std::vector<Deferred> deferred_ = {}; // to the second pass
-    std::size_t nextDeferred_ = 0;
-    std::uint64_t number_ = 0; // of the member
-    bool fatal_ = false;       // nothing can be read behind this member
+    std::optional<DecompressedStream> decompressed_ = {};
+    ArchiveHandle reader_ = newArchiveHandle();
+    bool fatal_ = false; // nothing can be read behind this member
 };
 
 Result<ArchiveTree> readFrom(ArchiveSource& source, FileContent content, const std::string& name,

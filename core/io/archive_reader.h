@@ -3,7 +3,7 @@
 // lz4. A single file that is compressed without an archive around it becomes a tree of that file, named as the archive
 // without its last ending.
 //
-// Of a plain tar, and of members that a zip stores as they are, nothing is copied or even read: contents are parts of
+// Of a plain tar, and of members that a zip stores as they are, nothing is copied: contents are parts of
 // the archive file. All else is unpacked once, in the order of the archive, into a Spool. Damage ends nothing: what
 // could be read is in the tree, and the tree says what could not.
 

@@ -33,11 +33,11 @@ int ContentSource::openIn(archive* reader)
     return archive_read_open1(reader);
 }
 
-// What is not compressed is given as one block: libarchive then hands out pointers into it and reads only headers.
+// A plain tar is given as one block: libarchive then hands out pointers into it and reads only headers.
 la_ssize_t ContentSource::read(archive*, void* self, const void** block)
 {
     auto& source = *static_cast<ContentSource*>(self);
-    const bool whole = source.kind_ == ArchiveKind::Tar || source.kind_ == ArchiveKind::Zip;
+    const bool whole = source.kind_ == ArchiveKind::Tar;
     const std::uint64_t left = source.content_.size() - std::min(source.pos_, source.content_.size());
     const std::uint64_t length = whole ? left : std::min<std::uint64_t>(left, kBlock);
     if (!whole && source.given_ < source.pos_) {
@@ -135,7 +135,7 @@ la_ssize_t StreamSource::read(archive* reader, void* self, const void** block)
     }
     const la_ssize_t got = source.readMore(0);
     if (got < 0) {
-        archive_set_error(reader, errno, "read");
+        archive_set_error(reader, errno, "%s", kStreamReadFailed);
         return ARCHIVE_FATAL;
     }
     return got;

@@ -11,6 +11,9 @@
 
 namespace core {
 
+/// The error text that libarchive passes on when a descriptor can't be read.
+inline constexpr const char* kStreamReadFailed = "read failed";
+
 class ArchiveSource {
 public:
     virtual ~ArchiveSource() = default;

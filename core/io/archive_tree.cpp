@@ -88,11 +88,22 @@ std::size_t ArchiveTree::addSource(FileContent content)
     return sources_.size() - 1;
 }
 
-void ArchiveTree::setDamage(Error damage)
+void ArchiveTree::setDamage(Error damage, const std::optional<std::string>& truncatedMember)
 {
     if (!damage_) {
         damage_ = std::move(damage);
+        truncatedMember_ = truncatedMember;
+    } else if (truncatedMember != std::string()) {
+        truncatedMember_.reset();
     }
+}
+
+void ArchiveTree::recordDamage()
+{
+    if (damage_) {
+        recorded_ = std::make_shared<const ReadFailure>(ReadFailure{name_, *damage_, truncatedMember_});
+    }
+    ReadFailures::recordArchive(name_, recorded_);
 }
 
 ArchiveLimits ArchiveTree::limitsLeft() const
@@ -122,6 +133,12 @@ Status ArchiveTree::countUnpacked(std::uint64_t bytes)
 
 Status ArchiveTree::insert(const std::string& path, Member member)
 {
+    nameBytes_ += path.size() + member.target.size();
+    if (nameBytes_ > limits_.nameBytes) {
+        return limitError(name_,
+                          CORE_TEXT("core", "cannot open %1: it contains names that are too long (the limit is %2)"),
+                          limits_.nameBytes);
+    }
     const auto at = members_.find(path);
     if (at != members_.end()) {
         const bool staysDirectory =
@@ -136,12 +153,6 @@ Status ArchiveTree::insert(const std::string& path, Member member)
         return limitError(
             name_, CORE_TEXT("core", "cannot open %1: it contains too many files and directories (the limit is %2)"),
             limits_.members);
-    }
-    nameBytes_ += path.size();
-    if (nameBytes_ > limits_.nameBytes) {
-        return limitError(name_,
-                          CORE_TEXT("core", "cannot open %1: it contains names that are too long (the limit is %2)"),
-                          limits_.nameBytes);
     }
     members_.emplace(path, std::move(member));
     return Done{};
@@ -360,8 +371,9 @@ Status ArchiveTree::graft(const std::string& path, ArchiveTree&& inner)
     }
     leftOut_ += inner.leftOut_;
     if (inner.damage_) {
-        setDamage(*inner.damage_);
+        setDamage(*inner.damage_, inner.truncatedMember_);
     }
+    limits_.diskBytes = inner.limits_.diskBytes;
     return countUnpacked(inner.unpackedBytes_);
 }
 

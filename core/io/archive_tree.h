@@ -14,6 +14,7 @@
 
 #include "core/base/result.h"
 #include "core/io/directory.h"
+#include "core/io/read_failures.h"
 
 namespace core {
 
@@ -25,17 +26,17 @@ struct ArchiveLimits {
     std::uint64_t ratio = 10'000;                         // unpacked bytes that are not zeros to archive bytes ...
     std::uint64_t ratioFrom = std::uint64_t{1} << 30;     // ... from so many unpacked bytes on
     int depth = 3;                                        // archives in archives
+    std::optional<std::uint64_t> diskBytes = {};          // what `ratio` leaves for inner archives
 };
 
 class ArchiveTree {
 public:
     struct Member {
-        DirEntry entry = {};      // without the name; of a link: its own
-        std::size_t source = 0;   // of a file: which content holds it ...
-        std::uint64_t pos = 0;    // ... and where
-        std::uint64_t number = 0; // place in the archive
-        bool isLink = false;      // symbolic
-        std::string target = {};  // of a link, as stored
+        DirEntry entry = {};     // without the name; of a link: its own
+        std::size_t source = 0;  // of a file: which content holds it ...
+        std::uint64_t pos = 0;   // ... and where
+        bool isLink = false;     // symbolic
+        std::string target = {}; // of a link, as stored
     };
 
     ArchiveTree(std::string name, const ArchiveLimits& limits);
@@ -73,7 +74,11 @@ public:
     /// Unsupported when so many further bytes are more than the limit allows.
     Status mayUnpack(std::uint64_t bytes) const;
     Status countUnpacked(std::uint64_t bytes); // the same, and they count
-    void setDamage(Error damage);
+    void setDiskBytesLeft(std::uint64_t bytes) { limits_.diskBytes = bytes; }
+    /// `truncatedMember` as in ReadFailure.
+    void setDamage(Error damage, const std::optional<std::string>& truncatedMember = {});
+    /// Makes damage() known to ReadFailures for as long as this tree lives.
+    void recordDamage();
     /// In place of the file at `path`: a directory with all that `inner` holds.
     Status graft(const std::string& path, ArchiveTree&& inner);
 
@@ -88,6 +93,8 @@ private:
     std::map<std::string, Member> members_; // by path, without the top
     std::vector<FileContent> sources_;
     std::optional<Error> damage_;
+    std::optional<std::string> truncatedMember_;
+    std::shared_ptr<const ReadFailure> recorded_;
     std::uint64_t nameBytes_ = 0;
     std::uint64_t unpackedBytes_ = 0;
     std::uint64_t leftOut_ = 0;

@@ -1,5 +1,6 @@
 #include "core/io/bus_guard.h"
 
+#include <cerrno>
 #include <csignal>
 #include <mutex>
 #include <sys/mman.h>
@@ -7,6 +8,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 #include <vector>
+
+#include "core/io/read_failures.h"
 
 namespace core {
 
@@ -16,6 +19,7 @@ struct BusGuard::Range {
     std::atomic<std::uintptr_t> begin = 0;
     std::atomic<std::uintptr_t> end = 0;
     std::atomic<bool> lost = false;
+    std::atomic<bool> unreadable = false;
     GuardedFile file;      // changes only while `end` is 0
     Range* next = nullptr; // never changes once the range is in the list
 };
@@ -26,6 +30,7 @@ static_assert(std::atomic<std::uintptr_t>::is_always_lock_free && std::atomic<bo
               std::atomic<BusGuard::Range*>::is_always_lock_free);
 
 std::atomic<BusGuard::Range*> allRanges = nullptr;
+std::atomic<int> unreadableRanges = 0;
 std::uintptr_t pageBytes = 4096;
 struct sigaction previousAction = {};
 
@@ -66,6 +71,16 @@ std::uintptr_t lostBytes(const BusGuard::Range& range, std::uintptr_t page)
     return pastEnd ? range.end.load() - page : pageBytes;
 }
 
+bool isUnchanged(const GuardedFile& file)
+{
+    struct stat now = {};
+    if (::stat(file.path, &now) != 0) {
+        return errno == EIO;
+    }
+    return now.st_dev == file.device && now.st_ino == file.inode && now.st_size == file.size &&
+           now.st_mtim.tv_sec == file.modified.tv_sec && now.st_mtim.tv_nsec == file.modified.tv_nsec;
+}
+
 void onBusError(int signal, siginfo_t* info, void* context)
 {
     const int savedErrno = errno;
@@ -77,6 +92,9 @@ void onBusError(int signal, siginfo_t* info, void* context)
     if (range != nullptr && ::syscall(SYS_mmap, page, lostBytes(*range, page), PROT_READ | PROT_WRITE,
                                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) == static_cast<long>(page)) {
         range->lost.store(true);
+        if (isUnchanged(range->file) && !range->unreadable.exchange(true)) {
+            ++unreadableRanges;
+        }
     } else {
         passOn(signal, info, context);
     }
@@ -139,7 +157,30 @@ BusGuard::~BusGuard()
     range_->end.store(0);
     FreeRanges& spare = freeRanges();
     const std::lock_guard guard(spare.mutex);
-    spare.ranges.push_back(range_);
+    try {
+        if (range_->unreadable.exchange(false)) {
+            ReadFailures::record("read", range_->file.path, EIO);
+            --unreadableRanges;
+        } else if (pagesLost()) {
+            ReadFailures::recordShrunk(range_->file.path);
+        }
+        spare.ranges.push_back(range_);
+    } catch (const std::bad_alloc&) {
+        // A destructor must not throw; the range is not reused.
+    }
+}
+
+void BusGuard::recordUnreadable()
+{
+    if (unreadableRanges.load() == 0) {
+        return;
+    }
+    const std::lock_guard guard(freeRanges().mutex); // keeps the paths alive
+    for (const Range* range = allRanges.load(); range != nullptr; range = range->next) {
+        if (range->unreadable.load()) {
+            ReadFailures::record("read", range->file.path, EIO);
+        }
+    }
 }
 
 bool BusGuard::pagesLost() const

@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <ctime>
 #include <sys/types.h>
 
 namespace core {
@@ -12,6 +13,8 @@ struct GuardedFile {
     const char* path = ""; // lives as long as the guard
     dev_t device = 0;
     ino_t inode = 0;
+    off_t size = 0;
+    timespec modified = {};
 };
 
 class BusGuard {
@@ -24,6 +27,8 @@ public:
     ~BusGuard();
 
     bool pagesLost() const;
+    /// Records in ReadFailures each guarded file that lost a page without having changed: the disk failed to read it.
+    static void recordUnreadable();
 
     struct Range;
 

@@ -4,10 +4,12 @@
 #include <array>
 #include <cerrno>
 #include <fcntl.h>
+#include <filesystem>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_data.h"
 #include "core/io/directory.h"
@@ -144,13 +146,8 @@ Status mayCopyTree(const std::string& from, const std::string& to)
     if (!source) {
         return ioError("read", from, errno);
     }
-    struct stat status = {};
-    if (::stat(to.c_str(), &status) == 0) {
-        const Result<std::vector<DirEntry>> entries = diskDirectory(to, false)->list("");
-        if (!S_ISDIR(status.st_mode) || !entries || !entries.value().empty()) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 already exists and is not an empty directory"),
-                             {arg::path(to)});
-        }
+    if (Status empty = requireEmptyTarget(to); !empty) {
+        return empty;
     }
     const std::optional<std::string> parent = realPath(parentPath(to));
     if (!parent) {
@@ -171,7 +168,38 @@ Status copyTree(const std::string& from, const std::string& to, const RunContext
     if (Status measured = copy.measure(from, 0); !measured) {
         return measured;
     }
-    return copy.copyDir(from, to, 0);
+    Status copied = copy.copyDir(from, to, 0);
+    if (!copied && copied.error().code == Errc::Io) {
+        return makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"), {arg::error(copied.error())},
+                         copied.error().filePos);
+    }
+    return copied;
+}
+
+Status requireEmptyTarget(const std::string& dir)
+{
+    struct stat status = {};
+    if (::stat(dir.c_str(), &status) == 0) {
+        const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
+        if (!S_ISDIR(status.st_mode) || !entries || !entries.value().empty()) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 already exists and is not an empty directory"),
+                             {arg::path(dir)});
+        }
+    }
+    return Done{};
+}
+
+Status requireOutsideLogDir(const std::string& dir)
+{
+    namespace fs = std::filesystem;
+    std::error_code error;
+    const fs::path parent = fs::weakly_canonical(fs::absolute(dir, error) / "..", error);
+    if (fs::exists(parent / kMetaPropertiesFile, error)) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 is inside a log dir, where it would prevent the broker from starting"),
+                         {arg::path(dir)});
+    }
+    return Done{};
 }
 
 } // namespace core

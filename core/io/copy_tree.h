@@ -15,4 +15,9 @@ Status copyTree(const std::string& from, const std::string& to, const RunContext
 /// Refused unless `to` may be the target of a copy of `from`.
 Status mayCopyTree(const std::string& from, const std::string& to);
 
+/// Refused if `dir` exists and is not an empty directory.
+Status requireEmptyTarget(const std::string& dir);
+/// Refused if the parent of `dir` is a log dir, whose broker would take `dir` for a partition.
+Status requireOutsideLogDir(const std::string& dir);
+
 } // namespace core

@@ -9,6 +9,7 @@
 #include "core/base/escape.h"
 #include "core/io/directory.h"
 #include "core/io/disk_file.h"
+#include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -72,7 +73,7 @@ Result<std::optional<DirEntry>> describe(int dir, const dirent& found, const std
         return std::optional<DirEntry>();
     }
     if (!forbidden) {
-        return ioError("read the attributes of", joinPath(path, found.d_name), failure);
+        return ReadFailures::record("read the attributes of", joinPath(path, found.d_name), failure);
     }
     // A directory that may be listed but not searched tells names and kinds.
     entry.kind = found.d_type == DT_REG   ? EntryKind::File
@@ -99,7 +100,7 @@ public:
         const std::string path = displayPath(dir);
         const OpenFile handle(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (!handle) {
-            return ioError("list", path, errno);
+            return ReadFailures::record("list", path, errno);
         }
         std::vector<DirEntry> entries;
         if (dir.empty() && onlyDir_) {
@@ -111,9 +112,10 @@ public:
             }
             return entries;
         }
-        const std::unique_ptr<DIR, CloseDir> stream(::fdopendir(::fcntl(handle.fd(), F_DUPFD_CLOEXEC, 0)));
+        const int copy = ::fcntl(handle.fd(), F_DUPFD_CLOEXEC, 0);
+        const std::unique_ptr<DIR, CloseDir> stream(copy < 0 ? nullptr : ::fdopendir(copy));
         if (stream == nullptr) {
-            return ioError("list", path, errno);
+            return ReadFailures::record("list", path, errno);
         }
         errno = 0;
         while (const dirent* found = ::readdir(stream.get())) {
@@ -126,7 +128,7 @@ public:
             errno = 0;
         }
         if (errno != 0) {
-            return ioError("list", path, errno);
+            return ReadFailures::record("list", path, errno);
         }
         std::ranges::sort(entries, {}, &DirEntry::name);
         return entries;

@@ -12,6 +12,7 @@
 
 #include "core/base/escape.h"
 #include "core/io/bus_guard.h"
+#include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -38,6 +39,11 @@ FileKey keyOf(const struct stat& status)
     return {status.st_dev, status.st_ino, status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
 }
 
+GuardedFile guardedFile(const std::string& path, const FileKey& key)
+{
+    return {path.c_str(), key.device, key.inode, key.size, {key.mtimeSeconds, key.mtimeNanoseconds}};
+}
+
 class MappedFile : public FileContent::Backing {
 public:
     MappedFile(void* address, const FileKey& key, bool sparse, std::string path)
@@ -45,7 +51,7 @@ public:
         , key_(key)
         , sparse_(sparse)
         , path_(std::move(path))
-        , guard_(std::make_unique<BusGuard>(address, size(), GuardedFile{path_.c_str(), key.device, key.inode}))
+        , guard_(std::make_unique<BusGuard>(address, size(), guardedFile(path_, key)))
     {
     }
     MappedFile(const MappedFile&) = delete;
@@ -110,7 +116,7 @@ public:
         : address_(static_cast<std::byte*>(address))
         , size_(static_cast<std::uint64_t>(key.size))
         , path_(std::move(path))
-        , guard_(std::make_unique<BusGuard>(address, size_, GuardedFile{path_.c_str(), key.device, key.inode}))
+        , guard_(std::make_unique<BusGuard>(address, size_, guardedFile(path_, key)))
     {
         for (const FilePatch& patch : patches) {
             std::ranges::copy(patch.bytes, address_ + patch.pos);
@@ -150,7 +156,7 @@ private:
 };
 
 struct LiveMappings {
-    std::mutex mutex;
+    std::recursive_mutex mutex; // without memory, mapFile() destroys its new mapping under the lock
     std::map<FileKey, std::weak_ptr<const MappedFile>> files;
 };
 
@@ -186,7 +192,7 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
     }
     void* const address = ::mmap(nullptr, static_cast<std::size_t>(status.st_size), PROT_READ, MAP_SHARED, fd, 0);
     if (address == MAP_FAILED) {
-        return ioError("map", path, errno);
+        return ReadFailures::record("map", path, errno);
     }
     mapped = {new MappedFile(address, key, status.st_blocks * S_BLKSIZE < status.st_size, path),
               [key](const MappedFile* file) {
@@ -223,7 +229,7 @@ Result<FileContent> readFile(int fd, std::size_t size, const std::string& path)
             continue;
         }
         if (got < 0) {
-            Error error = ioError("read", path, errno);
+            Error error = ReadFailures::record("read", path, errno);
             error.filePos = filled;
             return error;
         }
@@ -244,7 +250,7 @@ Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size,
     const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
     struct stat status = {};
     if (!file || ::fstat(file.fd(), &status) != 0) {
-        return ioError("open", path, errno);
+        return ReadFailures::record("open", path, errno);
     }
     const bool inside = std::ranges::all_of(
         patches, [&](const FilePatch& patch) { return patch.pos <= size && patch.bytes.size() <= size - patch.pos; });
@@ -254,7 +260,7 @@ Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size,
     void* const address = ::mmap(nullptr, static_cast<std::size_t>(size), PROT_READ | PROT_WRITE,
                                  MAP_PRIVATE | MAP_NORESERVE, file.fd(), 0);
     if (address == MAP_FAILED) {
-        return ioError("map", path, errno);
+        return ReadFailures::record("map", path, errno);
     }
     const auto backing = std::make_shared<const PatchedFile>(address, keyOf(status), path, patches);
     return FileContent(backing->bytes(), backing);
@@ -264,7 +270,7 @@ Result<FileContent> mapOpenFile(int fd, const std::string& path)
 {
     struct stat status = {};
     if (::fstat(fd, &status) != 0) {
-        return ioError("map", path, errno);
+        return ReadFailures::record("map", path, errno);
     }
     return status.st_size == 0 ? Result<FileContent>(FileContent()) : mapFile(fd, status, path);
 }
@@ -273,7 +279,7 @@ Result<FileContent> openDiskFile(const std::string& path)
 {
     struct stat status = {};
     if (::stat(path.c_str(), &status) != 0) {
-        return ioError("open", path, errno);
+        return ReadFailures::record("open", path, errno);
     }
     // Opening a FIFO or a device can block or do something, so it is not tried. O_NONBLOCK is for what takes the
     // file's place between the two calls.
@@ -282,7 +288,7 @@ Result<FileContent> openDiskFile(const std::string& path)
     }
     const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
     if (!file || ::fstat(file.fd(), &status) != 0) {
-        return ioError("open", path, errno);
+        return ReadFailures::record("open", path, errno);
     }
     if (!S_ISREG(status.st_mode)) {
         return notRegularFile("open", path);

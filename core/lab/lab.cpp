@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "core/base/kafka_names.h"
+#include "core/io/copy_tree.h"
 #include "core/io/syscalls.h"
 #include "core/lab/lab_commands.h"
 #include "core/start/start_model.h"
@@ -213,19 +214,8 @@ LabReply Lab::travel(bool back, const RunContext& context)
 
 Status maySaveLab(const std::string& dir)
 {
-    namespace fs = std::filesystem;
-    std::error_code error;
-    if (fs::exists(dir, error) && !(fs::is_directory(dir, error) && fs::is_empty(dir, error))) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 already exists and is not an empty directory"),
-                         {arg::path(dir)});
-    }
-    const fs::path parent = fs::weakly_canonical(fs::absolute(dir, error) / "..", error);
-    if (fs::exists(parent / kMetaPropertiesFile, error)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 is inside a log dir, where it would prevent the broker from starting"),
-                         {arg::path(dir)});
-    }
-    return Done{};
+    const Status empty = requireEmptyTarget(dir);
+    return empty ? requireOutsideLogDir(dir) : empty;
 }
 
 Status Lab::save(const std::string& dir) const
@@ -237,7 +227,9 @@ Status Lab::save(const std::string& dir) const
     std::filesystem::create_directories(dir, error);
     if (Status written = error ? ioError("create", dir, error.value()) : broker().files.directory()->writeOut(dir);
         !written) {
-        return written;
+        return error ? written
+                     : makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"),
+                                 {arg::error(written.error())});
     }
     for (const auto& [path, file] : broker().files.all()) {
         const std::int64_t ms = std::max<std::int64_t>(file.modified.value, 0);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -455,21 +456,26 @@ Status saveReassignment(const MovePlan& plan, const std::string& file)
     std::ofstream out(file);
     out << reassignmentJson(plan.reassignment) << '\n';
     out.close();
-    return out ? Status(Done{}) : ioError("write", file, errno);
+    if (!out) {
+        Error error = ioError("write", file, errno);
+        std::remove(file.c_str());
+        return error;
+    }
+    return Done{};
 }
 
 std::vector<std::string> moveCommands(const Storage& storage, const std::string& file,
                                       const std::string& bootstrapServer, std::optional<std::uint64_t> throttle)
 {
     const std::string tool = "kafka-reassign-partitions.sh --bootstrap-server " + shellWord(bootstrapServer) +
-                             " --reassignment-json-file " + shellWord(file);
+                             " --reassignment-json-file " + shellPath(file);
     std::string verify = "seglens move";
     for (const StorageDir& dir : storage.logDirs) {
-        verify += " " + shellWord(dir.path);
+        verify += " " + shellPath(dir.path);
     }
     // Without --preserve-throttles the tool would also remove throttles that someone else has set.
     return {tool + " --execute" + (throttle ? " --replica-alter-log-dirs-throttle " + std::to_string(*throttle) : ""),
-            verify + " --verify " + shellWord(file), tool + " --verify" + (throttle ? "" : " --preserve-throttles")};
+            verify + " --verify " + shellPath(file), tool + " --verify" + (throttle ? "" : " --preserve-throttles")};
 }
 
 } // namespace core

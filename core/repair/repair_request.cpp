@@ -124,11 +124,11 @@ std::string commandLineOf(const RepairRequest& request, const std::string& path)
     case RepairRequest::Verb::Clean:
         break;
     case RepairRequest::Verb::Place:
-        return command + shellWord(request.output) + " " + shellWord(path);
+        return command + shellPath(request.output) + " " + shellPath(path);
     case RepairRequest::Verb::Refetch:
         return {};
     }
-    return command + shellWord(path) + words + optionWords("output", request.output) +
+    return command + shellPath(path) + words + optionWords("output", request.output) +
            settingWords(request.start.settings);
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/io/read_failures.h"
 #include "core/repair/repair.h"
 #include "core/segment/partition.h"
 #include "core/start/start_model.h"
@@ -70,9 +71,11 @@ template <class Verb>
 Result<RepairOutcome> makeRepair(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
                                  const Settings& settings, const RunContext& run, Verb verb)
 {
+    const ReadFailures failures;
     try {
         RepairWork work(logDir, dir, settings, run);
         verb(work);
+        failures.throwIfAffected(logDir->displayPath(""));
         return std::move(work).take();
     } catch (const Error& error) {
         return error;

@@ -16,6 +16,7 @@
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
 #include "core/scrub/scrub_parts.h"
 #include "core/segment/nested_data.h"
@@ -287,12 +288,7 @@ Status mayWriteTo(const Opened& input, const std::string& output)
             return may;
         }
     }
-    if (statusOf(joinPath(parentPath(output), kMetaPropertiesFile))) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 is inside a log dir, where it would prevent the broker from starting"),
-                         {arg::path(output)});
-    }
-    return Done{};
+    return requireOutsideLogDir(output);
 }
 
 } // namespace
@@ -320,7 +316,18 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
         return ioError("create", output, error.value());
     }
     TreeScrub tree(input, target, context);
-    Result<ScrubResult> result = withFindings(tree.run(), input, target, context);
+    Result<ScrubResult> result = ioError("write", output, ENOMEM);
+    try {
+        const ReadFailures failures;
+        result = withFindings(tree.run(), input, target, context);
+        if (input.archive == nullptr) {
+            failures.throwIfAffected(input.directory->displayPath(""));
+        }
+    } catch (const Error& unread) {
+        result = unread;
+    } catch (const std::bad_alloc&) {
+        // The incomplete copy is removed below.
+    }
     if (!result) {
         tree.discard();
         if (created) {

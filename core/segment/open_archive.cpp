@@ -205,6 +205,7 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
         }
         found = searchTree(tree);
     }
+    tree.recordDamage();
     const TreeChoice choice(std::make_shared<const ArchiveTree>(std::move(tree)), std::move(found));
     Result<Opened> opened = choice.choose();
     if (opened) {

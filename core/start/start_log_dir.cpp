@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
+#include "core/io/read_failures.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/nested_data.h"
 #include "core/segment/open.h"
@@ -570,8 +571,10 @@ private:
 Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& logDir, const StartOptions& options,
                                      const RunContext& context)
 {
+    const ReadFailures failures;
     try {
         StartPrediction prediction = LogDirStart(logDir, options, context).run();
+        failures.throwIfAffected(logDir->displayPath(""));
         if (prediction.outcome == StartPrediction::Outcome::StartAborted) {
             StartOptions again = options;
             if (options.kind != StartOptions::Kind::Auto && rulesOf(options.settings.release).markerConsumedFirst) {

@@ -12499,6 +12499,10 @@
         <source>“%1” is not a keyword. Put text in quotes.</source>
         <translation>“%1”不是关键字。文本请加英文引号。</translation>
     </message>
+    <message>
+        <source>%1; the copy is incomplete</source>
+        <translation>%1；副本不完整</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

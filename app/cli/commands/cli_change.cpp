@@ -47,7 +47,7 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
     if (!change) {
         return;
     }
-    const std::string journal = core::shellWord(change->journal);
+    const std::string journal = core::shellPath(change->journal);
     if (change->state == core::ChangeRecord::State::Started) {
         session.note("the change is incomplete: " +
                      (change->resumable ? "seglens resume " + journal + " completes it, " : std::string()) +
@@ -183,7 +183,7 @@ void PlanRun::executeAll()
         document_.object([&](core::JsonWriter& json) { core::writeChange(json, change.value()); });
         document_.line("Written: " + core::escapeName(plan.partitionPath) + ", files " +
                        std::to_string(change.value().files.size()) + ". To revert: seglens undo " +
-                       core::escapeName(change.value().journal));
+                       core::shellPath(change.value().journal));
     }
     document_.endRows();
 }

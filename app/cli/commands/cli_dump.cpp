@@ -2,6 +2,7 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/base/escape.h"
 #include "core/report/dump/dump.h"
 
 namespace app {
@@ -83,9 +84,21 @@ std::string javaPath(const std::string& path)
     return shown;
 }
 
+/// Keeps payloads from controlling the terminal. Backslashes, tabs and line breaks stay as kafka-dump-log prints them.
+std::string withoutControls(std::string_view text)
+{
+    std::string shown;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find_first_of("\\\t\n"), text.size());
+        shown.append(core::escapeName(text.substr(0, end))).append(text.substr(end, 1));
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return shown;
+}
+
 void dumpOne(Session& session, const std::string& path, const core::DumpOptions& options)
 {
-    const std::string shown = javaPath(path);
+    const std::string shown = session.streams().outIsTerminal ? core::escapeName(javaPath(path)) : javaPath(path);
     const std::optional<OpenedPath> target = openTarget(session, path);
     if (!target) {
         return;
@@ -94,7 +107,10 @@ void dumpOne(Session& session, const std::string& path, const core::DumpOptions&
         session.fail({core::Errc::Io, manyFilesWords(*target) + "; dump expects files"});
         return;
     }
-    const core::DumpSink sink{[&](std::string_view text) { return session.write(text); },
+    const core::DumpSink sink{[&](std::string_view text) {
+                                  return session.streams().outIsTerminal ? session.write(withoutControls(text))
+                                                                         : session.write(text);
+                              },
                               [&](const std::string& note) { session.note(note); }};
     const core::Status done =
         core::dumpFile(*target->opened.directory, filePathOf(target->opened), shown, options, session.context(), sink);

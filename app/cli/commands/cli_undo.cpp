@@ -5,6 +5,7 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
 #include "core/change/executor.h"
 #include "core/change/journal.h"
 #include "core/report/tables/change_rows.h"
@@ -173,7 +174,7 @@ void runResume(Session& session)
     }
     writeMember(session, "resumed", resumed.value());
     session.document().line("Completed as planned. To revert: seglens undo " +
-                            core::escapeName(resumed.value().journal));
+                            core::shellPath(resumed.value().journal));
 }
 
 void runHistory(Session& session)

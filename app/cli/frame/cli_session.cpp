@@ -3,6 +3,8 @@
 #include <cerrno>
 #include <system_error>
 
+#include "core/base/escape.h"
+
 namespace app {
 
 namespace {
@@ -113,7 +115,12 @@ void Session::fail(const core::Error& error)
         failed_ = kExitInterrupted;
         return;
     }
-    fail(exitCode, sentenceOf(error));
+    // An unreadable root file or archive fails once for each partition.
+    const auto told = toldErrors_.lower_bound(error.detail);
+    if (error.code != core::Errc::Io || told == toldErrors_.end() || !told->starts_with(error.detail)) {
+        toldErrors_.insert(error.detail);
+        fail(exitCode, sentenceOf(error));
+    }
 }
 
 void Session::failUsage(const std::string& sentence)
@@ -136,8 +143,22 @@ void Session::setChanging(bool now)
     streams_.changing(now);
 }
 
+void Session::tellReadFailures()
+{
+    for (const core::ReadFailure& failure : readFailures_.all()) {
+        fail(failure.error);
+    }
+    const std::set<std::string_view> tellThemselves = {"batches", "records", "check", "follow"};
+    for (const std::string& file : readFailures_.shrunkFiles()) {
+        if (!file.ends_with("index") && !tellThemselves.contains(arguments_.command)) { // each roll trims the indexes
+            note(core::escapeName(file) + " changed while it was being read; the result may be incomplete");
+        }
+    }
+}
+
 int Session::finish()
 {
+    tellReadFailures();
     if (streams_.stop.stop_requested()) {
         failed_ = kExitInterrupted;
     }

@@ -2,6 +2,7 @@
 // One run of a command: its output, its messages, how far it is, and the exit code that all of it adds up to.
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "app/cli/frame/cli_arguments.h"
@@ -9,6 +10,7 @@
 #include "app/cli/frame/cli_streams.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
+#include "core/io/read_failures.h"
 #include "core/report/text/document.h"
 #include "core/report/text/payload_text.h"
 #include "core/segment/open.h"
@@ -55,12 +57,15 @@ public:
 
 private:
     void fail(int exitCode, const std::string& sentence);
+    void tellReadFailures();
 
     const CliStreams& streams_;
     const Arguments& arguments_;
     ProgressLine progress_;
     core::DocumentWriter document_;
     std::map<std::string, core::Opened> openedPaths_;
+    core::ReadFailures readFailures_;
+    std::set<std::string> toldErrors_;
     std::string failure_; // the first
     int result_ = kExitDone;
     int failed_ = kExitDone;

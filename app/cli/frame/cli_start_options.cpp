@@ -20,6 +20,10 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
         return std::nullopt;
     }
     const core::Bytes bytes = content.value().bytes();
+    if (bytes.size() > std::size_t{64} << 20) {
+        session.failUsage("--topic-ids: expected a text file of at most 64 MiB");
+        return std::nullopt;
+    }
     std::istringstream lines(std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size()));
     std::set<std::string> ids;
     std::string line;

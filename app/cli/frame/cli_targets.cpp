@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/io/disk_file.h"
 #include "core/segment/open_input.h"
 
 namespace app {
@@ -195,6 +196,11 @@ private:
         Target target;
         target.partition = std::move(partition).value();
         target.segments = target.partition.segments;
+        for (const core::DirEntry& entry : target.partition.oddEntries) {
+            if (opened.what != Opened::What::File && holdsBatches(core::parseFileName(entry.name))) {
+                session_.note("skipped " + core::escapeName(core::joinPath(dir, entry.name)) + ": not a regular file");
+            }
+        }
         if (session_.arguments().paths.size() > 1) {
             target.path = path.shown;
         }
@@ -244,10 +250,18 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path, 
     }
     if (opened.value().archive != nullptr) {
         session.progress().clear();
+        if (opened.value().archive->damage && session.arguments().command == "compare") {
+            session.fail(*opened.value().archive->damage); // it would look like a replica that has diverged
+            return std::nullopt;
+        }
         tell(session, *opened.value().archive);
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
+        const core::Result<core::FileContent> content = core::openDiskFile(path);
         session.fail(
-            {core::Errc::Unsupported, core::escapeName(path) + " has an archive extension but is not an archive"});
+            !content ? content.error()
+                     : core::Error{core::Errc::Unsupported,
+                                   core::escapeName(path) +
+                                       " has an archive extension but is not an archive, or its header is corrupt"});
         return std::nullopt;
     }
     tellTakenAs(session, opened.value());

@@ -1,0 +1,58 @@
+#include "core/health/unread_data.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "core/format/file_name.h"
+
+namespace core {
+
+namespace {
+
+/// Findings that follow from the bytes of their own file alone.
+constexpr auto kSelfContainedFindings = std::to_array<std::string_view>(
+    {"batch-crc-mismatch", "batch-length-invalid", "batch-length-huge", "batch-magic-invalid", "batch-undecodable",
+     "batch-count-mismatch", "batch-record-deltas-bad", "log-torn-tail", "log-zero-tail", "log-zero-hole",
+     "log-garbage-after-good", "idx-size-not-multiple", "idx-offsets-not-increasing", "idx-positions-not-increasing",
+     "tidx-size-not-multiple", "tidx-ts-not-increasing", "tidx-offset-decreasing"});
+
+/// Root files and internal topics are consulted for every partition.
+bool isSharedByPartitions(const std::string& path, const std::string& root)
+{
+    return path.starts_with(joinPath(root, "__")) ||
+           (parentPath(path) == root && isRootFile(parseFileName(path.substr(path.rfind('/') + 1)).kind));
+}
+
+} // namespace
+
+bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const ReadFailures& failures)
+{
+    const std::string root = logDir.displayPath("");
+    const std::vector<ReadFailure> failed = failures.affecting(root);
+    if (failed.empty()) {
+        return false;
+    }
+    const std::string file = logDir.displayPath(joinPath(finding.dir, finding.file));
+    const std::string& dir = finding.dir.empty() ? finding.lineOf : finding.dir;
+    const std::string partition = dir.empty() ? "" : logDir.displayPath(dir);
+    const bool selfContained = std::ranges::count(kSelfContainedFindings, finding.id) > 0;
+    return failed.size() >= ReadFailures::kMaxKept || std::ranges::any_of(failed, [&](const ReadFailure& failure) {
+               if (selfContained) {
+                   return isAtOrBelow(file, failure.truncatedMember.value_or(failure.path));
+               }
+               return isAtOrBelow(file, failure.path) || isAtOrBelow(failure.path, partition) ||
+                      isSharedByPartitions(failure.path, root);
+           });
+}
+
+void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures)
+{
+    for (const ReadFailure& failure : failures) {
+        coverage.addUnreadable(failure.error);
+    }
+    std::set<std::string> listed;
+    std::erase_if(coverage.unreadable, [&](const Text& gap) { return !listed.insert(english(gap)).second; });
+}
+
+} // namespace core

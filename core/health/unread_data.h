@@ -1,0 +1,17 @@
+#pragma once
+// Keeps a failing disk or a corrupt archive from being reported as a problem of the Kafka data.
+
+#include "core/health/catalogue/finding.h"
+#include "core/health/verdict.h"
+#include "core/io/directory.h"
+#include "core/io/read_failures.h"
+
+namespace core {
+
+/// Whether the finding may only result from data that could not be read.
+bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const ReadFailures& failures);
+
+/// Lists each failure once among the gaps of `coverage`.
+void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures);
+
+} // namespace core

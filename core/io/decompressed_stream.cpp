@@ -1,0 +1,121 @@
+#include "core/io/decompressed_stream.h"
+
+#include <new>
+
+namespace core {
+
+ArchiveHandle newArchiveHandle()
+{
+    ArchiveHandle reader(archive_read_new());
+    if (reader == nullptr) {
+        throw std::bad_alloc();
+    }
+    // Named one by one: "all" would start other programs for some codecs.
+    archive_read_support_filter_zstd(reader.get());
+    archive_read_support_filter_xz(reader.get());
+    archive_read_support_filter_bzip2(reader.get());
+    archive_read_support_filter_lz4(reader.get());
+    return reader;
+}
+
+DecompressedStream::DecompressedStream(ArchiveSource& source, const RunContext& context, std::uint64_t maxBytes)
+    : context_(context)
+    , maxBytes_(maxBytes)
+{
+    archive_read_support_format_raw(raw_.get());
+    archive_entry* entry = nullptr;
+    if (source.openIn(raw_.get()) != ARCHIVE_OK || archive_read_next_header(raw_.get(), &entry) != ARCHIVE_OK) {
+        keepFailure();
+    }
+    constexpr int kGzipWindowBits = 16 + MAX_WBITS;
+    if (inflateInit2_(&gzip_, kGzipWindowBits, ZLIB_VERSION, sizeof gzip_) != Z_OK) {
+        throw std::bad_alloc();
+    }
+}
+
+DecompressedStream::~DecompressedStream()
+{
+    inflateEnd(&gzip_);
+}
+
+int DecompressedStream::openIn(archive* reader)
+{
+    const auto read = [](archive*, void* self, const void** block) -> la_ssize_t {
+        auto& stream = *static_cast<DecompressedStream*>(self);
+        const Bytes bytes = stream.next();
+        *block = bytes.data();
+        return bytes.empty() && !stream.failure_.empty() ? ARCHIVE_FATAL : std::ssize(bytes);
+    };
+    return archive_read_open(reader, this, nullptr, read, nullptr);
+}
+
+void DecompressedStream::drain()
+{
+    const bool intactSoFar = failure_.empty();
+    while (!next().empty()) {
+    }
+    if (intactSoFar && failure_.ends_with("Unknown frame descriptor")) {
+        failure_.clear(); // bsdtar pads the last zstd frame with zeros when it writes to a pipe
+    }
+}
+
+Bytes DecompressedStream::next()
+{
+    if (context_.stopRequested() || overLimit()) {
+        failure_ = "stopped";
+    }
+    if (ended_ || !failure_.empty()) {
+        return {};
+    }
+    const Bytes bytes = archive_filter_code(raw_.get(), 0) == ARCHIVE_FILTER_NONE ? nextInflated() : nextRaw();
+    bytes_ += bytes.size();
+    ended_ = bytes.empty();
+    return bytes;
+}
+
+Bytes DecompressedStream::nextRaw()
+{
+    const void* block = nullptr;
+    std::size_t size = 0;
+    la_int64_t offset = 0;
+    const int code = archive_read_data_block(raw_.get(), &block, &size, &offset);
+    if (code != ARCHIVE_OK && code != ARCHIVE_EOF) {
+        keepFailure();
+    }
+    return code == ARCHIVE_OK ? Bytes(static_cast<const std::byte*>(block), size) : Bytes();
+}
+
+Bytes DecompressedStream::nextInflated()
+{
+    constexpr Bytef kFirstMagicByte = 0x1f;
+    gzip_.next_out = reinterpret_cast<Bytef*>(inflated_->data());
+    gzip_.avail_out = static_cast<uInt>(inflated_->size());
+    while (gzip_.avail_out == inflated_->size() && failure_.empty()) {
+        if (gzip_.avail_in == 0) {
+            const Bytes input = nextRaw();
+            gzip_.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(input.data()));
+            gzip_.avail_in = static_cast<uInt>(input.size());
+        }
+        if (!failure_.empty() || (betweenMembers_ && (gzip_.avail_in == 0 || *gzip_.next_in != kFirstMagicByte))) {
+            break; // like gzip, ignore padding after the last member
+        }
+        const int code = inflate(&gzip_, Z_NO_FLUSH);
+        betweenMembers_ = code == Z_STREAM_END;
+        if (betweenMembers_) {
+            inflateReset(&gzip_);
+        } else if (code == Z_BUF_ERROR) {
+            failure_ = "truncated gzip input";
+        } else if (code != Z_OK) {
+            failure_ = gzip_.msg != nullptr ? gzip_.msg : zError(code);
+        }
+    }
+    return Bytes(*inflated_).first(inflated_->size() - gzip_.avail_out);
+}
+
+void DecompressedStream::keepFailure()
+{
+    const char* const reason = archive_error_string(raw_.get());
+    failure_ = reason != nullptr ? reason : "invalid compressed data";
+}
+
+} // namespace core

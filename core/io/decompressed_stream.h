@@ -1,0 +1,59 @@
+#pragma once
+// The content of a compressed file, as the input of an archive reader. libarchive alone would miss corruption: it
+// ignores the CRC of gzip, and stops at the end of a tar, before the checksum of any codec.
+
+#include <archive.h>
+#include <array>
+#include <memory>
+#include <string>
+#include <zlib.h>
+
+#include "core/io/archive_source.h"
+
+namespace core {
+
+struct FreeReader {
+    void operator()(archive* reader) const { archive_read_free(reader); }
+};
+using ArchiveHandle = std::unique_ptr<archive, FreeReader>;
+
+/// A reader without formats, and with every supported codec except gzip.
+ArchiveHandle newArchiveHandle();
+
+class DecompressedStream {
+public:
+    /// Fails after `maxBytes`.
+    DecompressedStream(ArchiveSource& source, const RunContext& context, std::uint64_t maxBytes);
+    DecompressedStream(const DecompressedStream&) = delete;
+    DecompressedStream& operator=(const DecompressedStream&) = delete;
+    ~DecompressedStream();
+
+    int openIn(archive* reader);
+    /// Reads the rest, so that the checksums are verified.
+    void drain();
+
+    /// Why the stream ended early; empty if it did not.
+    const std::string& failure() const { return failure_; }
+    bool overLimit() const { return bytes_ > maxBytes_; }
+    la_int64_t compressedPosition() const { return archive_filter_bytes(raw_.get(), -1); }
+
+private:
+    /// These return nothing at the end and after a failure.
+    Bytes next();
+    Bytes nextRaw();
+    Bytes nextInflated();
+    void keepFailure();
+
+    const RunContext& context_;
+    std::uint64_t maxBytes_;
+    std::uint64_t bytes_ = 0;
+    ArchiveHandle raw_ = newArchiveHandle();
+    using Buffer = std::array<std::byte, std::size_t{256} << 10>;
+    std::unique_ptr<Buffer> inflated_ = std::make_unique<Buffer>();
+    z_stream gzip_ = {};
+    bool betweenMembers_ = false;
+    bool ended_ = false;
+    std::string failure_;
+};
+
+} // namespace core

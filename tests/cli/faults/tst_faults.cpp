@@ -1,0 +1,252 @@
+// The program on a failing or full disk, and under limits on memory, CPU time and file descriptors.
+
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <filesystem>
+#include <fmt/format.h>
+
+#include "core/codec/codec.h"
+#include "tests/support/archives.h"
+#include "tests/support/bytes.h"
+#include "tests/support/partition_builder.h"
+#include "tests/support/paths.h"
+
+namespace {
+
+struct Outcome {
+    int exitCode = -1;
+    std::string text = {}; // both streams
+    bool has(const std::string& part) const { return text.find(part) != std::string::npos; }
+};
+
+const std::string kFirstSegment = "orders-0/00000000000000000000";
+
+/// A small stream that decompresses to more than the limit.
+test::ByteVector bombOf(core::CodecId codec)
+{
+    const test::ByteVector unit = core::compress(codec, 2, test::ByteVector(std::size_t{1} << 20));
+    const bool oneFrame = codec == core::CodecId::Lz4; // Kafka reads no second one, so its blocks are repeated
+    const auto from = unit.begin() + (oneFrame ? 7 : 0);
+    const auto to = unit.end() - (oneFrame ? 4 : 0);
+    test::ByteVector bomb(unit.begin(), from);
+    for (int i = 0; i < 1025; ++i) {
+        bomb.insert(bomb.end(), from, to);
+    }
+    bomb.insert(bomb.end(), to, unit.end());
+    return bomb;
+}
+
+} // namespace
+
+class TestFaults : public QObject {
+    Q_OBJECT
+
+    /// Runs in the scratch directory. `before` is shell text up to the program's name.
+    Outcome run(const std::string& before, const std::string& arguments) const
+    {
+        QProcess shell;
+        shell.setWorkingDirectory(dir_.path());
+        shell.setProcessChannelMode(QProcess::MergedChannels);
+        const std::string script = fmt::format("{} '{}/bin/seglens' {}", before, test::buildDir(), arguments);
+        shell.start(QStringLiteral("bash"), {QStringLiteral("-c"), QString::fromStdString(script)});
+        shell.waitForFinished(-1);
+        return {shell.exitStatus() == QProcess::NormalExit ? shell.exitCode() : -1,
+                script + '\n' + shell.readAll().toStdString()};
+    }
+
+    static std::string fault(const std::string& kind, const std::string& path)
+    {
+        return fmt::format("LD_PRELOAD={}/tests/libio_faults.so SEGLENS_FAULT={} SEGLENS_FAULT_PATH={}",
+                           test::buildDir(), kind, path);
+    }
+
+    std::string at(const std::string& name) const { return dir_.path().toStdString() + '/' + name; }
+
+    void writeBatch(const test::BuiltBatch& batch) const
+    {
+        test::writeFiles(at("d"), {{"batch-0/00000000000000000000.log", test::encodeBatch(batch)}});
+    }
+
+    QTemporaryDir dir_;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (!std::filesystem::exists(test::buildDir() + "/tests/libio_faults.so")) {
+            QSKIP("sanitizers allow neither a preloaded library nor a memory limit");
+        }
+        test::writeFile(
+            at("script"),
+            test::ofText("topic orders segment.bytes=70000\ntopic zebra\nbegin A\nfill orders 5 --txn A\nabort A\n"
+                         "fill orders 150 --size 1000\nfill zebra 3 --codec zstd\nfill zebra 3 --codec lz4\nstop\n"));
+        QCOMPARE(run("", "lab script --output intact").exitCode, 0);
+    }
+
+    void init() { QCOMPARE(run("rm -rf d out; cp -a intact d;", "check d").exitCode, 0); }
+
+    void aReadErrorFailsEveryCommandThatMeetsIt()
+    {
+        for (const std::string kind : {"open", "map", "page"}) {
+            for (const char* const command :
+                 {"info d", "batches d", "records d", "find d/orders-0 --offset 9", "find d --key none", "stats d",
+                  "producers d", "txns d", "retention d", "compare d/orders-0 intact/orders-0",
+                  "dump d/orders-0/*0000.log", "fields d/orders-0/*0000.log", "report d -o -", "advise d",
+                  "scrub d -o out", "rebuild d/orders-0 --yes", "repair d --yes",
+                  "truncate d/orders-0 --to-offset 9 --yes", "salvage d/orders-0 --output out --yes"}) {
+                const Outcome outcome = run(fault(kind, "d/" + kFirstSegment + ".log"), command);
+                QVERIFY2(outcome.exitCode == 3 &&
+                             outcome.has(kind == "map" ? ".log: Cannot allocate memory" : ".log: Input/output error"),
+                         outcome.text.c_str());
+            }
+            QCOMPARE(run("diff -r intact d && test ! -e out &&", "--version").exitCode, 0);
+        }
+    }
+
+    void aReadErrorIsNeitherAFindingNorHealthy()
+    {
+        const std::vector<std::string> faults = {fault("page", kFirstSegment + ".log"),
+                                                 fault("list", "orders-0"),
+                                                 fault("read", ".index"),
+                                                 fault("read", ".timeindex"),
+                                                 fault("read", ".txnindex"),
+                                                 fault("read", ".snapshot"),
+                                                 fault("read", "meta.properties"),
+                                                 fault("read", "offset-checkpoint"),
+                                                 fault("read", "epoch-checkpoint"),
+                                                 fault("open", "partition.metadata")};
+        for (const std::string& each : faults) {
+            const Outcome outcome = run(each, "report d -o -");
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("**Not fully checked") && !outcome.has("will not start"),
+                     outcome.text.c_str());
+        }
+        std::filesystem::resize_file(at("d/zebra-0/00000000000000000000.log"), 70);
+        for (const std::string& each : faults) {
+            const Outcome outcome = run(each, "check d --verbose");
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("log-torn-tail  zebra-0"), outcome.text.c_str());
+        }
+    }
+
+    void aShrinkingFileIsNamed()
+    {
+        for (const char* const command :
+             {"stats d", "records d", "find d --key none", "compare d/orders-0 intact/orders-0"}) {
+            const Outcome outcome = run("cp -a intact/. d;" + fault("shrink", "d/" + kFirstSegment + ".log"), command);
+            QVERIFY2(outcome.has(".log changed while it was being read"), outcome.text.c_str());
+        }
+    }
+
+    void pipesAndLinkLoopsAreNamed()
+    {
+        for (const char* const make : {"mkfifo", "ln -s 00000000000000000000.log"}) {
+            QVERIFY(run(fmt::format("rm d/{0}.log; {1} d/{0}.log;", kFirstSegment, make), "records d")
+                        .has(".log: not a regular file"));
+            QCOMPARE(run("", "check d").exitCode, 1);
+        }
+    }
+
+    void withoutThreadsOrDescriptors()
+    {
+        const Outcome alone = run(fault("thread", ""), "check d --threads 8");
+        QVERIFY2(alone.exitCode == 0 && alone.has("[fault]"), alone.text.c_str());
+        const Outcome few = run("exec 3<&-; ulimit -n 4;", "check d");
+        QVERIFY2(few.exitCode == 3 && few.has("Too many open files"), few.text.c_str());
+    }
+
+    void lackOfMemoryIsNoCorruption()
+    {
+        test::PartitionBuilder partition;
+        partition.segment().records(3);
+        test::writeFile(at("d.tzst"), test::packed(test::membersOf(partition.files()), "ustar", "zstd"));
+        int failures = 0;
+        for (int kib = 500; kib < 6000; kib += 500) {
+            const std::string limit = fmt::format("rm -rf out; ulimit -d {};", kib);
+            if (run(limit, "--version").exitCode != 0) {
+                continue;
+            }
+            for (const char* const command : {"check d", "check d.tzst", "scrub d -o out"}) {
+                const Outcome outcome = run(limit, command);
+                QVERIFY2(outcome.exitCode == 0 ||
+                             (outcome.exitCode == 3 && outcome.has("memory") && !outcome.has("corrupt")),
+                         outcome.text.c_str());
+                failures += outcome.exitCode == 3 ? 1 : 0;
+            }
+        }
+        QVERIFY(failures > 0);
+    }
+
+    void aPartitionThatNeedsTooMuchMemoryDoesNotEndTheCheck()
+    {
+        // A frame that asks for a window of 128 MiB.
+        writeBatch(
+            {.codec = core::CodecId::Zstd, .records = {{}}, .payload = test::fromHex("28b52ffd 00 88 090000 00")});
+        std::filesystem::resize_file(at("d/zebra-0/00000000000000000000.log"), 70);
+        const Outcome outcome = run("ulimit -d 100000;", "check d --verbose --threads 2");
+        QVERIFY2(outcome.exitCode == 3 && outcome.has("batch-0: Cannot allocate memory") &&
+                     outcome.has("log-torn-tail  zebra-0"),
+                 outcome.text.c_str());
+    }
+
+    void batchBombs()
+    {
+        for (const auto codec : {core::CodecId::Gzip, core::CodecId::Snappy, core::CodecId::Lz4, core::CodecId::Zstd}) {
+            writeBatch({.codec = codec, .records = {{}}, .payload = bombOf(codec)});
+            const Outcome outcome =
+                run("ulimit -d 150000 -t 60;", "check d/batch-0 --only batch-over-read-limit --threads 1");
+            QVERIFY2(outcome.has("batch-over-read-limit  0000"), outcome.text.c_str());
+        }
+    }
+
+    void aLargeBatchBelowTheLimitIsDecoded()
+    {
+        test::ByteVector large(std::size_t{33} << 20);
+        large.back() = std::byte{1};
+        test::ByteVector out;
+        for (const auto codec : {core::CodecId::Gzip, core::CodecId::Snappy, core::CodecId::Lz4, core::CodecId::Zstd}) {
+            const test::ByteVector packed = core::compress(codec, 2, large);
+            QCOMPARE(core::decompress(codec, 2, packed, large.size() - 1, out).state,
+                     core::Decompressed::State::OverLimit);
+            QCOMPARE(core::decompress(codec, 2, packed, large.size(), out).state, core::Decompressed::State::Whole);
+            QVERIFY(out.size() == large.size() && out.back() == large.back());
+        }
+    }
+
+    void hugeInputsAreRefused()
+    {
+        const std::string limits = "ulimit -d 300000 -t 60 -f 1000;";
+        const Outcome bomb =
+            run("truncate -s 1025G huge; tar -c huge | head -c 100000 | gzip >bomb.tgz; truncate -s 3G huge;" + limits,
+                "check bomb.tgz");
+        QVERIFY2(bomb.exitCode == 3 && bomb.has("expands to too many bytes"), bomb.text.c_str());
+        for (const char* const command : {"check d --config-file huge", "preview d --topic-ids huge", "lab huge"}) {
+            const Outcome outcome = run(limits, command);
+            QVERIFY2(outcome.exitCode > 1 && outcome.has("at most"), outcome.text.c_str());
+        }
+        QVERIFY(run("mv huge d/meta.properties;" + limits, "check d").has("meta-invalid"));
+    }
+
+    void aFullDiskLosesNothing()
+    {
+        QCOMPARE(run("mkdir out d2; echo old | tee out/r.{html,prom} >old; tar -czf d.tgz d; grep -v directory "
+                     "d/meta.properties >d2/meta.properties;"
+                     R"(echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[1]}]}' >replicas;)",
+                     "check d --jsonl >host")
+                     .exitCode,
+                 0);
+        for (const char* const command : {"report d -o out/r.html", "report --from host -o out/r.html",
+                                          "monitor d --format prometheus -o out/r.prom", "scrub d -o out/copy",
+                                          "move d d2 --drain d --assignment replicas -o out/plan", "check d.tgz",
+                                          "check d >text", "records d --json >text", "lab script --output lab"}) {
+            const Outcome outcome = run("ulimit -f 0;", command);
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("File too large"), outcome.text.c_str());
+        }
+        QCOMPARE(run("cmp old out/r.html && cmp old out/r.prom && rm out/r.{html,prom} && rmdir out &&", "--version")
+                     .exitCode,
+                 0);
+        QVERIFY(run("TMPDIR=absent", "check d.tgz").has("cannot create a temporary file in absent"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFaults)
+#include "tst_faults.moc"
