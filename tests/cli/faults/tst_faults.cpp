@@ -226,6 +226,16 @@ private Q_SLOTS:
         QVERIFY(run("mv huge d/meta.properties;" + limits, "check d").has("meta-invalid"));
     }
 
+    void aReadOnlyDisk()
+    {
+        QCOMPARE(run(fault("read-only", ""), "check d").exitCode, 0);
+        for (const char* const command :
+             {"report d -o r.html", "monitor d --format prometheus -o r.prom", "lab script --output out"}) {
+            const Outcome outcome = run(fault("read-only", ""), command);
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("Read-only file system"), outcome.text.c_str());
+        }
+    }
+
     void aFullDiskLosesNothing()
     {
         QCOMPARE(run("mkdir out d2; echo old | tee out/r.{html,prom} >old; tar -czf d.tgz d; grep -v directory "
