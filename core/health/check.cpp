@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/check_cache.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/sequence.h"
@@ -172,6 +173,25 @@ void glanceAtFiles(CheckContext& context)
     glanceLeaderEpochs(context);
 }
 
+Result<CheckScanned> walkBatches(CheckContext& context, bool recordsOnly, const RunContext& runContext)
+{
+    const PartitionDir& partition = context.partition();
+    CheckWalk walk(context, recordsOnly);
+    const Status walked = walkPartition(
+        partition, partition.segments, runContext,
+        [&](const Segment& segment, const WalkBlock& block) {
+            return walk.block(segment, block) && !runContext.stopRequested();
+        },
+        [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); });
+    if (!walked) {
+        return walked.error();
+    }
+    if (runContext.stopRequested()) {
+        return Error{Errc::Cancelled, "check stopped"};
+    }
+    return walk.finish();
+}
+
 /// How deep the wanted checks have to read.
 Depth deepest(const std::set<std::string>& only)
 {
@@ -205,20 +225,13 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     }
     CheckScanned scanned;
     if (effective.depth != Depth::Glance) {
-        CheckWalk walk(context, recordsOnly);
-        const Status walked = walkPartition(
-            partition, partition.segments, runContext,
-            [&](const Segment& segment, const WalkBlock& block) {
-                return walk.block(segment, block) && !runContext.stopRequested();
-            },
-            [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); });
+        const auto read = [&] { return walkBatches(context, recordsOnly, runContext); };
+        const Result<CheckScanned> walked =
+            options.cache != nullptr ? options.cache->walk(context, effective, read) : read();
         if (!walked) {
             return walked.error();
         }
-        if (runContext.stopRequested()) {
-            return Error{Errc::Cancelled, "check stopped"};
-        }
-        scanned = walk.finish();
+        scanned = walked.value();
         if (!recordsOnly) {
             checkTieredStorage(context, effective, runContext);
         }

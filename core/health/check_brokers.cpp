@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/health/check_cache.h"
 #include "core/health/check_log_dir.h"
 #include "core/health/dirs/replica_check.h"
 #include "core/health/unread_data.h"
@@ -303,7 +304,11 @@ private:
 LogDirsChecked checkLogDirs(std::span<const LogDirToCheck> logDirs, const CheckOptions& options,
                             const RunContext& context, const LogDirEvents& events)
 {
-    return BrokersCheck(logDirs, options, context, events).run();
+    LogDirsChecked checked = BrokersCheck(logDirs, options, context, events).run();
+    if (options.cache != nullptr && !checked.coverage.unreadable.empty()) {
+        options.cache->clear(); // a replay would hide the read errors
+    }
+    return checked;
 }
 
 } // namespace core

@@ -4,6 +4,7 @@
 #include <map>
 #include <new>
 
+#include "core/health/check_cache.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
@@ -202,7 +203,10 @@ private:
         one.coverage = {.depth = options_.depth, .rootFiles = partition.root->known};
         if (!error && needsPrediction(logDir, partition, findings)) {
             const bool known = isStartKnown(partition, options_);
-            if (const Result<StartHandle> start = startsOf(logDir)->ofPartition(partition, options_, context_)) {
+            const auto predict = [&] { return startsOf(logDir)->ofPartition(partition, options_, context_); };
+            const bool cached = options_.cache != nullptr && logDirs_[logDir].whole;
+            if (const Result<StartHandle> start =
+                    cached ? options_.cache->start(partition, options_, predict) : predict()) {
                 one.outlook = startOutlook(*start.value(), partition.highWatermark, known);
                 one.start = known ? start.value() : nullptr;
             } else {
@@ -275,7 +279,7 @@ private:
             checked_.scanned.records += scanned.value().records;
             checked_.scanned.wrappers += scanned.value().wrappers;
         }
-        internal.checks.check(partition.value(), own, context_, [&](Finding finding) {
+        internal.checks.check(partition.value(), own, targets_[logDir].onlyDirs, context_, [&](Finding finding) {
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         });

@@ -84,6 +84,21 @@ void ProducerState::clear()
     ongoing_.clear();
 }
 
+void ProducerState::restore(const Saved& saved)
+{
+    clear();
+    for (const Producer& producer : saved.producers) {
+        put({producer.entry.producerId, producer.entry, producer.hasBatch, {}});
+    }
+    ongoing_ = saved.ongoing;
+}
+
+std::string ProducerState::markerRules() const
+{
+    return {char{rules_->oldMarkerEpochThrows}, char{rules_->emptyTransactionsCount},
+            char{rules_->stableOffsetOfOthers}, static_cast<char>(rules_->markerEffect)};
+}
+
 void ProducerState::load(const ProducerEntry& entry)
 {
     put({entry.producerId, entry, entry.lastOffset >= Offset{0}, {}});

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -31,7 +32,18 @@ public:
         ProducerEntry entry = {};
         bool hasBatch = false;
         std::size_t place = 0; // in the order in which producers came
+        friend bool operator==(const Producer&, const Producer&) = default;
     };
+    struct Saved {
+        std::vector<Producer> producers = {};
+        std::map<Offset, std::int64_t> ongoing = {};
+        friend bool operator==(const Saved&, const Saved&) = default;
+    };
+
+    Saved save() const { return {producers_, ongoing_}; }
+    void restore(const Saved& saved);
+    /// Equal for Kafka versions that apply transaction markers alike.
+    std::string markerRules() const;
 
     bool empty() const { return producers_.empty(); }
     std::size_t size() const { return producers_.size(); }

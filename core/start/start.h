@@ -21,6 +21,7 @@
 namespace core {
 
 struct ClusterState;
+class RecoveryCache;
 
 struct StartOptions {
     enum class Kind : std::uint8_t { Auto, Clean, Unclean }; // Auto: by the marker in the log dir
@@ -54,6 +55,8 @@ struct StartOptions {
     std::optional<DiskPlace> place = {};
     /// Wall clock, for the expiry of producers; nothing: none expires.
     std::optional<TimestampMs> now = {};
+    /// Shared by predictions for one log dir; null: log recovery reads its segments each time.
+    std::shared_ptr<RecoveryCache> recoveries = {};
 };
 
 enum class StartOp : std::uint8_t {

@@ -9,6 +9,7 @@
 
 #include "core/start/leader_epochs.h"
 #include "core/start/producer_state.h"
+#include "core/start/recovery_cache.h"
 #include "core/start/segment_rebuild.h"
 #include "core/start/start_segment.h"
 
@@ -100,6 +101,10 @@ private:
     enum class Epochs : std::uint8_t { Learn, LeaveAlone };
     /// Section 4: how many bytes were cut. Throws InvalidOffset, SegmentOverflow, BrokerFailure.
     std::uint64_t recoverSegment(StartSegment& segment, const std::optional<Note>& why, Epochs epochs);
+    RecoveredBatches readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
+                                 Epochs epochs);
+    RecoveredBatches readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs);
+    void learnEpochs(const std::vector<EpochEntry>& found, Epochs epochs);
     void leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,
                                   const std::vector<std::byte>& txnEntries);
     void writeTxnIndex(const StartSegment& segment, const std::vector<std::byte>& entries, const Note& note);

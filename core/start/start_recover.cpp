@@ -1,6 +1,7 @@
 // Recovery of one segment (start-up 4), and what it leaves behind when it ends by an exception.
 
 #include <algorithm>
+#include <fmt/format.h>
 
 #include "core/format/file_name.h"
 #include "core/start/start_load.h"
@@ -43,6 +44,90 @@ Note whyCut(const std::string& file, std::uint64_t pos, Frame::State state)
 
 } // namespace
 
+void PartitionLoad::learnEpochs(const std::vector<EpochEntry>& found, Epochs epochs)
+{
+    bool learnt = false;
+    for (const EpochEntry& entry : found) {
+        if (epochs == Epochs::Learn && entry.epoch >= (rules_.learnsEpochZero ? 0 : 1) &&
+            entry.epoch > epochs_.latest().value_or(-1)) {
+            epochs_.assign(entry.epoch, entry.startOffset);
+            learnt = true;
+        }
+    }
+    if (learnt) { // the broker writes each new epoch at once; the last write is the one that stays
+        writeEpochs({{{CORE_TEXT("core", "The batch at offset %1 starts the new leader epoch %2.")},
+                      {arg::offset(found.back().startOffset.value), arg::number(found.back().epoch)}},
+                     kRecoverSection});
+    }
+}
+
+RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
+                                            Epochs epochs)
+{
+    SegmentRebuild rebuild(log.bytes(), segment.base(), model_.settings());
+    RecoveredBatches found;
+    Stop stop = Stop::End;
+    try {
+        while ((found.lastFrame = frameAt(log.bytes(), rebuild.pos()).state) == Frame::State::Whole) {
+            stop = rebuild.step();
+            if (stop != Stop::End) {
+                break;
+            }
+            const BatchHeader& header = rebuild.header();
+            model_.walked(log, rebuild.pos() - header.size, header.size);
+            if (header.isLegacy() || !rules_.producerStates) {
+                continue;
+            }
+            if (header.partitionLeaderEpoch > (found.epochs.empty() ? -1 : found.epochs.back().epoch)) {
+                found.epochs.push_back({header.partitionLeaderEpoch, header.baseOffset});
+            }
+            found.hasMarkers = found.hasMarkers || header.isControl();
+            if (const std::optional<TxnEntry> aborted = producers.take(log.bytes(), header)) {
+                appendEntry(found.txnEntries, *aborted);
+            }
+            found.producersEnd = header.nextOffset();
+        }
+    } catch (const InvalidControlRecord&) {
+        stop = Stop::Damage; // behind the batch, which stays
+    } catch (BrokerFailure& thrown) {
+        thrown.failure.file = segment.logFile();
+        thrown.failure.segment = segment.base();
+        learnEpochs(found.epochs, epochs);
+        leaveRecoveryByException(segment, rebuild.finish(Stop::InvalidOffset), found.txnEntries);
+        throw;
+    }
+    found.end = rebuild.end();
+    found.indexes = rebuild.finish(found.lastFrame == Frame::State::BadSize ? Stop::Damage : stop);
+    return found;
+}
+
+RecoveredBatches PartitionLoad::readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs)
+{
+    const FileContent log = segment.log();
+    RecoveryCache* const cache = model_.options().recoveries.get();
+    const std::string path = model_.dir() + '/' + segment.logFile();
+    if (cache == nullptr || orThrow(model_.overlay().origin(path)) != Overlay::Origin{path, log.size()}) {
+        return readBatches(segment, log, producers, epochs);
+    }
+    const std::string key = fmt::format("{}/{}/{}/{}/{}/{}/{}/", path, log.size(),
+                                        orThrow(model_.overlay().find(path)).value_or(DirEntry()).mtimeMs,
+                                        model_.settings().indexIntervalBytes, model_.settings().segmentIndexBytes,
+                                        rules_.entriesHoldLastOffsets, rules_.producerStates);
+    const std::string keyWithMarkers = key + producers.markerRules();
+    ProducerState::Saved before = producers.save();
+    for (const auto& known : {cache->find(key), cache->find(keyWithMarkers)}) {
+        if (known != nullptr && known->before == before) {
+            producers.restore(known->after);
+            return known->batches;
+        }
+    }
+    RecoveredBatches found = readBatches(segment, log, producers, epochs);
+    if (!log.changedWhileReading()) {
+        cache->keep(found.hasMarkers ? keyWithMarkers : key, {found, std::move(before), producers.save()});
+    }
+    return found;
+}
+
 std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::optional<Note>& why, Epochs epochs)
 {
     const Offset base = segment.base();
@@ -63,57 +148,13 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         }
     }
 
-    const FileContent log = segment.log();
-    SegmentRebuild rebuild(log.bytes(), base, model_.settings());
-    std::vector<std::byte> txnEntries;
-    Stop stop = Stop::End;
-    Frame frame;
-    std::optional<Note> learnt; // the broker writes each new epoch at once; the last write is the one that stays
-    try {
-        while ((frame = frameAt(log.bytes(), rebuild.pos())).state == Frame::State::Whole) {
-            stop = rebuild.step();
-            if (stop != Stop::End) {
-                break;
-            }
-            const BatchHeader& header = rebuild.header();
-            model_.walked(log, rebuild.pos() - header.size, header.size);
-            if (header.isLegacy() || !rules_.producerStates) {
-                continue;
-            }
-            if (epochs == Epochs::Learn && header.partitionLeaderEpoch >= (rules_.learnsEpochZero ? 0 : 1) &&
-                header.partitionLeaderEpoch > epochs_.latest().value_or(-1)) {
-                epochs_.assign(header.partitionLeaderEpoch, header.baseOffset);
-                learnt = Note{{{CORE_TEXT("core", "The batch at offset %1 starts the new leader epoch %2.")},
-                               {arg::offset(header.baseOffset.value), arg::number(header.partitionLeaderEpoch)}},
-                              kRecoverSection};
-            }
-            if (const std::optional<TxnEntry> aborted = states.state.take(log.bytes(), header)) {
-                appendEntry(txnEntries, *aborted);
-            }
-            states.advance(header.nextOffset());
-        }
-    } catch (const InvalidControlRecord&) {
-        stop = Stop::Damage; // behind the batch, which stays
-    } catch (BrokerFailure& thrown) {
-        thrown.failure.file = segment.logFile();
-        thrown.failure.segment = segment.base();
-        if (learnt) {
-            writeEpochs(*learnt);
-        }
-        leaveRecoveryByException(segment, rebuild.finish(Stop::InvalidOffset), txnEntries);
-        throw;
-    }
-    if (learnt) {
-        writeEpochs(*learnt);
-    }
-    if (frame.state == Frame::State::BadSize) {
-        stop = Stop::Damage;
-    }
-
-    const std::uint64_t validBytes = rebuild.pos();
-    const Offset end = rebuild.end();
-    const RebuiltIndexes built = rebuild.finish(stop);
-    const std::uint64_t size = log.size();
+    const std::uint64_t size = segment.log().size();
+    const RecoveredBatches batches = readOrRecallBatches(segment, states.state, epochs);
+    learnEpochs(batches.epochs, epochs);
+    states.advance(batches.producersEnd.value_or(states.mapEnd));
+    const RebuiltIndexes& built = batches.indexes;
+    const std::vector<std::byte>& txnEntries = batches.txnEntries;
+    const std::uint64_t validBytes = built.validBytes;
     switch (built.stop) {
     case Stop::Overflow:
         leaveRecoveryByException(segment, built, txnEntries);
@@ -130,8 +171,8 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         break;
     }
     if (validBytes < size) {
-        model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, frame.state));
-        model_.noteLost({end, end, size - validBytes});
+        model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, batches.lastFrame));
+        model_.noteLost({batches.end, batches.end, size - validBytes});
     }
     const Note note{
         {{CORE_TEXT("core", "Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},

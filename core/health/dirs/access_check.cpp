@@ -83,7 +83,7 @@ private:
         if (!status || permits(status->uid, status->mode, user_, Access::Write | Access::Search)) {
             return;
         }
-        const bool empties = context_.rules().ioIsInvalidOffset && context_.start() == StartKind::Unclean;
+        const bool empties = context_.rule(&ReleaseRules::ioIsInvalidOffset) && context_.start() == StartKind::Unclean;
         FindingDraft finding =
             context_.draft("fs-dir-not-writable", empties ? Severity::Loss : Severity::Offline, nullptr, {});
         addOwner(finding, status->uid, status->mode);

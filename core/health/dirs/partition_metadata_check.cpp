@@ -12,14 +12,15 @@ namespace {
 
 Severity severityOfMissing(const CheckContext& context)
 {
-    if (context.usesKraft() != Tri::Yes || context.rules().missingTopicId == ReleaseRules::MissingTopicId::IsNothing) {
+    if (context.usesKraft() != Tri::Yes ||
+        context.rule(&ReleaseRules::missingTopicId) == ReleaseRules::MissingTopicId::IsNothing) {
         return Severity::Info;
     }
-    if (context.rules().missingTopicId == ReleaseRules::MissingTopicId::IsStray) {
+    if (context.rule(&ReleaseRules::missingTopicId) == ReleaseRules::MissingTopicId::IsStray) {
         return Severity::Loss;
     }
-    return context.rules().missingTopicId == ReleaseRules::MissingTopicId::StopsStart ? Severity::Fatal
-                                                                                      : Severity::Degraded;
+    return context.rule(&ReleaseRules::missingTopicId) == ReleaseRules::MissingTopicId::StopsStart ? Severity::Fatal
+                                                                                                   : Severity::Degraded;
 }
 
 void reportMissing(CheckContext& context)
@@ -129,7 +130,7 @@ void reportIfEmpty(CheckContext& context)
 void glancePartitionMetadata(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
-    if (!partition.name || !context.rules().topicIds) {
+    if (!partition.name || !context.rule(&ReleaseRules::topicIds)) {
         return;
     }
     const auto find = [&](FileState state) {

@@ -105,7 +105,7 @@ Tri CheckContext::recovers(const Segment& segment) const
 
 bool CheckContext::startRecoversMissingIndex() const
 {
-    return rules_.missingIndexRecovers;
+    return rule(&ReleaseRules::missingIndexRecovers);
 }
 
 bool CheckContext::isMarkedDelete() const
@@ -199,7 +199,52 @@ bool CheckContext::wants(std::string_view id) const
 
 bool CheckContext::isReported(const std::string& id, const std::string& file) const
 {
+    const auto byGlance = [key = std::pair(id, file)](const CheckContext& context) {
+        const auto found = context.reported_.find(key);
+        return found != context.reported_.end() && found->second;
+    };
+    relyOn([byGlance, was = byGlance(*this)](const CheckContext& other) { return byGlance(other) == was; });
     return reported_.contains({id, file});
+}
+
+const Release& CheckContext::release() const
+{
+    relyOn([was = settings().release](const CheckContext& other) { return other.settings().release == was; });
+    return settings().release;
+}
+
+void CheckContext::relyOn(std::function<bool(const CheckContext&)> premise) const
+{
+    if (recording_) {
+        recording_->premises.push_back(std::move(premise));
+    }
+}
+
+void CheckContext::startRecording()
+{
+    recording_ = WalkRecording();
+    relyOn([was = learned(), retentionMs = cleanup_.retentionMs](const CheckContext& other) {
+        return other.learned() == was && other.cleanup_.retentionMs == retentionMs;
+    });
+}
+
+WalkRecording CheckContext::takeRecording()
+{
+    recording_->learned = learned();
+    return *std::exchange(recording_, std::nullopt);
+}
+
+bool CheckContext::replay(const WalkRecording& recording)
+{
+    if (!std::ranges::all_of(recording.premises, [this](const auto& holds) { return holds(*this); })) {
+        return false;
+    }
+    std::tie(compactionSeen_, compactionRuledOut_, now_, newestRecord_) = recording.learned;
+    for (const Finding& finding : recording.findings) {
+        reported_.emplace(std::pair(finding.id, finding.file), false);
+        sink_(finding);
+    }
+    return true;
 }
 
 FindingDraft CheckContext::draft(std::string_view id, Severity severity, const Segment* segment,
@@ -223,11 +268,16 @@ FindingDraft CheckContext::draftOfRoot(std::string_view id, Severity severity, c
 
 void CheckContext::report(FindingDraft finding)
 {
-    reported_.emplace(finding.id, finding.file); // also where nobody asked: another row may hang on it
+    // Also where nobody asked: another row may depend on it.
+    reported_.emplace(std::pair(finding.id, finding.file), !recording_);
     if (!wants(finding.id)) {
         return;
     }
-    sink_(std::move(finding).finish());
+    Finding finished = std::move(finding).finish();
+    if (recording_) {
+        recording_->findings.push_back(finished);
+    }
+    sink_(std::move(finished));
 }
 
 std::optional<FileContent> CheckContext::open(const std::string& file)

@@ -4,10 +4,12 @@
 // severity (health checks 0).
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -39,6 +41,15 @@ struct PlaceList {
 /// As CheckContext::usesKraft(), for a log dir.
 Tri usesKraftBy(const RootState& root, const Release& release);
 
+class CheckContext;
+
+/// What a walk of the batches reported, and what it relied on besides the partition's files and the settings.
+struct WalkRecording {
+    std::vector<std::function<bool(const CheckContext&)>> premises = {};
+    std::vector<Finding> findings = {};
+    std::tuple<bool, bool, TimestampMs, TimestampMs> learned = {};
+};
+
 class CheckContext {
 public:
     CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
@@ -46,8 +57,17 @@ public:
 
     const PartitionDir& partition() const { return partition_; }
     const Settings& settings() const { return options_.settings; }
-    const Release& release() const { return options_.settings.release; }
-    const ReleaseRules& rules() const { return rules_; }
+    const Release& release() const;
+    /// One rule of the Kafka version. A recorded walk is valid for all versions that agree on the rules it asked for,
+    /// so ask only when the answer matters.
+    template <class T>
+    T rule(T ReleaseRules::*which) const
+    {
+        if (recording_ && askedRules_.insert(&(rules_.*which)).second) {
+            relyOn([which, value = rules_.*which](const CheckContext& other) { return other.rules_.*which == value; });
+        }
+        return rules_.*which;
+    }
     Depth depth() const { return options_.depth; }
 
     /// The setting was given, by any of its names; otherwise it is Kafka's default.
@@ -57,7 +77,10 @@ public:
     /// The next start validates the segment's log and rebuilds its indexes (start-up 3.3, 3.4).
     Tri recovers(const Segment& segment) const;
     /// Up to 2.2 a start looks at index contents and rebuilds what it finds wrong (indexes 1.3).
-    bool startChecksIndexes() const { return rules_.indexCheck != ReleaseRules::IndexCheck::TxnIndexOnly; }
+    bool startChecksIndexes() const
+    {
+        return rule(&ReleaseRules::indexCheck) != ReleaseRules::IndexCheck::TxnIndexOnly;
+    }
     /// A log without .index is recovered at load; 1.1 to 2.2 make an empty index instead (start-up 10).
     bool startRecoversMissingIndex() const;
     bool isMarkedDelete() const;
@@ -147,7 +170,15 @@ public:
     void keepError(const Error& error);
     const std::optional<Error>& firstError() const { return firstError_; }
 
+    void startRecording();
+    WalkRecording takeRecording();
+    /// A walk must declare whatever it learns from outside the partition.
+    void relyOn(std::function<bool(const CheckContext&)> premise) const;
+    /// Has the effect of the recorded walk, or returns false if one of its premises does not hold here.
+    bool replay(const WalkRecording& recording);
+
 private:
+    auto learned() const { return std::tuple(compactionSeen_, compactionRuledOut_, now_, newestRecord_); }
     static std::set<std::pair<Offset, FileKind>> completeSwaps(const PartitionDir& partition);
 
     const PartitionDir& partition_;
@@ -155,7 +186,7 @@ private:
     const FindingSink& sink_;
     CleanupPolicy cleanup_ = cleanupPolicyOf(partition_, options_.settings);
     std::set<std::pair<Offset, FileKind>> swaps_ = completeSwaps(partition_);
-    ReleaseRules rules_ = rulesOf(release());
+    ReleaseRules rules_ = rulesOf(options_.settings.release);
     StartKind start_ = StartKind::Unknown;
     bool compactionSeen_ = false;
     bool compactionRuledOut_ = false;
@@ -165,7 +196,9 @@ private:
     TimestampMs newestRecord_ = {0};
     std::vector<FilePos> damagedHeaders_;
     std::vector<std::pair<FilePos, Offset>> firstOffsets_;
-    std::set<std::pair<std::string, std::string>> reported_;
+    std::map<std::pair<std::string, std::string>, bool> reported_; // true: before the recording
+    mutable std::optional<WalkRecording> recording_;
+    mutable std::set<const void*> askedRules_;
     std::optional<Error> firstError_;
 };
 

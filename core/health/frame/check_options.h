@@ -13,6 +13,7 @@
 
 namespace core {
 
+class CheckCache;
 struct ClusterState;
 class RemoteUploads;
 class TransactionLog;
@@ -36,6 +37,8 @@ struct CheckOptions {
     std::optional<TimestampMs> now = {}; // reference time; nothing: the newest time that the files tell of
     /// checkLogDirs() decodes at most this many bytes of log. A partition that no longer fits is read at Depth::Walk.
     std::optional<std::uint64_t> decodeLimitBytes = {};
+    /// Null: every segment is read.
+    std::shared_ptr<CheckCache> cache = {};
 
     /// Nothing selects the default of all commands: decode up to 256 MiB.
     void setDepth(std::optional<Depth> wanted)

@@ -34,7 +34,7 @@ bool rejectsZeroTails(const CheckContext& context, const Segment& segment)
     }
     const SegmentGlance glance = glanceSegment(context.partition(), segment);
     return (glance.timeEntries > 0 && glance.timeZeroTail > 0) ||
-           (glance.offsetZeroTail > 0 && !context.rules().lastEntryMayEqualBase);
+           (glance.offsetZeroTail > 0 && !context.rule(&ReleaseRules::lastEntryMayEqualBase));
 }
 
 } // namespace core

@@ -28,7 +28,7 @@ void reportLastEntry(CheckContext& context, const Segment& segment, const Offset
     finding.fact("entry", slot).fact("entryOffset", last.offset).fact("entryPosition", last.position);
     finding.fact("baseOffset", segment.base);
     // Since 2.0 the check of old releases takes an equal offset for good (KAFKA-7076).
-    const bool seenByOld = below || !context.rules().lastEntryMayEqualBase;
+    const bool seenByOld = below || !context.rule(&ReleaseRules::lastEntryMayEqualBase);
     reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 
@@ -229,7 +229,7 @@ void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetI
         context.report(finding.variant("no-entries"));
         return;
     }
-    const bool seenByOld = !allZero && !context.rules().lastEntryMayEqualBase;
+    const bool seenByOld = !allZero && !context.rule(&ReleaseRules::lastEntryMayEqualBase);
     reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 

@@ -62,7 +62,7 @@ void glanceTimeIndex(CheckContext& context, const Segment& segment)
 
 bool knowsTimeIndex(const CheckContext& context)
 {
-    return context.rules().timeIndexes;
+    return context.rule(&ReleaseRules::timeIndexes);
 }
 
 void glanceTimeIndexes(CheckContext& context)

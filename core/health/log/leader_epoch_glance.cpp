@@ -15,7 +15,7 @@ bool isNegative(const EpochEntry& entry)
 
 void reportMalformed(CheckContext& context, const TextFileFault& fault)
 {
-    const ReleaseRules& rules = context.rules();
+    const ReleaseRules rules = rulesOf(context.release());
     const bool aborts = rules.epochFaultStopsStart || (fault.numberFormat && rules.numberFormatLeaks);
     FindingDraft finding =
         context.draft("lepoch-malformed", aborts ? Severity::Fatal : Severity::Offline, nullptr, kLeaderEpochFile);
@@ -67,7 +67,7 @@ void reportBelowStart(CheckContext& context, const EpochEntry& first)
 
 bool knowsLeaderEpochs(const CheckContext& context)
 {
-    return context.rules().producerStates;
+    return context.rule(&ReleaseRules::producerStates);
 }
 
 bool isLeaderEpochFileUsable(const PartitionDir& partition)

@@ -90,7 +90,7 @@ void reportBelowBase(CheckContext& context, const Segment& segment, OffsetFaults
 void reportOverflow(CheckContext& context, const Segment& segment, OffsetFaults faults, bool lastToo)
 {
     const BatchHeader first = faults.places.first;
-    const bool splits = context.rules().overflowSplits && lastToo;
+    const bool splits = context.rule(&ReleaseRules::overflowSplits) && lastToo;
     const bool aborts = !splits && context.recovers(segment) == Tri::Yes;
     FindingDraft finding =
         faultFinding(context, "batch-offset-overflow", aborts ? Severity::Fatal : Severity::Degraded, segment, faults);

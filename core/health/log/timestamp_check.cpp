@@ -212,7 +212,7 @@ void TimestampCheck::reportMissing(const Group& group, bool expired)
 void TimestampCheck::endPartition()
 {
     // Before 0.10.1 retention went by modification times alone; a directory that waits for its deletion goes anyway.
-    if (!context_.rules().timeIndexes || context_.isMarkedDelete() || context_.isStray()) {
+    if (!context_.rule(&ReleaseRules::timeIndexes) || context_.isMarkedDelete() || context_.isStray()) {
         return;
     }
     const bool timeRetention = context_.timeRetentionApplies();

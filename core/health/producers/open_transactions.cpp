@@ -66,11 +66,12 @@ FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& rep
 
 void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
 {
-    if (!context.rules().describesProducers) {
+    if (!context.rule(&ReleaseRules::describesProducers)) {
         finding.variant("no-find-hanging");
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {
-        finding.fact("command", abortCommand(*name, producer, context.release()));
+        // The command depends only on the rule that was asked for above.
+        finding.fact("command", abortCommand(*name, producer, context.settings().release));
     }
 }
 
@@ -209,6 +210,9 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
         }
         const TransactionFate fate =
             partition.name ? context.transactionLog().fateOf(entry, *partition.name) : TransactionFate::Unknown;
+        context.relyOn([entry, fate](const CheckContext& other) {
+            return !other.partition().name || other.transactionLog().fateOf(entry, *other.partition().name) == fate;
+        });
         // A young transaction matters only for the note that the coordinator will abort it after startup.
         const bool willBeAborted = fate == TransactionFate::TimesOut && partition.root->lock != LockState::Held;
         if (context.now() - entry.timestamp <= timeoutMs && !willBeAborted) {

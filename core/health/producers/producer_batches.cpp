@@ -195,7 +195,7 @@ void ProducerBatches::reportProducers()
     if (Fault& fault = faults_[EpochBackwards]; !fault.places.empty()) {
         FindingDraft finding = draft("pid-epoch-backwards", Severity::Wrong, fault);
         finding.fact("producerEpochBefore", fault.was);
-        if (context_.rules().oldMarkerEpochThrows && fault.graver) {
+        if (context_.rule(&ReleaseRules::oldMarkerEpochThrows) && fault.graver) {
             failIfRecovered(finding);
         }
         context_.report(std::move(finding));

@@ -58,7 +58,8 @@ bool isNotNeeded(CheckContext& context, const SnapshotFile& file, bool newest, O
         context.report(std::move(finding));
         return true;
     }
-    if (!newest && context.rules().straySnapshotsPruned && context.partition().segment(file.offset) == nullptr) {
+    if (!newest && context.rule(&ReleaseRules::straySnapshotsPruned) &&
+        context.partition().segment(file.offset) == nullptr) {
         context.report(snapshotFinding(context, "psnap-stray", Severity::Info, file));
         return true;
     }
@@ -67,7 +68,7 @@ bool isNotNeeded(CheckContext& context, const SnapshotFile& file, bool newest, O
 
 void checkMissing(CheckContext& context, const std::vector<SnapshotFile>& files, Offset logStart)
 {
-    if (files.empty() || !context.rules().straySnapshotsPruned || context.isMarkedDelete()) {
+    if (files.empty() || !context.rule(&ReleaseRules::straySnapshotsPruned) || context.isMarkedDelete()) {
         return;
     }
     const auto has = [&](Offset base) { return std::ranges::find(files, base, &SnapshotFile::offset) != files.end(); };

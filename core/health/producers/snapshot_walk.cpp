@@ -275,10 +275,10 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
         return;
     }
     // From 2.8 on snapshots that belong to no segment go first, but for the newest one at the end of the log.
-    const bool pruned = context_.rules().straySnapshotsPruned;
     const bool any = std::ranges::any_of(files_, [&](const SnapshotFile& file) {
-        return !pruned || context_.partition().segment(file.offset) != nullptr ||
-               (&file == &files_.back() && file.offset >= segments.back().base);
+        return context_.partition().segment(file.offset) != nullptr ||
+               (&file == &files_.back() && file.offset >= segments.back().base) ||
+               !context_.rule(&ReleaseRules::straySnapshotsPruned);
     });
     const bool idle = context_.now() - newestProducer_ >= std::max(expirationMs_, kShortestExpirationMs);
     if (any || (idle && replay_.state().openTransactions().empty())) {

@@ -19,7 +19,7 @@ void reportSize(CheckContext& context, const Segment& segment, const TxnIndexVie
 void reportVersion(CheckContext& context, const Segment& segment, TxnEntryList list)
 {
     const bool highByte = static_cast<std::int8_t>(static_cast<std::uint16_t>(list.first.entry.version) >> 8) > 0;
-    const bool isRead = highByte || context.rules().txnVersionIsTwoBytes;
+    const bool isRead = highByte || context.rule(&ReleaseRules::txnVersionIsTwoBytes);
     const bool recoveredFirst = !segment.index && context.startRecoversMissingIndex();
     const bool aborts = isRead && !recoveredFirst;
     FindingDraft finding =
@@ -141,7 +141,7 @@ TxnEntryFault txnEntryFault(const TxnEntry& entry, const Segment& segment)
 
 bool knowsProducers(const CheckContext& context)
 {
-    return context.rules().producerStates;
+    return context.rule(&ReleaseRules::producerStates);
 }
 
 FindingDraft txnIndexFinding(const CheckContext& context, const char* id, Severity severity, const Segment& segment)

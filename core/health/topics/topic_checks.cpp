@@ -16,6 +16,41 @@ constexpr std::uint64_t kAllSamplesBytes = std::uint64_t{128} << 20;
 constexpr std::uint64_t kMinSampleBytes = std::uint64_t{64} << 10;
 constexpr std::uint64_t kMaxSampleBytes = std::uint64_t{8} << 20;
 
+/// A committed offset is reported with the partition that it refers to. If that one is not checked, it is reported with
+/// the partition that stores it.
+void checkOffsetsElsewhere(const TopicContext& source, const GroupPositions& positions,
+                           const std::vector<std::string>& checkedDirs, const CheckOptions& options,
+                           const FindingSink& sink)
+{
+    const FindingSink here = [&](Finding finding) {
+        finding.dir = source.partition.dir;
+        sink(std::move(finding));
+    };
+    for (auto [key, stored] : positions) {
+        std::erase_if(stored, [&](const GroupPosition& position) {
+            const auto& [group, at] = position;
+            return group->source != source.key;
+        });
+        const std::optional<PartitionDir> target =
+            stored.empty() || source.run.stopRequested() ? std::nullopt : source.replicas.open(key);
+        if (target && !target->segments.empty() && target->directory == source.partition.directory &&
+            std::ranges::count(checkedDirs, target->dir) == 0) {
+            CheckContext context(*target, options, source.run.clock(), here);
+            checkGroupOffsets({context,
+                               source.run,
+                               source.replicas,
+                               source.groups,
+                               *target,
+                               key,
+                               stored,
+                               {},
+                               source.replicas.fetchableFrom(*target),
+                               glanceLogEnd(*target),
+                               source.sampleBytes});
+        }
+    }
+}
+
 } // namespace
 
 std::optional<TimestampMs> TopicContext::lastRecordTime() const
@@ -38,7 +73,8 @@ std::string TopicContext::resetCommand(const Group& group, const std::string& ta
            shellWord(key.topic + ':' + std::to_string(key.partition)) + " --reset-offsets " + target + " --execute";
 }
 
-void TopicChecks::check(const PartitionDir& partition, const CheckOptions& options, const RunContext& context,
+void TopicChecks::check(const PartitionDir& partition, const CheckOptions& options,
+                        const std::optional<std::vector<std::string>>& onlyDirs, const RunContext& context,
                         const FindingSink& sink)
 {
     CheckContext checkContext(partition, options, context.clock(), sink);
@@ -68,6 +104,9 @@ void TopicChecks::check(const PartitionDir& partition, const CheckOptions& optio
     checkCompaction(topic, checkTopicOwner(topic));
     if (groups_->sources.contains(*key)) {
         checkStoredGroups(topic);
+        if (onlyDirs) {
+            checkOffsetsElsewhere(topic, positions_, *onlyDirs, options, sink);
+        }
     } else if (!internalTopicOf(key->topic)) {
         checkValueFormats(topic);
         checkMovedKeys(topic);

@@ -15,7 +15,9 @@ public:
     }
 
     /// `options` has the settings of this partition. Unreadable files are left to checkPartition().
-    void check(const PartitionDir& partition, const CheckOptions& options, const RunContext& context,
+    /// `onlyDirs` are the partitions of its log dir that are checked, unless all are.
+    void check(const PartitionDir& partition, const CheckOptions& options,
+               const std::optional<std::vector<std::string>>& onlyDirs, const RunContext& context,
                const FindingSink& sink);
 
 private:

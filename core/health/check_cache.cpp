@@ -1,0 +1,125 @@
+#include "core/health/check_cache.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/base/kafka_names.h"
+#include "core/payload/cluster_state.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostCachedItems = 60'000; // of roughly 1 KiB
+
+/// Everything but the Kafka version.
+std::size_t hashOfInputs(const PartitionDir& partition, const CheckOptions& options, std::string all)
+{
+    const Settings settings = withDescribedTopic(options.settings, partition.name ? partition.name->topic : "");
+    all += fmt::format("/{}/{}/{}/{}/{}/", partition.directory->displayPath(partition.dir),
+                       static_cast<int>(partition.root->lock), options.cleanStart ? int{*options.cleanStart} : -1,
+                       options.now.value_or(TimestampMs{-1}).value, options.brokerUid.value_or(UINT32_MAX));
+    if (options.cluster != nullptr) {
+        all += fmt::format("{}/{}/", options.cluster->asOf.value, options.cluster->skippedCount);
+    }
+    for (const auto& [name, value] : settings.given) {
+        all += fmt::format("{}={}/{}/", name, value, static_cast<int>(settings.sourceOf(name)));
+    }
+    for (const std::vector<NamedFile>* files : {&partition.files, &partition.root->files}) {
+        for (const auto& [entry, name] : *files) {
+            all += fmt::format("{}/{}/{}/{}/{}/", entry.name, entry.size, entry.mtimeMs, entry.uid, entry.mode);
+        }
+    }
+    return std::hash<std::string>()(all);
+}
+
+} // namespace
+
+Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions& options,
+                                      const std::function<Result<CheckScanned>()>& read)
+{
+    const PartitionDir& partition = context.partition();
+    if (partition.logBytes() < leastBytes_ || !options.only.empty()) {
+        return read();
+    }
+    Entry entry{hashOfInputs(partition, options,
+                             fmt::format("walk/{}/{}", static_cast<int>(options.depth), options.recordsOnly))};
+    const Known known = lookUp(partition.dir);
+    for (const auto& earlier : known.entries) {
+        if (earlier->inputs == entry.inputs && context.replay(earlier->recording)) {
+            return earlier->scanned;
+        }
+    }
+    context.startRecording();
+    Result<CheckScanned> scanned = read();
+    entry.recording = context.takeRecording();
+    if (scanned && !context.firstError() &&
+        std::ranges::count(entry.recording.findings, "file-changed-while-reading", &Finding::id) == 0) {
+        entry.scanned = scanned.value();
+        keep(partition.dir, known.generation, std::move(entry));
+    }
+    return scanned;
+}
+
+Result<StartHandle> CheckCache::start(const PartitionDir& partition, const CheckOptions& options,
+                                      const std::function<Result<StartHandle>()>& predict)
+{
+    // After a clean shutdown, startup reads only the end of the log.
+    if (partition.logBytes() < leastBytes_ || options.cleanStart.value_or(partition.root->cleanMarker)) {
+        return predict();
+    }
+    const std::size_t inputs = hashOfInputs(partition, options, releaseText(options.settings.release));
+    const Known known = lookUp(partition.dir);
+    if (const auto earlier = std::ranges::find(known.entries, inputs, &Entry::inputs); earlier != known.entries.end()) {
+        return (*earlier)->start;
+    }
+    Result<StartHandle> predicted = predict();
+    // A failure can depend on free space or on the directory's mode, which are not among the inputs.
+    if (predicted && !predicted.value()->prediction->failure) {
+        keep(partition.dir, known.generation, {.inputs = inputs, .start = predicted.value()});
+    }
+    return predicted;
+}
+
+CheckCache::Known CheckCache::lookUp(const std::string& dir)
+{
+    const std::scoped_lock lock(mutex_);
+    return {entries_[dir], generation_};
+}
+
+void CheckCache::keep(const std::string& dir, std::uint64_t generation, Entry entry)
+{
+    const PartitionStart* const loaded = entry.start != nullptr ? entry.start->partition() : nullptr;
+    const std::size_t items =
+        1 + 2 * entry.recording.findings.size() + (loaded != nullptr ? loaded->actions.size() : 0);
+    const std::scoped_lock lock(mutex_);
+    if (generation != generation_ || items > kMostCachedItems) {
+        return;
+    }
+    if (items_ + items > kMostCachedItems) {
+        entries_.clear();
+        items_ = 0;
+    }
+    items_ += items;
+    entries_[dir].push_back(std::make_shared<const Entry>(std::move(entry)));
+}
+
+void CheckCache::forget(const std::string& dir)
+{
+    if (dir == kClusterMetadataDir) { // every partition is judged against it
+        clear();
+    }
+    const std::scoped_lock lock(mutex_);
+    entries_.erase(dir);
+    ++generation_;
+}
+
+void CheckCache::clear()
+{
+    const std::scoped_lock lock(mutex_);
+    entries_.clear();
+    items_ = 0;
+    ++generation_;
+}
+
+} // namespace core

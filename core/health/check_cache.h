@@ -1,0 +1,60 @@
+#pragma once
+// What earlier checks learned by reading segments. With it, a check for another Kafka version, or after a change to
+// another partition, gives the same result as a fresh one without reading them again.
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "core/health/check.h"
+#include "core/health/frame/check_context.h"
+#include "core/health/start_cache.h"
+
+namespace core {
+
+/// Thread-safe. A file counts as unchanged while its size, time, owner and mode are.
+class CheckCache {
+public:
+    /// Partitions with less log than `leastBytes` are not worth the memory.
+    explicit CheckCache(std::uint64_t leastBytes = std::uint64_t{32} << 10)
+        : leastBytes_(leastBytes)
+    {
+    }
+
+    /// Calls `read`, unless an earlier walk can be replayed into `context`.
+    Result<CheckScanned> walk(CheckContext& context, const CheckOptions& options,
+                              const std::function<Result<CheckScanned>()>& read);
+    Result<StartHandle> start(const PartitionDir& partition, const CheckOptions& options,
+                              const std::function<Result<StartHandle>()>& predict);
+
+    /// For changes that keep file sizes and times, as repairs can. `dir` is a name in any of the log dirs.
+    void forget(const std::string& dir);
+    void clear();
+
+private:
+    struct Entry {
+        std::size_t inputs = 0; // a hash
+        WalkRecording recording = {};
+        CheckScanned scanned = {};
+        StartHandle start = {};
+    };
+    struct Known {
+        std::vector<std::shared_ptr<const Entry>> entries = {};
+        std::uint64_t generation = 0;
+    };
+
+    Known lookUp(const std::string& dir);
+    void keep(const std::string& dir, std::uint64_t generation, Entry entry);
+
+    std::uint64_t leastBytes_;
+    std::mutex mutex_;
+    std::map<std::string, std::vector<std::shared_ptr<const Entry>>> entries_;
+    std::uint64_t generation_ = 0; // work that began before forget() is not kept
+    std::size_t items_ = 0;
+};
+
+} // namespace core

@@ -1,0 +1,65 @@
+#pragma once
+// What log recovery found in the batches of a segment. Most Kafka versions read them alike, so their startup
+// predictions share one pass.
+
+#include <memory>
+#include <mutex>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "core/format/batch.h"
+#include "core/start/leader_epochs.h"
+#include "core/start/producer_state.h"
+#include "core/start/rebuild.h"
+
+namespace core {
+
+struct RecoveredBatches {
+    RebuiltIndexes indexes = {};
+    std::vector<std::byte> txnEntries = {};
+    Frame::State lastFrame = Frame::State::Whole;
+    Offset end = {};
+    std::vector<EpochEntry> epochs = {}; // each higher than all before it
+    std::optional<Offset> producersEnd = {};
+    bool hasMarkers = false;
+};
+
+/// Thread-safe.
+class RecoveryCache {
+public:
+    struct Entry {
+        RecoveredBatches batches = {};
+        ProducerState::Saved before = {};
+        ProducerState::Saved after = {};
+    };
+
+    std::shared_ptr<const Entry> find(const std::string& key)
+    {
+        const std::scoped_lock lock(mutex_);
+        const auto found = entries_.find(key);
+        return found == entries_.end() ? nullptr : found->second;
+    }
+
+    void keep(const std::string& key, Entry entry)
+    {
+        constexpr std::size_t kMostBytes = std::size_t{64} << 20;
+        const RecoveredBatches& batches = entry.batches;
+        const std::size_t bytes = sizeof(Entry) + key.size() + batches.indexes.offsetIndex.size() +
+                                  batches.indexes.timeIndex.size() + batches.txnEntries.size() +
+                                  batches.epochs.size() * sizeof(EpochEntry) +
+                                  entry.after.producers.size() * 4 * sizeof(ProducerState::Producer);
+        const std::scoped_lock lock(mutex_);
+        if (bytes_ + bytes <= kMostBytes) {
+            bytes_ += bytes;
+            entries_[key] = std::make_shared<const Entry>(std::move(entry));
+        }
+    }
+
+private:
+    std::mutex mutex_;
+    std::unordered_map<std::string, std::shared_ptr<const Entry>> entries_;
+    std::size_t bytes_ = 0;
+};
+
+} // namespace core
