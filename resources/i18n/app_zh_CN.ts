@@ -11183,7 +11183,7 @@
     </message>
     <message>
         <source>Keys</source>
-        <translation>按键</translation>
+        <translation>键</translation>
     </message>
     <message>
         <source>Values</source>
@@ -14536,6 +14536,10 @@ Uses Qt %1.</source>
         <source>Cost</source>
         <translation>代价</translation>
     </message>
+    <message>
+        <source>Remains after startup</source>
+        <translation>启动后仍存在</translation>
+    </message>
 </context>
 <context>
     <name>ui::HelpPage</name>
@@ -15104,6 +15108,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Copy Row as JSON</source>
         <translation>以 JSON 复制行</translation>
+    </message>
+    <message>
+        <source>JSON lines (*.jsonl);;CSV (*.csv)</source>
+        <translation>JSON lines (*.jsonl);;CSV (*.csv)</translation>
     </message>
 </context>
 <context>
@@ -17374,6 +17382,17 @@ what is wrong with index files, and the way out</extracomment>
     </message>
 </context>
 <context>
+    <name>ui::SheetExport</name>
+    <message>
+        <source>Export table</source>
+        <translation>导出表格</translation>
+    </message>
+    <message>
+        <source>The table is too long to list in full. Only the listed rows were exported.</source>
+        <translation>表格过长，无法全部列出。只导出了已列出的行。</translation>
+    </message>
+</context>
+<context>
     <name>ui::SheetPane</name>
     <message>
         <source>Tables</source>
@@ -17444,6 +17463,10 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Copy command</source>
         <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Export Table…</source>
+        <translation>导出表格…</translation>
     </message>
 </context>
 <context>
@@ -18437,6 +18460,10 @@ what is wrong with index files, and the way out</extracomment>
         <source>Show fix</source>
         <translation>显示解决方法</translation>
     </message>
+    <message>
+        <source>Topic settings</source>
+        <translation>主题配置</translation>
+    </message>
 </context>
 <context>
     <name>ui::View</name>
@@ -18519,6 +18546,22 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Moves</source>
         <translation>迁移</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>消费者组</translation>
+    </message>
+    <message>
+        <source>Transaction state</source>
+        <translation>事务状态</translation>
+    </message>
+    <message>
+        <source>Share groups</source>
+        <translation>共享组</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>

@@ -158,7 +158,7 @@ void TestShellModels::partitions()
     core::Finding loss;
     loss.severity = core::Severity::Loss;
     loss.sentence = {{"Zeros inside the log."}, {}, {}};
-    bad.verdict = std::make_shared<core::Verdict>(core::verdictOf({&loss, 1}));
+    bad.setVerdict(core::verdictOf({&loss, 1}));
     model.setRows({unread, foreign, bad});
     QCOMPARE(model.index(0, PartitionsModel::kSize).data().toString(), u"…"_s);
     QVERIFY(!model.index(0, PartitionsModel::kGlyph).data(Qt::DecorationRole).isValid());
@@ -169,11 +169,11 @@ void TestShellModels::partitions()
     QCOMPARE(model.index(2, PartitionsModel::kSize).data(PartitionsModel::kSortRole).toULongLong(), 1'048'576ULL);
     PartitionRow fine = unread;
     fine.read = true;
-    fine.verdict = std::make_shared<core::Verdict>(core::verdictOf({}));
-    model.setRow(0, fine);
+    fine.setVerdict(core::verdictOf({}));
+    model.updateRows({{0, fine}});
     QCOMPARE(fine.look(), std::optional(Look::Ok));
     QCOMPARE(model.index(0, PartitionsModel::kWorst).data().toString(), u"No problems found"_s);
-    model.setRow(77, fine); // nothing happens
+    model.updateRows({{77, fine}}); // nothing happens
     QCOMPARE(model.rowCount(), 3);
 }
 

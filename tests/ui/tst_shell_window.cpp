@@ -129,7 +129,9 @@ void TestShellWindow::openingShowsTheVerdict()
     QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"1"_s)); // the open transaction is normal
     key(Qt::Key_2, Qt::ControlModifier);
     QTRY_COMPARE(bench_->workspace().page(), u"log"_s);
-    QVERIFY(window().verdictBar()->isCompact());
+    QVERIFY(!window().verdictBar()->isCompact());
+    window().resize(1000, 640);
+    QTRY_VERIFY(window().verdictBar()->isCompact());
 }
 
 void TestShellWindow::firstFindingIsSelected()

@@ -17,7 +17,6 @@
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
-#include "ui/look/item_menu.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/words.h"
 
@@ -86,6 +85,11 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
         }
     });
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showMarks);
+    connect(&context.pages, &Pages::hitsChanged, this,
+            [this](const std::vector<std::int64_t>&, const HitPositions& hits) {
+                hits_ = hits;
+                showMarks();
+            });
     connect(&context.preferences, &Preferences::changed, this, &BytesPanel::applyPreferences);
     connect(&cache_, &HexCache::needed, this, &BytesPanel::fetch);
     connect(hex_, &HexView::caretMoved, this, &BytesPanel::chooseByte);
@@ -103,7 +107,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
         emit context_.selection.hovered(place, this);
     });
     connect(hex_, &HexView::foldsChanged, &context.actions, &ActionRegistry::refresh);
-    hex_->setTip([this](std::uint64_t pos) { return wrappedToolTip(tipAt(pos)); });
+    hex_->setTip([this](std::uint64_t pos) { return literalToolTip(tipAt(pos)); });
     connect(space_, &ChoiceButtons::chose, this, [this](int number) { setPrefersDecompressed(number == 1); });
     connect(batchStepper_, &Stepper::stepped, steps_, &LogSteps::stepBatch);
     connect(problemStepper_, &Stepper::stepped, this, [this](int direction) {
@@ -301,14 +305,14 @@ void BytesPanel::showNote()
     QString message;
     const core::PartitionDir* const partition = context_.document.partition();
     if (unit.error && partition != nullptr && unit.place.file.toStdString() == partition->dir) {
-        message = tr("%1 is a directory. Select a file to see its bytes.").arg(unit.place.file);
+        message = tr("%1 is a directory. Select a file to see its bytes.").arg(shownName(unit.place.file));
     } else if (unit.error) {
         const QString detail = localized(unit.error->message());
-        message = tr("Can't read %1: %2.").arg(unit.place.file, detail);
+        message = tr("Can't read %1: %2.").arg(shownName(unit.place.file), detail);
     } else if (unit.file == nullptr) {
         message = unit_.isLoading() ? QString() : tr("Nothing is selected.");
     } else if (unit.file->bytes() == 0) {
-        message = tr("%1 is empty.").arg(unit.file->file);
+        message = tr("%1 is empty.").arg(shownName(unit.file->file));
     } else if (source_.isStream() && cache_.size() == 0) {
         message = tr("Nothing could be decompressed.");
     }
@@ -364,7 +368,7 @@ void BytesPanel::refreshHeader()
             parts.push_back(localized(core::damageWords(unit.damage->kind)));
         }
     } else if (unit.file != nullptr) {
-        parts.push_back(unit.file->file);
+        parts.push_back(shownName(unit.file->file));
     }
     parts += fieldPath(unit);
     path_->setParts(parts);
@@ -458,6 +462,11 @@ void BytesPanel::showMarks()
             for (const core::FindingPlace& place : finding.places) {
                 marks.push_back({{place.filePos, std::max<std::uint64_t>(place.length, 1)}, look});
             }
+        }
+    }
+    if (source_.file != nullptr && source_.file->segment && !source_.isStream()) {
+        for (const std::uint64_t pos : hits_[source_.file->segment->value]) {
+            marks.push_back({{pos, 1}, Look::Info});
         }
     }
     std::vector<ByteSpan> changed;

@@ -77,6 +77,7 @@ private:
     QPushButton* noteButton_;
     HexView* hex_;
     ByteSource source_;
+    HitPositions hits_;
     bool prefersDecompressed_ = false;
     bool findingRanges_ = false;
     bool keepPlace_ = false; // the last selection came from here

@@ -6,10 +6,10 @@
 #include <QPainter>
 #include <QPixmap>
 
+#include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
-#include "ui/look/item_menu.h"
 #include "ui/look/table_font.h"
 #include "ui/look/words.h"
 
@@ -246,7 +246,7 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
     case Qt::ToolTipRole:
         if (index.column() == Value) {
             const QString note = fieldNoteText(field);
-            return wrappedToolTip(note.isEmpty() ? valueText(node) : note);
+            return literalToolTip(note.isEmpty() ? valueText(node) : note);
         }
         return {};
     default:

@@ -98,7 +98,9 @@ void HexMinimap::paintEvent(QPaintEvent*)
     for (int cell = 0; cell < cells; ++cell) {
         const auto& look = looks[static_cast<std::size_t>(cell)];
         const QRectF bar(x, kMargin + cell * cellHeight, kBar, cellHeight - 1);
-        painter.fillRect(bar, look ? tints.foreground(*look) : tints.color(Tint::Segment));
+        painter.fillRect(bar, look == Look::Info ? tints.color(Tint::Accent)
+                              : look             ? tints.foreground(*look)
+                                                 : tints.color(Tint::Segment));
     }
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(QRectF(x - 1, yOf(selected_) - 1, kBar + 2, 2), tints.color(Tint::Text));

@@ -13,7 +13,7 @@
 
 namespace ui {
 
-/// A part of the file that is not plain good data.
+/// A part of the file that is not plain good data, or with Look::Info a search match.
 struct MapMark {
     ByteSpan span;
     Look look = Look::Loss;

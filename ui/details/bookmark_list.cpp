@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "ui/document/selected_unit.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/row_table.h"
 #include "ui/look/words.h"
@@ -66,7 +67,7 @@ void BookmarkList::reload()
                      place.file);
         auto* const where = new QStandardItem(
             place.offset && place.batch ? tr("Offset %1").arg(formatOffset(place.offset->value)) : position);
-        where->setToolTip(wrappedToolTip(position));
+        where->setToolTip(literalToolTip(position));
         model_->appendRow({where, new QStandardItem(note)});
     }
     table_->setAccessibleName(tr("Bookmarks"));

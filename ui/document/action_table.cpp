@@ -62,7 +62,7 @@ constexpr auto kActions = std::to_array<ActionSpec>({
     {.id = "file.export",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Export…"),
      .shortcut = "Ctrl+E",
-     .needs = kPartition,
+     .needs = kDocument,
      .view = "health",
      .icon = "export"},
     {.id = "file.scrub", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Scrub…"), .needs = kDocument},

@@ -54,7 +54,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
         [&document, done = std::move(done)](const core::Result<core::ChangeRecord>& result) {
             done(result);
             if (result) {
-                document.reload(); // checks what is there now
+                document.reloadAfterChange(result.value().dirs);
             }
         });
 }

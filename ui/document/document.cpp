@@ -4,10 +4,12 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/health/check_cache.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/open_input.h"
 #include "ui/look/words.h"
@@ -24,6 +26,13 @@ constexpr std::uint64_t kMostIndexedBytes = std::uint64_t{1} << 32;
 bool isWriteSlot(const QString& key)
 {
     return key.contains(u"/write");
+}
+
+/// Repairs, exports and the check of the whole log dir do not depend on what is shown.
+bool outlivesGlance(const QString& key)
+{
+    const std::array kinds{u"/export", u"/report", u"/summary", u"/scrub", u"/partitions"};
+    return isWriteSlot(key) || std::ranges::any_of(kinds, [&key](QStringView kind) { return key.contains(kind); });
 }
 
 /// Only one of a broker's disks holds the metadata log.
@@ -160,6 +169,7 @@ Document::Document(LogDirAfter after, QString title, QObject* parent)
 
 void Document::begin()
 {
+    checkCache_ = std::make_shared<core::CheckCache>();
     // A long check must never keep a page of bytes waiting.
     pool_.setMaxThreadCount(std::max(4, QThread::idealThreadCount() + 2));
     connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
@@ -188,15 +198,15 @@ QString Document::title() const
     }
     const QString name = QFileInfo(QDir::cleanPath(path_)).fileName();
     if (paths_.size() > 1) {
-        return tr("%1 and %2 more").arg(name, formatCount(paths_.size() - 1));
+        return tr("%1 and %2 more").arg(shownName(name), formatCount(paths_.size() - 1));
     }
-    return name.isEmpty() ? path_ : name;
+    return shownName(name.isEmpty() ? path_ : name);
 }
 
 QString Document::placePath() const
 {
     if (!hasGlance() || isPrediction()) {
-        return path_;
+        return shownName(path_);
     }
     const core::Opened& opened = glance_->opened;
     const std::string inside =
@@ -241,6 +251,20 @@ bool Document::isWriting() const
 
 void Document::reload()
 {
+    if (partition() == nullptr) {
+        checkCache_->clear();
+    }
+    reloadAfterChange({});
+}
+
+void Document::reloadAfterChange(const std::vector<std::string>& dirs)
+{
+    for (const std::string& dir : dirs) {
+        checkCache_->forget(dir);
+    }
+    if (partition() != nullptr) {
+        checkCache_->forget(partition()->dir);
+    }
     ++generation_;
     startGlance();
 }
@@ -255,9 +279,10 @@ void Document::setStage(Stage stage)
 void Document::fail(const core::Error& error)
 {
     const core::Text message = error.message();
-    const bool namesPath =
-        std::string_view(message.sentence.many) == "cannot open %1: %2" && localized(message.args[0]) == path_;
-    failure_ = tr("Can't open %1: %2.").arg(path_, namesPath ? localized(message.args[1]) : localized(message));
+    const bool namesPath = std::string_view(message.sentence.many) == "cannot open %1: %2" &&
+                           localized(message.args[0]) == shownName(path_);
+    failure_ =
+        tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(message.args[1]) : localized(message));
     error_ = error;
     checked_.reset();
     findings_.clear(); // they describe files that can no longer be read
@@ -273,9 +298,8 @@ std::optional<core::Opened> Document::openedArchive() const
 
 void Document::startGlance(std::optional<core::Opened> known)
 {
-    // Neither a repair nor the check of the whole log dir depends on which partition is shown.
     for (auto job = slots_.cbegin(); job != slots_.cend(); ++job) {
-        if (!isWriteSlot(job.key()) && !job.key().endsWith(u"/partitions")) {
+        if (!outlivesGlance(job.key())) {
             job.value()->stop();
         }
     }

@@ -122,7 +122,11 @@ public:
     quint64 generation() const { return generation_; }
     /// A repair, undo or resume is running.
     bool isWriting() const;
+    /// Reads what is shown again. Other partitions are read again only if their files changed.
     void reload();
+    /// The same after a repair, undo or resume of these partition dirs.
+    void reloadAfterChange(const std::vector<std::string>& dirs);
+    std::shared_ptr<core::CheckCache> checkCache() const { return checkCache_; }
     /// Checks once more, this deep.
     void check(core::Depth depth);
     /// The same after the release or the kind of start changed: what records told stays, and is judged anew.
@@ -153,7 +157,6 @@ public:
     void setFollowing(bool on);
     /// Adds the batches up to `last` without checking the partition again.
     void extendActiveSegment(const core::BatchHeader& last, std::shared_ptr<const BatchIndex> index);
-    bool hasOutputJob() const; // a repair, report or export
     bool isStale() const { return changeReported_; }
 
     const std::vector<JobHandle*>& jobs() const { return jobs_; }
@@ -206,6 +209,7 @@ private:
     std::shared_ptr<const Glance> glance_;
     core::Settings settings_;
     core::Settings given_;
+    std::shared_ptr<core::CheckCache> checkCache_;
     std::optional<core::TimestampMs> now_;
     std::shared_ptr<const core::ClusterState> cluster_;
     std::vector<core::Finding> findings_;

@@ -59,6 +59,7 @@ void Document::startPass(Pass pass)
     queue_ = std::make_shared<FindingQueue>();
     core::CheckOptions options = checkOptions();
     options.depth = depth;
+    options.cache = checkCache_;
     error_.reset();
     setStage(Stage::Checking);
     findingTimer_.start();

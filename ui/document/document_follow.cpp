@@ -18,13 +18,6 @@ void Document::setFollowing(bool on)
     emit followingChanged();
 }
 
-bool Document::hasOutputJob() const
-{
-    return isWriting() || std::any_of(slots_.keyBegin(), slots_.keyEnd(), [](const QString& key) {
-               return key.contains(u"/export") || key.endsWith(u"/report") || key.endsWith(u"/scrub");
-           });
-}
-
 void Document::extendActiveSegment(const core::BatchHeader& last, std::shared_ptr<const BatchIndex> index)
 {
     // Jobs share the current values, so they are replaced rather than changed.

@@ -76,7 +76,7 @@ QString chipText(core::BrokerEffect effect)
     case core::BrokerEffect::DoesNotNotice:
         return HealthText::tr("Broker does not notice");
     case core::BrokerEffect::LeavesIt:
-        return HealthText::tr("Broker does not fix it");
+        return HealthText::tr("Remains after startup"); // the running broker may still resolve it
     case core::BrokerEffect::Repairs:
         return HealthText::tr("Broker repairs this");
     case core::BrokerEffect::Normal:

@@ -8,6 +8,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/io/disk_place.h"
+#include "core/start/recovery_cache.h"
 #include "ui/document/document.h"
 #include "ui/look/words.h"
 
@@ -69,8 +70,11 @@ void Starts::adopt(const Glance& glance)
         place_ = QString::fromStdString(glance.opened.directory->diskPath().value_or(std::string()));
         recall();
     }
-    cache_ = std::make_shared<core::StartCache>(glance.opened.directory,
-                                                core::StartOptions{.place = core::placeOf(*glance.opened.directory)});
+    cache_ = std::make_shared<core::StartCache>(
+        glance.opened.directory,
+        core::StartOptions{.place = core::placeOf(*glance.opened.directory),
+                           .recoveries =
+                               glance.partition != nullptr ? std::make_shared<core::RecoveryCache>() : nullptr});
     document_.setRelease(release());
     predictCurrent();
 }

@@ -28,11 +28,12 @@ struct VerdictWords {
     QString startCaption = {};    // "NEXT STARTUP: KAFKA 4.4, UNCLEAN"; empty: the cell is not there
     bool notAsFound = false;      // the start is another one than the files say
     StartWords start = {};
-    bool fixFirst = false;     // no plan can be made here, so the primary button shows the finding with its fix
-    bool previewFirst = false; // the primary button previews the start
-    bool planFirst = false;    // the primary button plans the repair ...
-    int partitionsToPlan = 0;  // ... of so many partitions, where it is a log dir that is looked at
-    StartWords withPlan = {};  // how things stand after the plan that is shown; no headline: none is
+    bool namesSettings = false; // the verdict depends on topic settings
+    bool fixFirst = false;      // no plan can be made here, so the primary button shows the finding with its fix
+    bool previewFirst = false;  // the primary button previews the start
+    bool planFirst = false;     // the primary button plans the repair ...
+    int partitionsToPlan = 0;   // ... of so many partitions, where it is a log dir that is looked at
+    StartWords withPlan = {};   // how things stand after the plan that is shown; no headline: none is
 };
 
 /// `canPlan`: the files are on disk, so buttons may offer repairs.

@@ -6,6 +6,7 @@
 #include <QWidget>
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -21,6 +22,9 @@ namespace ui {
 class Document;
 class Preferences;
 class SelectionModel;
+
+/// File positions of search matches, by the base offset of their segment.
+using HitPositions = std::map<std::int64_t, std::vector<std::uint64_t>>;
 
 /// What a view asks of the window. The window carries it out.
 class Pages : public QObject {
@@ -62,7 +66,7 @@ public:
 
 signals:
     void findRequested(const QString& query);
-    void hitsChanged(const std::vector<std::int64_t>& offsets);
+    void hitsChanged(const std::vector<std::int64_t>& offsets, const ui::HitPositions& positions);
     void filterRequested(const QString& filter);
     void followToggled();
     void recordRequested(); // the selected record in full
@@ -140,10 +144,10 @@ struct ViewSpec {
     bool ofSeveral = false;     // shown of a log dir too, while several of its partitions are to be repaired
     bool keepsTimeline = false; // although it is Closable
     ViewDocks docks = ViewDocks::Files;
-    bool fullVerdict = false;                 // the verdict bar is not reduced to one line
     std::span<const ActionSpec> actions = {}; // commands that come with this view
     std::function<View*(const ViewContext&, QWidget*)> make;
     std::function<Badge(const Document&)> badge = {};
+    std::function<const char*(const Document&)> ownTitle = {}; // replaces `title` on the tab
 };
 
 /// All views that this build has, in the order of their tabs.

@@ -87,14 +87,14 @@ FindView::FindView(const ViewContext& context, QWidget* parent)
     connect(help_, &QPushButton::clicked, this, [this] { showHelp(this, helpTopicOf(this)); });
     connect(export_, &QPushButton::clicked, this, &FindView::showExportMenu);
     connect(&context.pages, &Pages::findRequested, this, &FindView::request);
-    connect(&context.document, &Document::glanceReady, this, &FindView::reset);
+    connect(&context.document, &Document::glanceReady, this, &FindView::searchAgain);
     connectTable();
     retranslate();
 }
 
 FindView::~FindView()
 {
-    emit context_.pages.hitsChanged({});
+    emit context_.pages.hitsChanged({}, {});
 }
 
 void FindView::connectTable()
@@ -148,9 +148,11 @@ void FindView::reset()
     }
     timer_.stop();
     query_ = {};
+    searchedPath_.clear();
+    keptHit_.reset();
     result_.reset();
     model_->clear();
-    emit context_.pages.hitsChanged({});
+    emit context_.pages.hitsChanged({}, {});
     showAnswer();
 }
 
@@ -168,6 +170,20 @@ void FindView::start()
     retranslate();
 }
 
+/// After a reload, the old matches may have moved or gone.
+void FindView::searchAgain()
+{
+    if (searchedPath_ != context_.document.placePath()) {
+        reset();
+        return;
+    }
+    const QModelIndex current = table_->currentIndex();
+    const core::Offset kept =
+        current.isValid() ? model_->at(current.row()).place.offset : keptHit_.value_or(core::Offset{-1});
+    start();
+    keptHit_ = kept;
+}
+
 void FindView::search()
 {
     Document& document = context_.document;
@@ -175,6 +191,7 @@ void FindView::search()
         static_cast<int>(formatOffset(document.glance().logEnd.value_or(core::Offset{}).value).size()) + 1;
     table_->setWidths({digits, digits, 23, 10, 18, 0});
     inbox_ = std::make_shared<Inbox>();
+    searchedPath_ = document.placePath();
     timer_.start(kDeliveryMs);
     document.run<core::SearchGaps>(
         this, QStringLiteral("find"), tr("Searching"),
@@ -209,13 +226,21 @@ void FindView::takeHits()
     }
     const bool first = model_->rowCount() == 0;
     model_->append(arrived);
+    HitPositions positions;
     std::vector<std::int64_t> offsets;
     offsets.reserve(static_cast<std::size_t>(model_->rowCount()));
     for (int row = 0; row < model_->rowCount(); ++row) {
-        offsets.push_back(model_->at(row).place.offset.value);
+        const core::RecordPlace& place = model_->at(row).place;
+        const bool inFile = place.isRecord && place.batch.codec() == core::CodecId::None;
+        offsets.push_back(place.offset.value);
+        positions[place.segment.value].push_back(inFile ? place.recordPos
+                                                        : static_cast<std::uint64_t>(place.batch.pos.value));
+        if (place.offset == keptHit_ && !table_->currentIndex().isValid()) {
+            table_->showRow(row);
+        }
     }
-    emit context_.pages.hitsChanged(offsets);
-    if (first && isVisible()) {
+    emit context_.pages.hitsChanged(offsets, positions);
+    if (first && !keptHit_ && isVisible()) {
         step(1);
     }
     showAnswer();
@@ -227,6 +252,10 @@ void FindView::finish(const core::Result<core::SearchGaps>& result)
     timer_.stop();
     inbox_.reset();
     result_ = result;
+    if (!result && result.error().code == core::Errc::Cancelled &&
+        context_.document.stage() != Document::Stage::Opening) {
+        searchedPath_.clear();
+    }
     if (table_->sortColumn() >= 0) {
         model_->sort(table_->sortColumn(), table_->horizontalHeader()->sortIndicatorOrder());
     }

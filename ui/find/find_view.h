@@ -62,6 +62,7 @@ private:
     void reset();
     void start();
     void search();
+    void searchAgain();
     void takeHits();
     void finish(const core::Result<core::SearchGaps>& result);
     void step(int direction);
@@ -83,6 +84,8 @@ private:
     HitModel* model_;
     RecordActions* records_;
     QTimer timer_;
+    QString searchedPath_;                // empty if the user stopped the search
+    std::optional<core::Offset> keptHit_; // the current one, while the search is repeated
     core::ParsedBatchFilter query_;
     std::shared_ptr<Inbox> inbox_; // while a search runs
     std::optional<core::Result<core::SearchGaps>> result_;

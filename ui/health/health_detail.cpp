@@ -142,7 +142,7 @@ void FindingDetail::setPlanState(bool shown, bool enabled, const QString& reason
 {
     plan_->setVisible(shown);
     plan_->setEnabled(enabled);
-    plan_->setToolTip(reason);
+    plan_->setToolTip(literalToolTip(reason));
     reason_->setText(reason);
 }
 

@@ -510,15 +510,11 @@ int FindingModel::columnCount(const QModelIndex&) const
 QString FindingModel::contentsOf(const Group& group) const
 {
     QStringList titles;
+    std::unordered_set<std::string_view> ids;
     for (const Row& row : group.rows) {
-        const QString title = titleOf(*row.finding);
-        if (titles.contains(title)) {
-            continue;
+        if (titles.size() < kMostTitles && ids.insert(row.finding->id).second) {
+            titles.push_back(titleOf(*row.finding));
         }
-        if (titles.size() == kMostTitles) {
-            break;
-        }
-        titles.push_back(title);
     }
     //: between the names of findings that a folded group holds
     return titles.join(tr(", "));
@@ -538,6 +534,9 @@ QVariant FindingModel::groupData(const Group& group, int role) const
         return tr("%1 · %2").arg(title, formatCount(static_cast<std::int64_t>(group.rows.size())));
     case Qt::AccessibleTextRole:
         return tr("%1, %Ln finding(s)", nullptr, static_cast<int>(group.rows.size())).arg(title);
+    case Qt::ToolTipRole:
+        return literalToolTip(incident != nullptr ? title + u'\n' + groupData(group, kFix).toString()
+                                                  : contentsOf(group));
     case kSecondLine:
         //: behind the title of a group: what is in it
         return incident != nullptr ? QString() : tr("(%1)").arg(contentsOf(group));

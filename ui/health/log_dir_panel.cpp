@@ -59,17 +59,23 @@ LogDirPanel::LogDirPanel(const Preferences& preferences, QWidget* parent)
     connect(detail_, &FindingDetail::bytesWanted, this, &LogDirPanel::bytesWanted);
     connect(detail_, &FindingDetail::placeWanted, this, &LogDirPanel::stepPlace);
     connect(detail_, &FindingDetail::openWanted, this, &LogDirPanel::openDir);
+    connect(&preferences, &Preferences::changed, this, &LogDirPanel::applyPreferences);
     retranslate();
-    hide();
+    applyPreferences();
 }
 
-void LogDirPanel::setFindings(std::span<const core::Finding> findings)
+void LogDirPanel::applyPreferences()
 {
     updating_ = true;
-    FindingFilter filter;
-    filter.normal = preferences_.showNormal();
-    model_->setFilter(filter);
-    model_->setFindings(findings, core::incidentsOf(findings));
+    model_->setFilter({{}, {}, preferences_.showNormal()});
+    updating_ = false;
+    refresh();
+}
+
+void LogDirPanel::setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents)
+{
+    updating_ = true;
+    model_->setFindings(findings, std::move(incidents));
     if (findings.empty()) {
         touched_ = false;
     }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/health/catalogue/finding.h"
+#include "core/health/incident.h"
 #include "ui/health/health_model.h"
 
 class QSplitter;
@@ -27,7 +28,7 @@ public:
     LogDirPanel(const Preferences& preferences, QWidget* parent);
 
     /// Worst first. Until somebody chooses one, the worst is shown.
-    void setFindings(std::span<const core::Finding> findings);
+    void setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents);
     /// Partition dirs that can be opened.
     void setPartitions(std::set<std::string> dirs) { partitions_ = std::move(dirs); }
     /// It takes no more than so many pixels.
@@ -51,6 +52,7 @@ protected:
 private:
     void choose(const QModelIndex& current);
     void showFirst();
+    void applyPreferences();
     void refresh();
     void fit();
     void stepPlace(int step);

@@ -10,6 +10,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -28,6 +29,26 @@ namespace {
 constexpr int kMargin = 14;
 constexpr int kButtonHeight = 26;
 constexpr int kMostCopied = 100'000; // rows on the clipboard
+
+/// As high as its wrapped text, and scrolls only if the window is too low for that.
+class SummaryArea : public QScrollArea {
+public:
+    using QScrollArea::QScrollArea;
+
+    QSize sizeHint() const override
+    {
+        return {0, widget()->heightForWidth(width() - verticalScrollBar()->sizeHint().width())};
+    }
+
+protected:
+    bool event(QEvent* event) override
+    {
+        if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) {
+            updateGeometry();
+        }
+        return QScrollArea::event(event);
+    }
+};
 
 } // namespace
 
@@ -52,8 +73,8 @@ IndexesSide::IndexesSide(QWidget* parent)
     bytes_->setObjectName(QStringLiteral("indexes.bytes"));
     auto* summary = new QWidget;
     auto* top = new QVBoxLayout(summary);
-    top->setContentsMargins(kMargin, 10, kMargin, 8);
-    top->setSpacing(8);
+    top->setContentsMargins(kMargin, 6, kMargin, 2);
+    top->setSpacing(4);
     top->addWidget(fillTitle_);
     top->addWidget(offsetGauge_);
     top->addWidget(timeGauge_);
@@ -89,17 +110,16 @@ IndexesSide::IndexesSide(QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(1, 0, 0, 0);
     column->setSpacing(0);
-    // In a low window the summary scrolls instead of being squeezed.
-    auto* scroll = new QScrollArea(this);
+    auto* scroll = new SummaryArea(this);
     top->addStretch(1);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setBackgroundRole(QPalette::Base);
     scroll->setWidgetResizable(true);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(summary);
-    column->addWidget(scroll, 3);
+    column->addWidget(scroll);
     column->addLayout(head);
-    column->addWidget(view_, 2);
+    column->addWidget(view_, 1);
     column->addLayout(buttons);
     view_->setModel(model_);
     view_->installEventFilter(this);
@@ -307,6 +327,7 @@ void IndexesSide::applyFonts()
     for (QPushButton* button : {odd_, copy_, bytes_}) {
         button->setFixedHeight(scaled(kButtonHeight));
     }
+    view_->setMinimumHeight(scaled(100));
     offsetGauge_->setFixedHeight(offsetGauge_->sizeHint().height());
     timeGauge_->setFixedHeight(timeGauge_->sizeHint().height());
 }

@@ -21,6 +21,7 @@ struct FollowPoll {
     core::BatchHeader last = {};
     std::shared_ptr<BatchIndex> index = {}; // of the active segment, if it grew
     std::vector<core::FollowEvent> events = {};
+    bool rolled = false; // before the first poll, a roll is no event
 };
 
 namespace {
@@ -51,6 +52,7 @@ core::Result<FollowPoll> pollOnce(const core::LogFollower& follower, core::Offse
             return;
         }
         ++polled.batches;
+        polled.rolled = polled.rolled || event.segment > active;
         if (event.segment == active) {
             appendBatch(polled, index, event.batch);
         }
@@ -109,7 +111,7 @@ void FollowBar::poll()
         document.placePath() != path_) {
         return;
     }
-    if (reloadDue_ && !document.hasOutputJob()) { // a reload would cancel it
+    if (reloadDue_ && !document.isWriting()) {
         reloadDue_ = false;
         kept_ = isAtEnd() ? std::nullopt : std::optional(context_.selection.current());
         document.reload();
@@ -149,7 +151,7 @@ void FollowBar::apply(const FollowPoll& polled)
     }
     events_.resize(std::min(events_.size(), kMaxFollowEvents));
     retranslate();
-    if (!polled.events.empty()) {
+    if (polled.rolled || !polled.events.empty()) {
         QAccessibleEvent alert(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
         reloadDue_ = true;

@@ -1,7 +1,6 @@
 #include "ui/log/record_actions.h"
 
 #include <QClipboard>
-#include <QFileDialog>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QSaveFile>
@@ -13,6 +12,7 @@
 #include "core/report/ticket/report_file.h"
 #include "core/segment/record_scan.h"
 #include "ui/document/internal_text.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
 
@@ -183,17 +183,8 @@ QAction* RecordActions::addExport(QMenu& menu, const QString& title, const Expor
 
 void RecordActions::askForFile(const ExportScope& scope)
 {
-    auto* const dialog =
-        new QFileDialog(owner_, tr("Export records"), QDir::homePath(), tr("JSON lines (*.jsonl);;CSV (*.csv)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("jsonl"));
-    dialog->selectFile(context_.document.title() + QStringLiteral(".jsonl"));
-    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& filter) {
-        dialog->setDefaultSuffix(filter.contains(u"*.csv") ? QStringLiteral("csv") : QStringLiteral("jsonl"));
-    });
-    connect(dialog, &QFileDialog::fileSelected, this, [this, scope](const QString& file) { exportTo(file, scope); });
-    dialog->open();
+    askForExportFile(owner_, tr("Export records"), context_.document.title(),
+                     [this, scope](const QString& file) { exportTo(file, scope); });
 }
 
 void RecordActions::exportTo(const QString& file, const ExportScope& scope)

@@ -80,9 +80,9 @@ void Banner::remove(const QString& id)
     refresh();
 }
 
-void Banner::clear()
+void Banner::clear(const QString& exceptId)
 {
-    messages_.clear();
+    std::erase_if(messages_, [&exceptId](const Message& message) { return message.id != exceptId; });
     refresh();
 }
 

@@ -32,7 +32,7 @@ public:
     };
     void show(Message message);
     void remove(const QString& id);
-    void clear();
+    void clear(const QString& exceptId = {});
     QString text() const;
     QPushButton* button() const { return button_; }
     QPushButton* otherButton() const { return other_; }

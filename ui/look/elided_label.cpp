@@ -2,7 +2,7 @@
 
 #include <QEvent>
 #include <QPainter>
-#include <QTextDocument>
+#include <QRegularExpression>
 #include <QTextLayout>
 
 namespace ui {
@@ -27,7 +27,14 @@ QStringList wrapText(const QString& text, const QFont& font, int width, int line
 
 QString literalToolTip(const QString& text)
 {
-    return text.isEmpty() ? text : Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal);
+    constexpr qsizetype kMaxLength = 4000;
+    constexpr qsizetype kOneLine = 70;
+    static const QRegularExpression longWord(QStringLiteral("(\\S{%1})").arg(kOneLine));
+    if (text.size() <= kOneLine && !text.contains(u'<') && !text.contains(u'&')) {
+        return text;
+    }
+    return QStringLiteral("<p style='white-space:pre-wrap'>%1</p>")
+        .arg(text.left(kMaxLength).replace(longWord, QStringLiteral("\\1\n")).toHtmlEscaped());
 }
 
 ElidedLabel::ElidedLabel(QWidget* parent)

@@ -3,6 +3,8 @@
 #include <QAbstractItemView>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QDir>
+#include <QFileDialog>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QRegularExpression>
@@ -10,6 +12,7 @@
 
 #include "core/report/text/csv.h"
 #include "core/report/text/json_writer.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/row_table.h"
 
 namespace ui {
@@ -39,13 +42,20 @@ QMenu* newPopupMenu(QWidget* parent)
     return menu;
 }
 
-QString wrappedToolTip(const QString& text)
+void askForExportFile(QWidget* parent, const QString& title, const QString& name,
+                      const std::function<void(const QString&)>& chosen)
 {
-    constexpr qsizetype kMaxLength = 2000;
-    static const QRegularExpression longWord(QStringLiteral("(\\S{70})"));
-    return text.isEmpty() ? text
-                          : QStringLiteral("<p style='white-space:pre-wrap'>%1</p>")
-                                .arg(text.left(kMaxLength).replace(longWord, QStringLiteral("\\1\n")).toHtmlEscaped());
+    auto* const dialog =
+        new QFileDialog(parent, title, QDir::homePath(), ItemMenu::tr("JSON lines (*.jsonl);;CSV (*.csv)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("jsonl"));
+    dialog->selectFile(name + QStringLiteral(".jsonl"));
+    QObject::connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& filter) {
+        dialog->setDefaultSuffix(filter.contains(u"*.csv") ? QStringLiteral("csv") : QStringLiteral("jsonl"));
+    });
+    QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
+    dialog->open();
 }
 
 ItemMenu* ItemMenu::of(QAbstractItemView* view)
@@ -110,7 +120,7 @@ QString ItemMenu::toolTipAt(const QModelIndex& index) const
 {
     const bool clipped =
         view_->sizeHintForIndex(index).width() > (view_->visualRect(index) & view_->viewport()->rect()).width();
-    return clipped && index.data(Qt::ToolTipRole).toString().isEmpty() ? wrappedToolTip(index.data().toString())
+    return clipped && index.data(Qt::ToolTipRole).toString().isEmpty() ? literalToolTip(index.data().toString())
                                                                        : QString();
 }
 

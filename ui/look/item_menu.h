@@ -4,6 +4,8 @@
 #include <QModelIndex>
 #include <QObject>
 
+#include <functional>
+
 class QAbstractItemView;
 class QMenu;
 
@@ -36,7 +38,8 @@ private:
 
 /// A menu that deletes itself when it closes.
 QMenu* newPopupMenu(QWidget* parent);
-/// Untrusted text as a tool tip that wraps and is never read as markup.
-QString wrappedToolTip(const QString& text);
+/// Asks where to save JSON lines or CSV. `name` has no suffix.
+void askForExportFile(QWidget* parent, const QString& title, const QString& name,
+                      const std::function<void(const QString&)>& chosen);
 
 } // namespace ui

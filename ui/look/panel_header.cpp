@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/tints.h"
 
@@ -98,7 +99,7 @@ void PathLabel::setParts(const QStringList& parts)
     if (parts != parts_) {
         parts_ = parts;
         setAccessibleName(text());
-        setToolTip(text());
+        setToolTip(literalToolTip(text()));
         updateGeometry();
         update();
     }

@@ -186,9 +186,11 @@ void RowTable::showRow(int row)
         const QModelIndex index = model()->index(row, isColumnHidden(column) ? 0 : column);
         const bool inSight =
             rowViewportPosition(row) >= 0 && rowViewportPosition(row) + rowHeight(row) <= viewport()->height();
+        const int sideways = horizontalScrollBar()->value();
         // setCurrentIndex() would extend the selection while a shortcut's Shift or Ctrl is held.
         selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
         scrollTo(index, inSight ? EnsureVisible : PositionAtCenter);
+        horizontalScrollBar()->setValue(sideways);
     }
     following_ = false;
 }

@@ -2,6 +2,7 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QLabel>
 #include <QPainter>
 #include <QPainterPath>
 #include <QPushButton>
@@ -366,6 +367,11 @@ QSize ShellStyle::sizeFromContents(ContentsType type, const QStyleOption* option
 void ShellStyle::polish(QWidget* widget)
 {
     QProxyStyle::polish(widget);
+    // Qt would guess from the text, which often has names from disk. Tool tips go through literalToolTip().
+    if (auto* label = qobject_cast<QLabel*>(widget);
+        label != nullptr && label->textFormat() == Qt::AutoText && !label->isWindow()) {
+        label->setTextFormat(Qt::PlainText);
+    }
     if (hasProperty(widget, "primary")) {
         widget->setFont(bold(widget->font()));
     }

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/escape.h"
 #include "ui/look/language.h"
 
 namespace ui {
@@ -191,6 +192,11 @@ QString localized(const core::TextArg& arg)
 QString formatCount(std::int64_t count)
 {
     return Wording::ofWindow().count(count);
+}
+
+QString shownName(const QString& name)
+{
+    return QString::fromStdString(core::escapeName(name.toStdString()));
 }
 
 QString formatOffset(std::int64_t offset)

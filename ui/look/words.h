@@ -42,6 +42,8 @@ QString localized(const core::Text& text);
 QString localized(const core::TextArg& arg);
 QString localizedSource(const char* coreText); // a CORE_TEXT without arguments
 
+/// A path or file name with its control characters escaped.
+QString shownName(const QString& name);
 QString formatOffset(std::int64_t offset); // 2,143,552
 QString formatCount(std::int64_t count);
 QString formatBytes(std::uint64_t bytes); // 64.0 MiB

@@ -50,6 +50,7 @@ ScrubDialog::ScrubDialog(Document& document, QWidget* parent)
     start_ = buttons->addButton(tr("Write copy"), QDialogButtonBox::AcceptRole);
     close_ = buttons->addButton(QString(), QDialogButtonBox::RejectRole);
     start_->setDefault(true);
+    start_->setProperty("primary", true);
     column->addLayout(row);
     column->addWidget(progress_);
     column->addWidget(result_);

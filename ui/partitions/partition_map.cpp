@@ -8,7 +8,7 @@
 #include <QToolTip>
 
 #include <algorithm>
-#include <numeric>
+#include <utility>
 
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -81,9 +81,14 @@ QString PartitionMap::groupName(const PartitionRow& row) const
 
 void PartitionMap::regroup()
 {
-    std::vector<int> order(model_.rows().size());
-    std::iota(order.begin(), order.end(), 0);
-    std::ranges::stable_sort(order, {}, [this](int row) { return partition(row).rank(); });
+    std::vector<int> order;
+    for (int rank = 0; order.size() < model_.rows().size(); ++rank) { // there are only a few ranks
+        for (int row = 0; row < std::ssize(model_.rows()); ++row) {
+            if (partition(row).rank() == rank) {
+                order.push_back(row);
+            }
+        }
+    }
     groups_.clear();
     largestBytes_ = 1;
     QHash<QString, std::size_t> numbers;
@@ -102,7 +107,10 @@ void PartitionMap::refresh()
 {
     regroup();
     tiles_.clear();
-    const QFontMetrics metrics(bold(smallFont()));
+    if (std::exchange(labelFont_, bold(smallFont())) != bold(smallFont())) {
+        labelWidths_.clear();
+    }
+    const QFontMetrics metrics(labelFont_);
     const QSize tile(scaled(kTileWidth), scaled(kTileHeight));
     const int columns = std::max(1, (width() - 2 * kMapMargin) / tile.width());
     const int lineWidth = columns * tile.width();
@@ -110,8 +118,9 @@ void PartitionMap::refresh()
     int bottom = 0;
     for (Group& group : groups_) {
         const int count = static_cast<int>(group.rows.size());
-        const int needed =
-            std::min(lineWidth, std::max(count * tile.width(), metrics.horizontalAdvance(group.name) + 4));
+        int& labelWidth = labelWidths_[group.name];
+        labelWidth = labelWidth > 0 ? labelWidth : metrics.horizontalAdvance(group.name) + 4;
+        const int needed = std::min(lineWidth, std::max(count * tile.width(), labelWidth));
         if (at.x() + needed > kMapMargin + lineWidth) {
             at = {kMapMargin, bottom};
         }
@@ -207,8 +216,10 @@ void PartitionMap::paintTile(QPainter& painter, const Tile& tile) const
     const PartitionRow& row = partition(tile.row);
     const Look look = row.look().value_or(Look::Info);
     const QRect box = tile.rect.adjusted(2, 2, -2, -2);
-    drawPanel(&painter, box, row.hasProblem() ? tints.background(look) : tints.color(Tint::Alternate),
-              row.hasProblem() ? tints.foreground(look) : tints.color(Tint::Line), 2);
+    // Hundreds are in sight, and rounded corners would take most of a frame.
+    painter.fillRect(box, row.hasProblem() ? tints.foreground(look) : tints.color(Tint::Line));
+    painter.fillRect(box.adjusted(1, 1, -1, -1),
+                     row.hasProblem() ? tints.background(look) : tints.color(Tint::Alternate));
     if (row.look()) { // an unchecked partition stays empty
         QRect bar = box.adjusted(1, 1, -1, -1);
         const double share = static_cast<double>(row.bytes) / static_cast<double>(largestBytes_);

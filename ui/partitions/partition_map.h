@@ -2,6 +2,7 @@
 // A tile for each partition, grouped and worst first. The bar shows the size and the glyph the worst finding.
 
 #include <QAbstractScrollArea>
+#include <QHash>
 
 #include <vector>
 
@@ -63,6 +64,8 @@ private:
     const PartitionsModel& model_;
     Grouping grouping_ = Grouping::Topic;
     std::vector<Group> groups_;
+    QFont labelFont_;
+    QHash<QString, int> labelWidths_;
     std::vector<Tile> tiles_; // in reading order
     std::uint64_t largestBytes_ = 1;
     int current_ = -1;

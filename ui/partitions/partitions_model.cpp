@@ -1,5 +1,7 @@
 #include "ui/partitions/partitions_model.h"
 
+#include <algorithm>
+
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -7,17 +9,12 @@
 
 namespace ui {
 
-std::optional<Look> PartitionRow::look() const
+void PartitionRow::setVerdict(core::Verdict judged)
 {
-    if (foreign) {
-        return Look::Block;
-    }
-    if (verdict == nullptr) {
-        return std::nullopt;
-    }
+    verdict = std::make_shared<const core::Verdict>(std::move(judged));
     // A root file that fails the startup of every partition is listed once, for the log dir.
     const bool blockedByRoot = !verdict->problem.severity && verdict->problem.rating == core::Rating::Blocked;
-    return blockedByRoot ? Look::Info : lookOf(verdict->problem.rating);
+    verdictLook = blockedByRoot ? Look::Info : lookOf(verdict->problem.rating);
 }
 
 int PartitionRow::rank() const
@@ -42,11 +39,42 @@ void PartitionsModel::setRows(std::vector<PartitionRow> rows)
     endResetModel();
 }
 
-void PartitionsModel::setRow(std::size_t row, PartitionRow value)
+void PartitionsModel::updateRows(std::vector<std::pair<std::size_t, PartitionRow>> changed)
 {
-    if (row < rows_.size()) {
-        rows_[row] = std::move(value);
-        emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), kColumns - 1));
+    int first = rowCount();
+    int last = -1;
+    for (auto& [number, row] : changed) {
+        if (number >= rows_.size()) {
+            continue;
+        }
+        rows_[number] = std::move(row);
+        first = std::min(first, static_cast<int>(number));
+        last = std::max(last, static_cast<int>(number));
+    }
+    if (first <= last) {
+        emit dataChanged(index(first, 0), index(last, kColumns - 1));
+    }
+}
+
+qint64 PartitionsModel::sortKey(int number, int column) const
+{
+    const PartitionRow& row = rows_[static_cast<std::size_t>(number)];
+    switch (column) {
+    case kGlyph:
+    case kWorst:
+        return row.rank();
+    case kAction:
+        return static_cast<int>(row.verdict ? row.verdict->action.advice : core::Advice::Wait);
+    case kSize:
+        return static_cast<qint64>(row.bytes);
+    case kSegments:
+        return static_cast<qint64>(row.segments);
+    case kOffsets:
+        return static_cast<qlonglong>(row.end.value_or(core::Offset{}).value);
+    case kNextStart:
+        return row.verdict ? static_cast<int>(startCell(row.verdict->startup).look) : static_cast<int>(Look::Info);
+    default:
+        return number;
     }
 }
 
@@ -150,23 +178,7 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
     case kForeignRole:
         return row.foreign;
     case kSortRole:
-        switch (index.column()) {
-        case kGlyph:
-        case kWorst:
-            return row.rank();
-        case kAction:
-            return static_cast<int>(row.verdict ? row.verdict->action.advice : core::Advice::Wait);
-        case kSize:
-            return static_cast<qulonglong>(row.bytes);
-        case kSegments:
-            return static_cast<qulonglong>(row.segments);
-        case kOffsets:
-            return static_cast<qlonglong>(row.end.value_or(core::Offset{}).value);
-        case kNextStart:
-            return row.verdict ? static_cast<int>(startCell(row.verdict->startup).look) : static_cast<int>(Look::Info);
-        default:
-            return index.row();
-        }
+        return sortKey(index.row(), index.column());
     default:
         return {};
     }
@@ -238,8 +250,8 @@ bool PartitionsFilter::filterAcceptsRow(int row, const QModelIndex&) const
 
 bool PartitionsFilter::lessThan(const QModelIndex& left, const QModelIndex& right) const
 {
-    const auto key = [](const QModelIndex& index) {
-        return std::pair(index.data(PartitionsModel::kSortRole).toLongLong(), index.row());
+    const auto key = [this](const QModelIndex& index) {
+        return std::pair(model_.sortKey(index.row(), index.column()), index.row());
     };
     return key(left) < key(right);
 }

@@ -30,7 +30,10 @@ struct PartitionRow {
     std::optional<core::Offset> start = {};
     std::optional<core::Offset> end = {};
     std::shared_ptr<const core::Verdict> verdict = {}; // null until it is checked
-    std::optional<Look> look() const;
+    std::optional<Look> verdictLook = {};              // a copy, so that sorting does not visit every verdict
+
+    void setVerdict(core::Verdict judged);
+    std::optional<Look> look() const { return foreign ? Look::Block : verdictLook; }
     bool hasProblem() const { return look().value_or(Look::Info) < Look::Ok; }
     /// Worst first; a notice or an unchecked partition comes before a healthy one.
     int rank() const;
@@ -50,7 +53,8 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     void setRows(std::vector<PartitionRow> rows);
-    void setRow(std::size_t row, PartitionRow value);
+    void updateRows(std::vector<std::pair<std::size_t, PartitionRow>> changed);
+    qint64 sortKey(int number, int column) const;
     const std::vector<PartitionRow>& rows() const { return rows_; }
     /// Replaces the advice of each partition if it rules out repairs: a running broker, or a manual fix first.
     void setOverallAction(const core::Recommendation& action);

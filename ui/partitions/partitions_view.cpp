@@ -119,12 +119,11 @@ PartitionsView::PartitionsView(const ViewContext& context, QWidget* parent)
         emit wordsChanged();
         context_.actions.refresh();
     });
-    refresh_.setSingleShot(true);
     refresh_.setInterval(kRefreshMs);
-    connect(&refresh_, &QTimer::timeout, this, &PartitionsView::takeFindings);
+    connect(&refresh_, &QTimer::timeout, this, &PartitionsView::takeNews);
     connect(&context.document, &Document::glanceReady, this, &PartitionsView::load);
     connect(&context.document, &Document::settingsReady, this, &PartitionsView::load);
-    connect(&context.preferences, &Preferences::changed, this, &PartitionsView::takeFindings);
+    connect(&context.preferences, &Preferences::changed, this, &PartitionsView::fit);
     connect(panel_, &LogDirPanel::chosen, this, [this](const core::Finding& finding, std::size_t place) {
         context_.selection.select(selectionOf(finding, place), this);
     });
@@ -193,100 +192,99 @@ void PartitionsView::load()
     if (isUpToDate()) {
         return;
     }
-    std::vector<PartitionRow> rows = rowsOf(document.glance());
+    if (std::exchange(listed_, document.sharedGlance()) != document.sharedGlance()) {
+        list();
+    }
+    if (document.hasSettings()) {
+        check();
+    }
+}
+
+void PartitionsView::list()
+{
+    const Document& document = context_.document;
+    const std::vector<PartitionRow>& rows = model_->rows();
     const QModelIndex current = table_->currentIndex();
     const QString kept = current.row() > 0 ? current.data(PartitionsModel::kDirRole).toString() : QString();
     checked_.reset();
     loaded_ = false;
     model_->setOverallAction({});
-    model_->setRows(rows);
+    model_->setRows(rowsOf(document.glance()));
     sortAgain();
     selectRow(static_cast<int>(std::ranges::find(rows, kept, &PartitionRow::dir) - rows.begin()));
     panel_->setPartitions({document.glance().partitionDirs.begin(), document.glance().partitionDirs.end()});
-    findings_.clear();
+    logDirIds_.clear();
+    panel_->setFindings({}, {});
     verdict_ = core::verdictOf(
         {}, {}, {.progress = core::Coverage::Progress::Reading, .partitions = rows.size(), .live = document.isLive()});
-    takeFindings();
-    ++round_;
-    if (document.hasSettings()) {
-        check(std::move(rows));
-    }
+    inbox_.reset();
+    refresh_.stop();
+    fit();
+    refreshSummary();
 }
 
-void PartitionsView::check(std::vector<PartitionRow> rows)
+void PartitionsView::check()
 {
     Document& document = context_.document;
-    const quint64 round = round_;
+    listed_.reset();
     checked_ = document.sharedGlance();
     generation_ = document.generation();
     options_ = document.checkOptions();
     options_.setDepth(decodeAll_ ? std::optional(core::Depth::Decode) : std::nullopt);
     PartitionsWork work;
     work.glance = document.sharedGlance();
-    work.rows = std::move(rows);
+    work.rows = model_->rows();
     work.options = options_;
+    work.options.cache = document.checkCache();
     work.starts = document.starts().cache();
-    // Posted to the application and not to the view: the view may go while the job still runs.
-    const auto post = [self = QPointer<PartitionsView>(this), round](std::function<void(PartitionsView&)> take) {
-        QMetaObject::invokeMethod(qApp, [self, round, take = std::move(take)] {
-            if (self != nullptr && self->round_ == round) {
-                take(*self);
-            }
-        });
-    };
-    work.row = [post](std::size_t at, PartitionRow row) {
-        post([at, row = std::move(row)](PartitionsView& view) {
-            view.model_->setRow(at, row);
-            view.refreshSoon();
-        });
-    };
-    work.findings = [post](std::vector<core::Finding> findings) {
-        post([findings = std::move(findings)](PartitionsView& view) {
-            view.findings_.insert(view.findings_.end(), findings.begin(), findings.end());
-            view.refreshSoon();
-        });
-    };
-    work.verdict = [post](core::Verdict verdict) {
-        post([verdict = std::move(verdict)](PartitionsView& view) {
-            view.verdict_ = verdict;
-            view.refreshSoon();
-        });
-    };
+    // The page collects results on a timer: an event for each would keep the UI thread from handling input.
+    work.inbox = inbox_ = std::make_shared<PartitionsInbox>();
+    refresh_.start();
     document.run<core::Verdict>(
         this, QStringLiteral("partitions"), tr("Checking partitions"),
         [work = std::move(work)](const core::RunContext& context) { return readPartitions(work, context); },
-        [this, round](const core::Result<core::Verdict>& result) {
-            if (round != round_) {
+        [this, inbox = inbox_](const core::Result<core::Verdict>& result) {
+            if (inbox != inbox_) {
                 return;
             }
+            refresh_.stop();
+            takeNews();
             loaded_ = true;
             if (result) {
                 verdict_ = result.value();
             } else if (result.error().code != core::Errc::Cancelled) {
                 core::Coverage coverage{.progress = core::Coverage::Progress::Stopped};
                 coverage.addUnreadable(result.error());
-                verdict_ = core::verdictOf(findings_, {}, coverage);
+                verdict_ = core::verdictOf({}, {}, coverage);
             }
             model_->setOverallAction(verdict_.action);
             sortAgain();
-            takeFindings();
+            refreshSummary();
             emit loadedChanged();
         });
     refreshSummary();
 }
 
-void PartitionsView::refreshSoon()
+void PartitionsView::takeNews()
 {
-    if (!refresh_.isActive()) {
-        refresh_.start();
+    PartitionsNews news;
+    {
+        const std::scoped_lock lock(inbox_->mutex);
+        std::swap(news, inbox_->news);
     }
-}
-
-void PartitionsView::takeFindings()
-{
-    refresh_.stop();
-    core::sortFindings(findings_);
-    panel_->setFindings(findings_);
+    if (news.rows.empty() && !news.logDir && !news.verdict) {
+        return;
+    }
+    model_->updateRows(std::move(news.rows));
+    if (news.verdict) {
+        verdict_ = std::move(*news.verdict);
+    }
+    if (news.logDir) {
+        for (const core::Finding& finding : news.logDir->findings) {
+            logDirIds_.insert(finding.id);
+        }
+        panel_->setFindings(news.logDir->findings, std::move(news.logDir->incidents));
+    }
     fit();
     refreshSummary();
 }
@@ -355,7 +353,7 @@ void PartitionsView::openWorst()
 {
     const core::Problem& problem = verdict_.problem;
     const std::vector<std::string>& dirs = context_.document.glance().partitionDirs;
-    if (dirs.empty() || std::ranges::count(findings_, problem.id, &core::Finding::id) > 0) {
+    if (dirs.empty() || logDirIds_.contains(problem.id)) {
         panel_->showWorst();
     } else {
         context_.document.openPartition(QFile::decodeName((problem.dir.empty() ? dirs.front() : problem.dir).c_str()));
@@ -424,7 +422,7 @@ VerdictWords PartitionsView::words() const
     const bool selected = loaded_ && onDisk && !document.isLive() && chosenDirs().size() > 1;
     words.planFirst = words.planFirst || words.filesToRebuild > 0 || selected;
     words.filesToRebuild = 0;
-    words.partitionsToPlan = static_cast<int>(dirsToPlan().size());
+    words.partitionsToPlan = static_cast<int>(selected ? std::ssize(chosenDirs()) : affected);
     return words;
 }
 

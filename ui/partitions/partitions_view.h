@@ -4,6 +4,7 @@
 #include <QTimer>
 
 #include <optional>
+#include <set>
 
 #include "core/health/frame/check_options.h"
 #include "core/health/verdict.h"
@@ -23,6 +24,7 @@ class LogDirPanel;
 class PanelHeader;
 class PartitionMap;
 struct Glance;
+struct PartitionsInbox;
 
 class PartitionsView : public View {
     Q_OBJECT
@@ -53,7 +55,8 @@ protected:
 
 private:
     void load();
-    void check(std::vector<PartitionRow> rows);
+    void list();
+    void check();
     void decodeAll();
     void followPartition();
     bool isUpToDate() const;
@@ -65,8 +68,7 @@ private:
     void sortAgain();
     void retranslate();
     void refreshSummary();
-    void refreshSoon();
-    void takeFindings();
+    void takeNews();
 
     LogDirPanel* panel_;
     PartitionsModel* model_;
@@ -81,7 +83,8 @@ private:
     QPushButton* storage_;
     QLabel* summary_;
     QTableView* table_;
-    std::vector<core::Finding> findings_; // of the log dir itself
+    std::set<std::string> logDirIds_;      // of the findings in the panel
+    std::shared_ptr<const Glance> listed_; // while its rows wait for their check
     core::Verdict verdict_;
     // What the results are for. No glance: they are out of date.
     std::shared_ptr<const Glance> checked_;
@@ -90,7 +93,7 @@ private:
     bool decodeAll_ = false;
     QTimer refresh_;
     bool loaded_ = false;
-    quint64 round_ = 0; // results of an older load are dropped
+    std::shared_ptr<PartitionsInbox> inbox_; // of the running check
 };
 
 } // namespace ui

@@ -63,6 +63,7 @@ public:
             }
         };
         const core::LogDirsChecked checked = core::checkLogDirs(logDirs, work_.options, inner_, events);
+        publishFindings(std::move(ofLogDir_));
         if (context_.stopRequested()) {
             return stopped();
         }
@@ -76,7 +77,25 @@ private:
     {
         judged_ = harm_.size();
         const bool live = work_.glance->root->lock == core::LockState::Held;
-        work_.verdict(core::verdictOf(harm_, {}, {.progress = progress, .partitions = rows_.size(), .live = live}));
+        core::Verdict verdict =
+            core::verdictOf(harm_, {}, {.progress = progress, .partitions = rows_.size(), .live = live});
+        const std::scoped_lock lock(work_.inbox->mutex);
+        work_.inbox->news.verdict = std::move(verdict);
+    }
+
+    void publishRow(std::size_t i) const
+    {
+        const std::scoped_lock lock(work_.inbox->mutex);
+        work_.inbox->news.rows.emplace_back(i, rows_[i]);
+    }
+
+    void publishFindings(std::vector<core::Finding> findings)
+    {
+        listed_ = findings.size();
+        core::sortFindings(findings);
+        std::vector<core::Incident> incidents = core::incidentsOf(findings);
+        const std::scoped_lock lock(work_.inbox->mutex);
+        work_.inbox->news.logDir = LogDirFindings{std::move(findings), std::move(incidents)};
     }
 
     core::Error stopped()
@@ -104,7 +123,7 @@ private:
             row.end = core::glanceLogEnd(partition.value());
             total_ += partition.value().logBytes();
         }
-        work_.row(i, row);
+        publishRow(i);
     }
 
     /// Keeps what the verdict on the log dir needs of the new findings.
@@ -138,7 +157,8 @@ private:
                 fromRoot_[dir].push_back(finding); // told when the partition is checked
             }
         }
-        work_.findings(std::move(found_));
+        std::ranges::move(found_, std::back_inserter(ofLogDir_));
+        publishFindings(ofLogDir_);
         found_.clear();
     }
 
@@ -151,21 +171,16 @@ private:
             return;
         }
         PartitionRow& row = rows_[place->second];
-        std::vector<core::Finding> ofLogDir;
-        for (core::Finding& finding : found_) {
-            if (isOfLogDir(finding)) {
-                ofLogDir.push_back(finding);
-            }
-        }
+        std::ranges::copy_if(found_, std::back_inserter(ofLogDir_), isOfLogDir);
         std::ranges::move(fromRoot_[partition.dir], std::back_inserter(found_));
-        row.verdict = std::make_shared<const core::Verdict>(core::verdictOf(found_, one.outlook, one.coverage));
+        row.setVerdict(core::verdictOf(found_, one.outlook, one.coverage));
         row.undecoded = one.coverage.depth != core::Depth::Decode;
         done_ += partition.logBytes();
         found_.clear();
-        if (!ofLogDir.empty()) {
-            work_.findings(std::move(ofLogDir));
+        if (ofLogDir_.size() > listed_ + listed_ / 2) { // each time costs as much as there are findings
+            publishFindings(ofLogDir_);
         }
-        work_.row(place->second, row);
+        publishRow(place->second);
         context_.report(std::max(reached_, done_), total_);
     }
 
@@ -178,6 +193,8 @@ private:
     std::vector<core::Finding> harm_;                            // of all, as far as remember() keeps them
     std::map<std::string, std::vector<core::Finding>> fromRoot_; // by the partition dir that they are about
     std::size_t judged_ = 0;                                     // problems in the last verdict
+    std::vector<core::Finding> ofLogDir_;
+    std::size_t listed_ = 0; // of those
     core::Severity worst_ = core::Severity::Info;
     std::uint64_t total_ = 0;
     std::uint64_t done_ = 0;    // bytes of partitions that are checked
@@ -197,7 +214,9 @@ std::vector<PartitionRow> rowsOf(const Glance& glance)
         dirs[dir] = false; // one with segments can be opened, whatever it is called
     }
     const auto shown = [](const std::string& name) { return QString::fromStdString(core::escapeName(name)); };
+    const QString root = shown(glance.opened.directory->displayPath(""));
     std::vector<PartitionRow> rows;
+    rows.reserve(dirs.size());
     for (const auto& [dir, foreign] : dirs) {
         PartitionRow row{QFile::decodeName(dir.c_str()), shown(dir), foreign};
         const std::size_t slash = dir.rfind('/');
@@ -205,7 +224,7 @@ std::vector<PartitionRow> rowsOf(const Glance& glance)
         const auto name = core::parsePartitionDirName(dir.substr(slash + 1));
         const auto logDir = std::ranges::find(glance.logDirs, path, &LogDirGlance::path);
         row.topic = name ? shown(name->topic) : row.shown;
-        row.logDir = shown(path.empty() ? glance.opened.directory->displayPath("") : path);
+        row.logDir = path.empty() ? root : shown(path);
         row.broker = logDir == glance.logDirs.end() ? QString() : shown(logDir->nodeId);
         rows.push_back(std::move(row));
     }

@@ -2,8 +2,8 @@
 // Reads a log dir for its page: glances at every partition, then checks the root files and one partition after the
 // other. No widgets here; for a job.
 
-#include <functional>
 #include <memory>
+#include <mutex>
 #include <vector>
 
 #include "core/health/check.h"
@@ -14,18 +14,31 @@ namespace ui {
 
 struct Glance;
 
+/// What is about the log dir itself: root files, and directories as a whole. Worst first.
+struct LogDirFindings {
+    std::vector<core::Finding> findings = {};
+    std::vector<core::Incident> incidents = {};
+};
+
+/// What the job has found since the page last looked.
+struct PartitionsNews {
+    std::vector<std::pair<std::size_t, PartitionRow>> rows = {}; // each once when listed, and once when checked
+    std::optional<LogDirFindings> logDir = {};
+    std::optional<core::Verdict> verdict = {}; // so far
+};
+
+struct PartitionsInbox {
+    std::mutex mutex;
+    PartitionsNews news;
+};
+
 struct PartitionsWork {
     std::shared_ptr<const Glance> glance;
     std::vector<PartitionRow> rows;
     core::CheckOptions options;
     std::shared_ptr<core::StartCache> starts;
 
-    /// Called on the job's thread. A row is told when it was glanced at, and when it was checked.
-    std::function<void(std::size_t row, PartitionRow)> row;
-    /// What is about the log dir itself: root files, and directories as a whole.
-    std::function<void(std::vector<core::Finding>)> findings;
-    /// The verdict so far, while reading goes on and once more if it is stopped.
-    std::function<void(core::Verdict)> verdict;
+    std::shared_ptr<PartitionsInbox> inbox;
 };
 
 /// An unread row for each directory, by name, with numbers in numeric order.

@@ -10,6 +10,7 @@
 
 #include "core/base/escape.h"
 #include "ui/document/document.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
 
@@ -103,7 +104,7 @@ void HistoryDialog::fill(std::vector<core::ChangeRecord> changes, const QString&
         for (const std::string& file : change.files) {
             files.push_back(QString::fromStdString(core::escapeName(file)));
         }
-        item->setToolTip(2, files.mid(0, 40).join(QLatin1Char('\n')));
+        item->setToolTip(2, literalToolTip(files.mid(0, 40).join(QLatin1Char('\n'))));
     }
     for (int column = 0; column < list_->columnCount(); ++column) {
         list_->resizeColumnToContents(column);

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/base/escape.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
 
@@ -90,7 +91,7 @@ void PlanPartitions::refresh()
             row.dir.empty() ? tr("Top-level files") : QString::fromStdString(core::escapeName(row.dir));
         auto* item = new QTreeWidgetItem(
             this, {name, formatCount(row.steps), row.left ? formatCount(*row.left) : QStringLiteral("…")});
-        item->setToolTip(0, name);
+        item->setToolTip(0, literalToolTip(name));
         for (const int column : {1, 2}) {
             item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
         }

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "core/base/escape.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/tints.h"
 #include "ui/look/words.h"
@@ -203,11 +204,15 @@ QVariant PlanStepsModel::data(const QModelIndex& index, int role) const
                 return existsAfter(at) ? formatBytes(at.sizeAfter) : QVariant();
             }
             if (role == Qt::ToolTipRole && index.column() == kFile) {
-                return named(nameOf(at));
+                return literalToolTip(named(nameOf(at)));
             }
-            return stepText(at, row, index.column());
         }
-        return omissionText(plan_->omissions[static_cast<std::size_t>(row) - plan_->steps.size()], index.column());
+        if (role == Qt::ToolTipRole) {
+            return literalToolTip(index.data().toString());
+        }
+        return step ? stepText(plan_->steps[static_cast<std::size_t>(row)], row, index.column())
+                    : omissionText(plan_->omissions[static_cast<std::size_t>(row) - plan_->steps.size()],
+                                   index.column());
     }
     case Qt::TextAlignmentRole: {
         const bool number = index.column() == kNow || index.column() == kAfter;

@@ -75,7 +75,7 @@ void PlanView::execute()
                 self->takeExecuted(executed);
             }
             if (executed.change) {
-                document.reload(); // checks what is there now
+                document.reloadAfterChange(executed.change->dirs);
             }
         });
 }

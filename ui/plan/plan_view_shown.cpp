@@ -288,13 +288,14 @@ void PlanView::refreshButtons()
     const bool sealed = state_ == State::Failed && isInArchive();
     execute_->setVisible((ready && steps) || sealed);
     execute_->setEnabled(canExecute());
-    execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.") : checks_->objection());
+    execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.")
+                                : literalToolTip(checks_->objection()));
     const std::optional<core::ChangeRecord> last = lastChange();
     const QString against = last && outlook_ && outlook_->undo ? localized(*outlook_->undo) : QString();
     undo_->setVisible(!isBusy() && last);
     undo_->setEnabled(canUndo());
     undo_->setText(change_ || !planned_.earlier ? tr("Undo…") : tr("Undo last change…"));
-    undo_->setToolTip(against);
+    undo_->setToolTip(literalToolTip(against));
     const bool halfDone = last && last->state == core::ChangeRecord::State::Started;
     resume_->setVisible(!isBusy() && halfDone && outlook_ && !outlook_->resume);
     resume_->setEnabled(canResume());

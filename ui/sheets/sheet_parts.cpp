@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
 
@@ -102,7 +103,7 @@ SheetStrips::SheetStrips(const core::Sheet& sheet, QWidget* parent)
     range_ = range_.to > range_.from ? range_ : ValueRange{};
     setAccessibleName(tr("Offset ranges"));
     setAccessibleDescription(spoken.mid(0, 20).join(u'\n'));
-    setToolTip(accessibleDescription());
+    setToolTip(literalToolTip(accessibleDescription()));
     setFixedHeight(scaled(kStripHeight) * static_cast<int>(strips_.size()));
 }
 

@@ -103,6 +103,15 @@ const core::SheetRow* SheetModel::rowAt(int row) const
     return row >= 0 && row < rowCount() ? rows_[static_cast<std::size_t>(row)] : nullptr;
 }
 
+core::SheetTable SheetModel::listed() const
+{
+    core::SheetTable table{.id = table_->id, .columns = table_->columns, .omitted = table_->omitted};
+    for (const core::SheetRow* row : rows_) {
+        table.rows.push_back({row->cells});
+    }
+    return table;
+}
+
 bool SheetModel::isNumeric(int column) const
 {
     return numeric_[static_cast<std::size_t>(column)];
@@ -260,7 +269,10 @@ void SheetTableView::fitColumns()
     for (std::size_t column = 0; column < natural_.size(); ++column) {
         setColumnWidth(static_cast<int>(column), std::min(natural_[column], cap) + spare);
     }
-    horizontalHeader()->setStretchLastSection(true);
+    // A number at the far edge would be torn from its row.
+    horizontalHeader()->setStretchLastSection(model_->columnCount() == 0 ||
+                                              !model_->isNumeric(model_->columnCount() - 1) ||
+                                              viewport()->width() - widthWith(cap) < scaled(400));
 }
 
 void SheetTableView::resizeEvent(QResizeEvent* event)

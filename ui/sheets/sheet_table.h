@@ -24,6 +24,8 @@ public:
     void setTable(std::shared_ptr<const core::SheetTable> table, const std::optional<std::string>& group,
                   const QString& filter);
     const core::SheetRow* rowAt(int row) const;
+    /// As sorted and filtered.
+    core::SheetTable listed() const;
     bool isNumeric(int column) const;
     bool hasTones() const { return hasTones_; }
 
@@ -50,6 +52,7 @@ public:
                   const QString& filter = {});
     const core::SheetRow* currentRow() const { return model_->rowAt(currentIndex().row()); }
     int naturalWidth() const;
+    core::SheetTable listed() const { return model_->listed(); }
 
 signals:
     /// `open`: by Enter or a double click.

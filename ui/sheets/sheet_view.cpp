@@ -9,6 +9,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QShortcut>
@@ -20,7 +21,9 @@
 #include "ui/document/preferences.h"
 #include "ui/look/answer_line.h"
 #include "ui/look/fonts.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/words.h"
+#include "ui/sheets/sheet_export.h"
 #include "ui/sheets/sheet_parts.h"
 #include "ui/sheets/sheet_table.h"
 
@@ -121,7 +124,9 @@ QWidget* SheetView::makeBody()
     detailPane_ = new SheetPane(panes);
     panes->setSizes({4400, 5600});
     columnOf(area)->addWidget(top_);
-    columnOf(area)->addWidget(panes, 1);
+    auto* rest = new QVBoxLayout; // a layout counts the minimum height of the panes, so the cards are not squeezed
+    columnOf(area)->addLayout(rest, 1);
+    rest->addWidget(panes);
     side_ = scrollingColumn(body, kSheetMargin);
     notes_ = new QWidget(side_->widget());
     boxLayout(notes_, QBoxLayout::TopToBottom, 0, 6);
@@ -130,8 +135,12 @@ QWidget* SheetView::makeBody()
     QBoxLayout* const row = boxLayout(body, QBoxLayout::LeftToRight, 0, 3);
     row->addWidget(area, 1);
     row->addWidget(side_);
-    for (SheetPane* pane : {mainPane_, detailPane_}) {
+    for (SheetPane* pane : {detailPane_, mainPane_}) { // without the focus, the last one exports
         connect(pane->table(), &SheetTableView::placeChosen, this, &SheetView::choose);
+        const auto exportTable = [this, pane] { exportSheetTable(context_, pane->table()->listed(), this); };
+        context_.actions.handle(QStringLiteral("file.export"), pane, exportTable, [pane] { return pane->isVisible(); });
+        connect(ItemMenu::of(pane->table()), &ItemMenu::aboutToShow, this,
+                [this, exportTable](QMenu* menu) { menu->addAction(tr("Export Table…"), this, exportTable); });
     }
     context_.actions.handle(QStringLiteral("edit.filter"), this,
                             [this] { (detailPane_->hasFocus() ? detailPane_ : mainPane_)->filter()->setFocus(); });
@@ -329,6 +338,7 @@ void SheetView::showSheet()
     mainPane_->setTables({sheet_, &sheet_->tables});
     showNotes();
     updateControls();
+    context_.actions.refresh();
     if (QApplication::focusWidget() == this && !sheet_->tables.empty()) {
         mainPane_->setFocus();
     }
@@ -396,6 +406,8 @@ void SheetView::makeCard(const core::SheetCard& card, int number)
 void SheetView::arrangeCards()
 {
     constexpr int kGap = 8;
+    const bool hasSettings = columnOf(side_)->indexOf(notes_) > 0; // they also have a dialog
+    side_->setVisible(hasSettings ? width() >= scaled(640) : !sheet_->notes.empty());
     const QList<SheetBox*> boxes = cards_->findChildren<SheetBox*>();
     int needed = 0;
     for (const SheetBox* box : boxes) {
@@ -429,7 +441,6 @@ void SheetView::showNotes()
         }
     }
     side_->setFixedWidth(scaled(330));
-    side_->setVisible(!sheet_->notes.empty() || columnOf(side_)->indexOf(notes_) > 0);
     arrangeCards();
 }
 

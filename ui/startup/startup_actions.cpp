@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "ui/document/document.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/words.h"
@@ -148,7 +149,7 @@ QVariant StartActionsModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return index.column() == kFile ? shortened(text()) : text();
     case Qt::ToolTipRole:
-        return text();
+        return literalToolTip(text());
     case Qt::DecorationRole:
         return index.column() == kResult && wordsOf(row).look != Look::Info ? QVariant(glyphIcon(wordsOf(row).look))
                                                                             : QVariant();

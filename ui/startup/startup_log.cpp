@@ -11,9 +11,11 @@
 
 #include "core/base/escape.h"
 #include "core/start/start_log.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/tints.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
@@ -53,7 +55,7 @@ void StartupLog::setStart(const StartHandle& start, const core::Release& release
         for (const core::StartLogLine& line : core::startLogLines(*start->prediction, *start->partition(), release)) {
             lines_.push_back(QStringLiteral("%1  %2")
                                  .arg(QLatin1String(core::startLogLevelName(line.level)), -5)
-                                 .arg(QString::fromStdString(core::startLogText(line))));
+                                 .arg(shownName(QString::fromStdString(core::startLogText(line)))));
             warns_.push_back(line.level != core::StartLogLine::Level::Info);
         }
     }
@@ -66,7 +68,7 @@ void StartupLog::fill()
     for (qsizetype i = 0; i < lines_.size(); ++i) {
         auto* item = new QStandardItem(lines_[i]);
         item->setFont(warns_[static_cast<std::size_t>(i)] ? bold(fixedFont()) : fixedFont());
-        item->setToolTip(lines_[i]);
+        item->setToolTip(literalToolTip(lines_[i]));
         model_->appendRow(item);
     }
     copy_->setEnabled(!lines_.isEmpty());

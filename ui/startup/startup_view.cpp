@@ -238,8 +238,9 @@ void StartupView::applyFonts()
     left_->setFixedWidth(std::min(scaled(kSideWidth), width() * kSideLargest / 100));
     log_->setFixedHeight(scaled(kLogHeight));
     // The result matters more than the number and the rule, which F1 opens too.
-    const bool narrow = width() < scaled(1200);
-    table_->setWidths(narrow ? std::vector{4, 12, 15, 0, 11, 12} : std::vector{4, 15, 27, 0, 11, 17});
+    const bool narrow = width() < scaled(1150);
+    const bool wide = width() >= scaled(1400);
+    table_->setWidths(wide ? std::vector{4, 15, 27, 0, 11, 17} : std::vector{3, 12, narrow ? 15 : 19, 0, 11, 12});
     table_->setColumnHidden(StartActionsModel::kNumber, narrow);
     table_->setColumnHidden(StartActionsModel::kRule, narrow);
 }

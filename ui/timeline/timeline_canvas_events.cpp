@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -309,7 +310,7 @@ bool TimelineCanvas::event(QEvent* event)
 {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        QToolTip::showText(help->globalPos(), lineAt(help->pos()), this);
+        QToolTip::showText(help->globalPos(), literalToolTip(lineAt(help->pos())), this);
         return true;
     }
     return QWidget::event(event);

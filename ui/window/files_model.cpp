@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/words.h"
@@ -309,8 +310,9 @@ QString FilesModel::toolTipOf(const Node& node) const
     if (node.kind == Kind::Absent) {
         return tr("%1 is absent: the broker had an unclean shutdown or is still running.").arg(node.name);
     }
-    return node.file.isEmpty() ? QString()
-                               : tr("%1, %2 bytes").arg(node.file, formatCount(static_cast<qint64>(node.size)));
+    return node.file.isEmpty()
+               ? node.name
+               : tr("%1, %2 bytes").arg(shownName(node.file), formatCount(static_cast<qint64>(node.size)));
 }
 
 QVariant FilesModel::data(const QModelIndex& index, int role) const
@@ -348,7 +350,7 @@ QVariant FilesModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return index.column() == kSize ? QVariant(static_cast<int>(Qt::AlignTrailing | Qt::AlignVCenter)) : QVariant();
     case Qt::ToolTipRole:
-        return toolTipOf(at);
+        return literalToolTip(toolTipOf(at));
     case Qt::AccessibleTextRole:
         if (index.column() == kName && at.look) {
             //: a file in the tree, for a screen reader

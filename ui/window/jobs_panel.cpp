@@ -10,6 +10,7 @@
 
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -153,6 +154,7 @@ JobsPanel::JobsPanel(Document& document, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     table_->setModel(model_);
+    ItemMenu::of(table_);
     table_->setFrameShape(QFrame::NoFrame);
     table_->setShowGrid(false);
     table_->setSelectionBehavior(QAbstractItemView::SelectRows);

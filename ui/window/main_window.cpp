@@ -42,6 +42,7 @@ constexpr QSize kLeastSize(1000, 640);
 constexpr QSize kUsualSize(1440, 900);
 constexpr QSize kFrameAllowance(16, 48); // the frame is unknown until the window is shown
 constexpr int kLowForVerdict = 600;
+constexpr int kLowForPartitionVerdict = 700;
 
 void updateFontNotice(Banner& banner)
 {
@@ -116,6 +117,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
             report->trigger();
         }
     });
+    connect(verdict_, &VerdictBar::settingsRequested, actions_->action(QStringLiteral("analyse.topicSettings")),
+            &QAction::trigger);
     connect(verdict_, &VerdictBar::findingRequested, this, &MainWindow::showFinding);
     connect(verdict_, &VerdictBar::previewRequested, this, [this] { showPage(QStringLiteral("startup")); });
     connect(&preferences_, &Preferences::changed, this, [this] {
@@ -268,7 +271,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connectPageRequests();
     connect(&workspace_->pages(), &Pages::fileWritten, this, &MainWindow::tellWritten);
     connect(&document, &Document::glanceReady, this, [this] {
-        banner_->clear();
+        banner_->clear(QStringLiteral("written"));
         updateFontNotice(*banner_);
         refreshState();
         layout_->setPage(workspace_->page());
@@ -357,6 +360,7 @@ void MainWindow::refreshVerdict()
                              ? partitions->words()
                              : wordVerdict(document.verdict(), !pathOnDisk(document).empty());
     words.startCaption = startCaption(document.starts());
+    words.namesSettings = words.namesSettings && document.partition() != nullptr;
     words.notAsFound = document.starts().isChanged();
     if (plan != nullptr) {
         words.filesToRebuild = 0; // the plan is what is looked at
@@ -391,9 +395,9 @@ void MainWindow::refreshState()
 void MainWindow::fitVerdict()
 {
     const QString page = workspace_ == nullptr ? QString() : workspace_->page();
-    const ViewSpec* spec = findView(page);
-    const bool low = height() < scaled(kLowForVerdict); // large text in a small window
-    verdict_->setCompact(low || spec == nullptr || !spec->fullVerdict);
+    // The same on all pages that share a row of tabs, or the tabs would move under the pointer.
+    const bool low = height() < scaled(overview() != nullptr ? kLowForVerdict : kLowForPartitionVerdict);
+    verdict_->setCompact(low || page.isEmpty() || page == u"plan");
 }
 
 void MainWindow::refreshTitle()

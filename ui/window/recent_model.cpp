@@ -3,6 +3,7 @@
 #include <QLocale>
 
 #include "ui/document/start_words.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/tints.h"
 #include "ui/look/words.h"
 #include "ui/window/start_page.h"
@@ -83,7 +84,7 @@ int RecentModel::rowCount(const QModelIndex& parent) const
 
 QString RecentModel::lineOf(const RecentEntry& entry) const
 {
-    const QString where = QDir::toNativeSeparators(entry.path);
+    const QString where = shownName(QDir::toNativeSeparators(entry.path));
     if (entry.missing) {
         //: a recent path that is no longer there
         return tr("%1 · not found").arg(where);
@@ -105,11 +106,12 @@ QVariant RecentModel::data(const QModelIndex& index, int role) const
     switch (role) {
     case Qt::DisplayRole: {
         const QString name = QFileInfo(QDir::cleanPath(entry.path)).fileName();
-        return name.isEmpty() ? entry.path : name;
+        return shownName(name.isEmpty() ? entry.path : name);
     }
     case Qt::AccessibleTextRole:
         return tr("%1, %2").arg(data(index, Qt::DisplayRole).toString(), lineOf(entry));
     case Qt::ToolTipRole:
+        return literalToolTip(shownName(entry.path));
     case kPathRole:
         return entry.path;
     case kLineRole:

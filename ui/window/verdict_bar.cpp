@@ -33,6 +33,7 @@ public:
         : QWidget(parent)
         , glyph_(new QLabel(this))
         , caption_(new QLabel(this))
+        , link_(new QLabel(this))
         , lead_(new QLabel(this))
         , headline_(new ElidedLabel(this))
         , details_(new ElidedLabel(this))
@@ -95,6 +96,8 @@ public:
         lead_->setVisible(compact && !lead_->text().isEmpty());
         headline_->setFont(compact ? bold(bodyFont()) : headlineFont());
         caption_->setVisible(!compact);
+        link_->setFont(smallFont());
+        link_->setVisible(!compact && !link_->text().isEmpty());
         details_->setVisible(!compact && !details_->text().isEmpty());
         setGlyph(look_);
         grid_->setHorizontalSpacing(8);
@@ -113,6 +116,7 @@ public:
             return;
         }
         grid_->addWidget(caption_, 0, 0, 1, 2);
+        grid_->addWidget(link_, 0, 0, 1, 2, Qt::AlignTrailing);
         const int column = look_ ? 1 : 0;
         const int span = look_ ? 1 : 2;
         grid_->addWidget(glyph_, 1, 0, Qt::AlignTop);
@@ -123,6 +127,7 @@ public:
 
     QLabel* glyph_;
     QLabel* caption_;
+    QLabel* link_; // opposite the caption
     QLabel* lead_; // before the headline where all is on one line
     ElidedLabel* headline_;
     ElidedLabel* details_;
@@ -185,6 +190,10 @@ VerdictBar::VerdictBar(QWidget* parent)
             emit previewRequested();
         }
     });
+    wrong_->link_->setObjectName(QStringLiteral("verdict.settings"));
+    wrong_->link_->setTextFormat(Qt::RichText);
+    wrong_->link_->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    connect(wrong_->link_, &QLabel::linkActivated, this, &VerdictBar::settingsRequested);
     connect(preview_, &QPushButton::clicked, this, &VerdictBar::previewRequested);
     connect(show_, &QPushButton::clicked, this, &VerdictBar::findingRequested);
     connect(report_, &QPushButton::clicked, this, &VerdictBar::reportRequested);
@@ -309,6 +318,9 @@ void VerdictBar::setCompact(bool compact)
 void VerdictBar::arrange()
 {
     const Tints tints = Tints::current();
+    wrong_->link_->setText(words_.namesSettings ? QStringLiteral("<a href='settings' style='color:%1'>%2</a>")
+                                                      .arg(tints.color(Tint::Accent).name(), tr("Topic settings"))
+                                                : QString());
     wrong_->setEdge(tints.foreground(words_.look));
     const bool planned = compact_ && !words_.withPlan.headline.isEmpty();
     todo_->setEdge(planned ? tints.foreground(words_.withPlan.look) : tints.color(Tint::Accent));

@@ -33,6 +33,7 @@ signals:
     void previewRequested();
     void findingRequested();
     void reportRequested();
+    void settingsRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

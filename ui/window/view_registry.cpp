@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/report/sheets/sheets.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"
@@ -81,6 +82,17 @@ Badge transactionBadge(const Document& document)
     return hangs ? Badge{Look::Slow} : Badge{};
 }
 
+const char* contentTitle(const Document& document)
+{
+    using Topic = core::InternalTopic;
+    const auto topic = document.partition() != nullptr ? core::replayedTopicOf(*document.partition()) : std::nullopt;
+    return topic == Topic::Groups            ? QT_TRANSLATE_NOOP("ui::View", "Groups")
+           : topic == Topic::Transactions    ? QT_TRANSLATE_NOOP("ui::View", "Transaction state")
+           : topic == Topic::ShareStates     ? QT_TRANSLATE_NOOP("ui::View", "Share groups")
+           : topic == Topic::ClusterMetadata ? QT_TRANSLATE_NOOP("ui::View", "Cluster")
+                                             : QT_TRANSLATE_NOOP("ui::View", "Content");
+}
+
 std::vector<ViewSpec> makeViews()
 {
     std::vector<ViewSpec> views;
@@ -88,7 +100,6 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Partitions"),
                      .forLogDir = true,
                      .docks = ViewDocks::None,
-                     .fullVerdict = true,
                      .make = make<PartitionsView>});
     views.push_back({.id = "timeline",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Timeline"),
@@ -100,7 +111,6 @@ std::vector<ViewSpec> makeViews()
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Health"),
                      .shortcut = "Ctrl+1",
                      .docks = ViewDocks::FilesAndBytes,
-                     .fullVerdict = true,
                      .make = make<HealthView>,
                      .badge = healthBadge});
     views.push_back({.id = "log",
@@ -136,13 +146,12 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Content"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Content"),
                      .shortcut = "Ctrl+7",
-                     .make = make<ContentView>});
+                     .make = make<ContentView>,
+                     .ownTitle = contentTitle});
     views.push_back({.id = "startup",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Startup"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Startup"),
                      .shortcut = "Ctrl+8",
-                     .docks = ViewDocks::None,
-                     .fullVerdict = true,
                      .make = make<StartupView>,
                      .badge = startBadge});
     views.push_back({.id = "lookup",

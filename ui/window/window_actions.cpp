@@ -213,7 +213,8 @@ void MainWindow::writeReport(const ReportRequest& request)
 
 void MainWindow::tellWritten(const QString& file, const core::Status& written)
 {
-    Banner::Message message{QString::fromLatin1("written"), tr("Written: %1").arg(file), tr("Show in folder"),
+    Banner::Message message{QString::fromLatin1("written"), tr("Written: %1").arg(shownName(file)),
+                            tr("Show in folder"),
                             [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(file).path())); }};
     message.other = tr("Open");
     message.pressOther = [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(file)); };
@@ -222,8 +223,8 @@ void MainWindow::tellWritten(const QString& file, const core::Status& written)
         const QString why = localized(written.error().message());
         const bool stopped = written.error().code == core::Errc::Cancelled;
         message = {QString::fromLatin1("written"),
-                   stopped ? tr("Cancelled: %1 was not written.").arg(file)
-                           : tr("%1 could not be written: %2.").arg(file, why),
+                   stopped ? tr("Cancelled: %1 was not written.").arg(shownName(file))
+                           : tr("%1 could not be written: %2.").arg(shownName(file), why),
                    {},
                    {}};
     }
@@ -236,7 +237,7 @@ void MainWindow::fillRecentMenu()
     menu->clear();
     const QList<RecentEntry> entries = recent_.entries();
     for (const RecentEntry& entry : entries) {
-        QString shown = entry.path;
+        QString shown = shownName(entry.path);
         shown.replace(QLatin1Char('&'), QLatin1String("&&"));
         menu->addAction(shown, this, [this, path = entry.path] { open(path); });
     }

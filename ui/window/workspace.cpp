@@ -129,12 +129,19 @@ void Workspace::rebuildTabs()
 {
     rebuilding_ = true;
     const QString before = wanted_.isEmpty() ? page_ : wanted_;
+    QStringList wereOpen;
     while (tabs_->count() > 0) {
+        wereOpen << tabs_->tabData(0).toString();
         tabs_->removeTab(0);
     }
     for (const ViewSpec& spec : allViews()) {
         if (spec.place == ViewPlace::Page && canShow(QString::fromLatin1(spec.id))) {
             addTab(spec);
+        }
+    }
+    for (const QString& id : wereOpen) {
+        if (!page_.isEmpty() && tabOf(id) < 0 && canShow(id)) {
+            addTab(*findView(id));
         }
     }
     rebuilding_ = false;
@@ -257,7 +264,7 @@ void Workspace::refreshState()
         return;
     }
     if (!document_->hasGlance()) {
-        state_->setState(tr("Opening %1").arg(document_->path()), {});
+        state_->setState(tr("Opening %1").arg(document_->placePath()), {});
         stack_->setCurrentWidget(state_);
     } else if (page_.isEmpty()) {
         state_->setState(tr("%1 is a top-level file of a log directory.").arg(document_->placePath()), {});
@@ -272,7 +279,7 @@ void Workspace::refreshBadges()
     for (int tab = 0; tab < tabs_->count(); ++tab) {
         const ViewSpec* spec = findView(tabs_->tabData(tab).toString());
         const Badge badge = spec->badge ? spec->badge(*document_) : Badge{};
-        const QString title = View::tr(spec->title);
+        const QString title = View::tr(spec->ownTitle ? spec->ownTitle(*document_) : spec->title);
         //: a tab with a count, as in "Health 7"
         tabs_->setTabText(tab, badge.count > 0 ? tr("%1 %2").arg(title, formatCount(badge.count)) : title);
         tabs_->setTabIcon(tab, badge.look ? glyphIcon(*badge.look) : QIcon());

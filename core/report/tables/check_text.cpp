@@ -28,7 +28,7 @@ std::string_view brokerLabel(BrokerEffect effect)
     case BrokerEffect::DoesNotNotice:
         return "broker does not notice: ";
     case BrokerEffect::LeavesIt:
-        return "broker leaves it: ";
+        return "remains after startup: ";
     case BrokerEffect::Repairs:
         return "broker repairs it: ";
     case BrokerEffect::Normal:

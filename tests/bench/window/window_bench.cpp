@@ -87,7 +87,8 @@ public:
     {
         printHeading("The window at 1440x900; medians");
         manySegments();
-        manyPartitions();
+        manyPartitions(5000);
+        manyPartitions(20'000);
         oneSegment("small", sized(std::uint64_t{4} << 20));
         const Workload large = oneSegment("large", sized(std::uint64_t{1} << 30));
         window_->showPage(u"log"_s);
@@ -179,10 +180,10 @@ private:
                    [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
     }
 
-    void manyPartitions()
+    void manyPartitions(std::uint64_t full)
     {
-        const std::string logDir = root_ + "/partitions";
-        const std::uint64_t count = sized(5000);
+        const std::string logDir = root_ + "/partitions" + std::to_string(full);
+        const std::uint64_t count = sized(full);
         writeLogDir(logDir, count);
         markCleanShutdown(logDir);
         timeOpening(fmt::format("{} partitions listed", count), 300, logDir);
@@ -190,12 +191,20 @@ private:
         timeEventLoop();
     }
 
-    /// Opens a partition and chooses Kafka versions that were not chosen before, so no prediction is cached.
     Workload oneSegment(const std::string& name, std::uint64_t bytes)
     {
         Workload workload = writeSegment(root_ + "/" + name, "orders", bytes);
         markCleanShutdown(root_ + "/" + name);
         open(workload.dir);
+        timeVersions(fmt::format("another version's verdict, {} MiB", bytes >> 20U));
+        document().starts().setKind(ui::Starts::Kind::Unclean);
+        timeVersions("  after an unclean shutdown");
+        return workload;
+    }
+
+    /// Chooses Kafka versions that were not chosen before, so no prediction is cached.
+    void timeVersions(const std::string& name)
+    {
         settle();
         std::vector<double> times;
         for (std::size_t line = 4; line < ui::kReleaseLines.size() && std::ssize(times) < options_.repeats; line += 3) {
@@ -206,8 +215,8 @@ private:
             }));
             settle();
         }
-        printTimes(fmt::format("another version's verdict, {} MiB", bytes >> 20U), 50, times);
-        return workload;
+        printTimes(name, 50, times);
+        document().starts().setLine(0);
     }
 
     /// Rows are loaded in the background, so a frame counts the move and a paint with the loaded rows.

@@ -5,12 +5,15 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <QPushButton>
+#include <QTabBar>
 #include <QToolTip>
 #include <QTreeView>
 
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
+#include "tests/ui/window/painted_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/bytes/hex_minimap.h"
 #include "ui/bytes/hex_view.h"
 #include "ui/details/record_text.h"
 #include "ui/find/find_view.h"
@@ -19,6 +22,7 @@
 #include "ui/log/log_view.h"
 #include "ui/log/record_table_model.h"
 #include "ui/look/banner.h"
+#include "ui/look/filter_field.h"
 #include "ui/look/row_table.h"
 #include "ui/report/report_work.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -137,7 +141,9 @@ public:
     QByteArray exported(const QString& entry, const QString& path)
     {
         press(Qt::Key_E, Qt::ControlModifier);
-        choose(entry);
+        if (!entry.isEmpty()) {
+            choose(entry);
+        }
         auto* const name = window().findChildren<QFileDialog*>().last()->findChild<QLineEdit*>(u"fileNameEdit"_s);
         name->setText(path);
         QTest::keyClick(name, Qt::Key_Return);
@@ -313,6 +319,101 @@ private Q_SLOTS:
         QTRY_COMPARE(e.records()->currentIndex().data(Records::OffsetRole).toLongLong(), e.offset());
         QVERIFY(e.child<ui::LogView>()->answer().startsWith(u"Segment 1,700 (4 of 6): 595 records"));
         QVERIFY(e.records()->columnWidth(Records::Value) > e.records()->width() / 2);
+    }
+
+    void aRollKeepsMatchesAndTabs()
+    {
+        Explorer e;
+        e.press(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
+        e.enter(Qt::Key_G, u"key:k1"_s);
+        e.press(Qt::Key_F3);
+        const int tabs = e.workspace().tabs()->count();
+        e.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+        e.write(test::SegmentBuilder(12).records(4));
+        QTRY_COMPARE(cells(e.finder()->table(), 0), u"1 3 8 11 13"_s);
+        QCOMPARE(e.finder()->table()->currentIndex().row(), 1);
+        QCOMPARE(e.workspace().tabs()->count(), tabs);
+        QTRY_COMPARE(e.offset(), 15);
+    }
+
+    void followingChecksAgainWhenMissingRecordsReturn()
+    {
+        Explorer e;
+        test::PartitionBuilder builder("t");
+        test::SegmentBuilder& segment = builder.highWatermark(5).segment().records(3);
+        QVERIFY(QDir(e.dir()).removeRecursively());
+        test::writeFiles(QFileInfo(e.dir()).path().toStdString(), builder.files());
+        e.open(e.dir());
+        const auto missing = [&e] {
+            return std::ranges::count(e.document().findings(), "ck-hw-beyond-leo", &core::Finding::id);
+        };
+        QCOMPARE(missing(), 1);
+        e.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+        e.write(segment.records(2));
+        QTRY_VERIFY(e.window().isLoaded() && missing() == 0);
+    }
+
+    void anExportOutlivesReloadAndNavigation()
+    {
+        Explorer e;
+        e.write(e.active.records(20'000, 1));
+        e.enter(Qt::Key_G, u"filter:data"_s);
+        connect(&e.document(), &ui::Document::jobStarted, &e.document(), [&e](const ui::JobHandle* job) {
+            if (job->title() == u"Exporting records") {
+                e.document().reload();
+                e.document().openPartition({});
+            }
+        });
+        QCOMPARE(e.exported(u"Export All"_s, e.demo() + u".jsonl"_s).count('\n'), 20'012);
+        e.press(Qt::Key_F5);
+        QVERIFY(e.window().banner()->text().startsWith(u"Written: "));
+    }
+
+    void theMinimapMarksMatches()
+    {
+        Explorer e;
+        e.enter(Qt::Key_G, u"key:k4"_s);
+        e.press(Qt::Key_2, Qt::ControlModifier);
+        e.enter(Qt::Key_G, u"0"_s);
+        const QImage marked = e.child<ui::HexMinimap>()->grab().toImage();
+        e.workspace().closePage(u"find"_s);
+        e.idle();
+        QVERIFY(e.child<ui::HexMinimap>()->grab().toImage() != marked);
+    }
+
+    void aFilterFieldLeavesCtrlEToExport()
+    {
+        ui::FilterField field(nullptr);
+        for (const Qt::Key key : {Qt::Key_E, Qt::Key_A}) {
+            QKeyEvent event(QEvent::ShortcutOverride, key, Qt::ControlModifier);
+            event.ignore();
+            // Only X11 binds Ctrl+E, so this checks that the line edit is not even asked.
+            QCOMPARE(static_cast<QObject&>(field).event(&event), key == Qt::Key_A);
+            QCOMPARE(event.isAccepted(), key == Qt::Key_A);
+        }
+    }
+
+    void bytesOfADirectoryAreNoError()
+    {
+        Explorer e;
+        e.workspace().selection().select({.file = u"t-0"_s});
+        e.idle();
+        QCOMPARE(test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text,
+                 u"t-0 is a directory. Select a file to see its bytes."_s);
+    }
+
+    void exportsTheTableOfAnAnalysis()
+    {
+        Explorer e;
+        e.press(Qt::Key_4, Qt::ControlModifier);
+        QVERIFY(e.window().actions().action(u"file.export"_s)->isEnabled());
+        e.enter(Qt::Key_K, u"10"_s);
+        const QByteArray csv = e.exported({}, e.demo() + u".csv"_s);
+        QVERIFY2(csv.count('\n') == 2 && csv.contains(R"("Segment","Size",)") &&
+                     csv.contains("\n10," + QByteArray::number(e.active.log().size()) + ','),
+                 csv.constData());
+        QCOMPARE(QJsonDocument::fromJson(e.exported({}, e.demo() + u".jsonl"_s))[u"Segment"].toInt(), 10);
+        QCOMPARE(e.exported({}, e.dir() + u"/x.csv"_s), "absent");
     }
 };
 

@@ -1,9 +1,11 @@
 // No page clips its text, and panes keep their sizes.
 #include <QDockWidget>
+#include <QTableWidget>
 #include <QTest>
 
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/indexes/indexes_side.h"
 
 using namespace Qt::StringLiterals;
 
@@ -22,6 +24,20 @@ private Q_SLOTS:
         QCOMPARE(test::clippedTexts(window), QStringList{label.text()});
         label.setGeometry(0, 0, 30, 30);
         QCOMPARE(test::clippedTexts(window), QStringList{label.text()});
+    }
+
+    void findsClippedCellsAndHeaders()
+    {
+        QTableWidget table(1, 1);
+        table.setHorizontalHeaderLabels({u"Largest timestamp"_s});
+        table.setItem(0, 0, new QTableWidgetItem(u"1700000000000"_s));
+        table.setColumnWidth(0, 200);
+        table.show();
+        QCOMPARE(test::clippedTexts(table), QStringList());
+        table.setColumnWidth(0, 60);
+        QCOMPARE(test::clippedTexts(table).size(), 2);
+        table.item(0, 0)->setToolTip(table.item(0, 0)->text());
+        QCOMPARE(test::clippedTexts(table), QStringList{u"Largest timestamp"_s});
     }
 
     void noPageClipsText_data()
@@ -56,7 +72,8 @@ private Q_SLOTS:
                 bench.settle();
                 QCoreApplication::processEvents();
                 if (!QTest::qWaitFor([&] { return test::clippedTexts(bench.window()).isEmpty(); }, 2000)) {
-                    failures.push_back(id + u": "_s + test::clippedTexts(bench.window()).join(u" | "_s));
+                    failures.push_back(id);
+                    qInfo() << id << test::clippedTexts(bench.window());
                 }
                 bench.workspace().closePage(id);
             }
@@ -88,6 +105,31 @@ private Q_SLOTS:
         window.resize(1440, 900);
         QTRY_COMPARE(files->width(), 276);
         QTRY_COMPARE(bytes->height(), 224);
+    }
+
+    void tabsStayInPlaceAndTheIndexSummaryFits()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        QTabBar* const tabs = bench.workspace().tabs();
+        const auto placeOn = [&](int tab) {
+            tabs->setCurrentIndex(tab);
+            bench.settle();
+            for (int round = 0; round < 5; ++round) { // wrapped labels and docks each take a layout pass
+                QCoreApplication::processEvents();
+            }
+            return tabs->mapTo(&bench.window(), QPoint());
+        };
+        for (const QSize size : {QSize(1000, 640), QSize(1440, 900)}) {
+            bench.window().resize(size);
+            const QPoint onHealth = placeOn(0);
+            for (int tab = 1; tab < tabs->count(); ++tab) {
+                QCOMPARE(placeOn(tab), onHealth);
+            }
+        }
+        placeOn(2);
+        QTRY_COMPARE(
+            bench.window().findChild<ui::IndexesSide*>()->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
     }
 };
 

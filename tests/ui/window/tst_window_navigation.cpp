@@ -3,12 +3,14 @@
 #include <QAccessible>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QDialog>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTableView>
 #include <QTest>
 #include <QTreeView>
@@ -23,6 +25,7 @@
 #include "ui/plan/plan_partitions.h"
 #include "ui/plan/plan_ways.h"
 #include "ui/window/files_panel.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 
@@ -230,6 +233,79 @@ private Q_SLOTS:
         hold.release();
         QTRY_VERIFY(broken.isIn(ui::PlanView::State::Done));
         QVERIFY(broken.shown->window->close());
+    }
+
+    void stoppingARepairTakesItBack()
+    {
+        const test::Case broken("both-zerotail-16k-older-clean");
+        broken.trigger(u"repair.rebuild"_s);
+        QTRY_VERIFY(broken.isIn(ui::PlanView::State::Ready));
+        test::HoldAt hold(2);
+        broken.execute();
+        QTRY_VERIFY(hold.reached);
+        QVERIFY(!broken.shown->window->close());
+        const auto buttons = broken.shown->window->findChild<QMessageBox*>(u"writing.question"_s)->buttons();
+        (*std::ranges::find(buttons, u"Stop"_s, &QAbstractButton::text))->click();
+        hold.release();
+        QTRY_VERIFY(broken.isIn(ui::PlanView::State::Ready));
+        QVERIFY(broken.now() == broken.before);
+        QVERIFY(std::ranges::any_of(broken.plan()->findChildren<QWidget*>(), [](const QWidget* label) {
+            return label->isVisible() &&
+                   (label->accessibleName() + label->property("text").toString()).startsWith(u"Nothing was changed");
+        }));
+        QVERIFY(broken.shown->window->close());
+    }
+
+    void aReloadReadsOnlyWhatIsShown()
+    {
+        test::WindowBench bench;
+        bench.open(bench.demo());
+        // Size and time stay, so only reading the segment shows the change.
+        const std::string log = bench.orders().toStdString() + "/00000000000000000000.log";
+        const auto flip = [&log, time = std::filesystem::last_write_time(log)] {
+            test::ByteVector bytes = test::readFile(log);
+            bytes.at(70) ^= std::byte{1};
+            test::writeFile(log, bytes);
+            std::filesystem::last_write_time(log, time);
+        };
+        const auto afterReloadOf = [&bench](const QString& dir) {
+            bench.document().openPartition(dir);
+            bench.settle();
+            trigger(bench, u"file.reload"_s);
+            bench.document().goUp();
+            bench.settle();
+            return bench.window().verdictBar()->words().headline;
+        };
+        flip();
+        QVERIFY(!afterReloadOf(u"prices-0"_s).contains(u"CRC"));
+        QVERIFY(afterReloadOf(u"orders-0"_s).contains(u"CRC"));
+        flip();
+        QVERIFY(!afterReloadOf({}).contains(u"CRC"));
+    }
+
+    void anOffsetsPartitionReportsItsGroups()
+    {
+        test::WindowBench bench;
+        bench.open(QString::fromStdString(test::fixture("situations/06-committed-beyond-the-end") +
+                                          "/kafka-logs/__consumer_offsets-9"));
+        const ui::VerdictWords& bar = bench.window().verdictBar()->words();
+        QCOMPARE(bar.look, ui::Look::Slow);
+        QVERIFY(bar.details.front().contains(u"orders-0 ends at 42"));
+        QCOMPARE(bench.workspace().tabs()->tabText(6), u"Groups"_s);
+    }
+
+    void aVerdictThatDependsOnSettingsLinksToThem()
+    {
+        test::WindowBench bench;
+        bench.open(QString::fromStdString(test::fixture("situations/09-not-compacted")));
+        auto* const link = bench.window().findChild<QLabel*>(u"verdict.settings"_s);
+        QVERIFY(link != nullptr && !link->isVisible());
+        bench.document().openPartition(u"customer-profiles-0"_s);
+        bench.settle();
+        QTRY_VERIFY(link->isVisible() && bench.window().actions().action(u"analyse.topicSettings"_s)->isEnabled());
+        QTest::mouseClick(link, Qt::LeftButton);
+        QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
+        QCOMPARE(QApplication::activeModalWidget()->windowTitle(), u"Topic settings"_s);
     }
 };
 

@@ -1,0 +1,170 @@
+// Names and payloads with markup, line breaks and escape codes stay text on every page and in every dialog.
+
+#include <QAbstractItemView>
+#include <QAction>
+#include <QDialog>
+#include <QLabel>
+#include <QTest>
+#include <QTimer>
+
+#include "tests/support/partition_builder.h"
+#include "tests/ui/window/painted_text.h"
+#include "tests/ui/window_bench.h"
+#include "ui/sheets/sheet_pages.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const std::string kMarkup = "<b>ZZ\nYY\x1b[31m";
+
+class TextAudit : public test::WindowBench {
+public:
+    void inspect(const QString& where)
+    {
+        QCoreApplication::processEvents();
+        settle();
+        QList<QWidget*> widgets = window().findChildren<QWidget*>() << &window();
+        widgets.removeIf([](const QWidget* widget) { return widget->inherits("QTipLabel"); });
+        for (QWidget* widget : widgets) {
+            if (widget->isVisible()) {
+                where_ = where + u' ' + QLatin1String(widget->metaObject()->className());
+                inspect(*widget);
+            }
+        }
+    }
+
+    void inspectPages()
+    {
+        for (const ui::ViewSpec& spec : ui::allViews()) {
+            if (const QString id = QLatin1String(spec.id); workspace().canShow(id)) {
+                workspace().showPage(id);
+                inspect(id);
+            }
+        }
+    }
+
+    void inspectDialog(const QString& id)
+    {
+        QTRY_VERIFY2(window().actions().action(id)->isEnabled(), qPrintable(id));
+        bool seen = false;
+        QTimer::singleShot(0, &window(), [&] { // some dialogs run an event loop of their own
+            inspect(id);
+            if (auto* const dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
+                seen = true;
+                dialog->reject();
+            }
+        });
+        window().actions().action(id)->trigger();
+        QTRY_VERIFY2(seen, qPrintable(id));
+    }
+
+    QMap<QString, QString> faults; // by text
+    int literal = 0;
+
+private:
+    void check(const QString& text, bool asMarkup)
+    {
+        if (text.contains(u'\x1b') || text.contains(u"ZZ\nYY") || (asMarkup && text.contains(u"<b>ZZ"))) {
+            faults.insert(text.simplified().left(90), where_);
+        }
+        literal += text.contains(u"<b>ZZ") ? 1 : 0;
+    }
+
+    void inspect(QWidget& widget)
+    {
+        check(widget.windowTitle(), false);
+        check(widget.toolTip(), true);
+        if (const auto* label = qobject_cast<QLabel*>(&widget)) {
+            check(label->text(), label->textFormat() != Qt::PlainText);
+        } else if (const auto* view = qobject_cast<QAbstractItemView*>(&widget)) {
+            inspect(*view->model(), {});
+        }
+        for (const test::PaintedText& painted : test::paintedTexts(widget)) {
+            check(painted.text, false);
+            if (painted.text.contains(u"ZZ")) {
+                check(test::toolTipAt(widget, painted.box.center()), true);
+            }
+        }
+    }
+
+    void inspect(const QAbstractItemModel& model, const QModelIndex& parent)
+    {
+        for (int row = 0; row < model.rowCount(parent); ++row) {
+            for (int column = 0; column < model.columnCount(parent); ++column) {
+                check(model.index(row, column, parent).data().toString(), false);
+                check(model.index(row, column, parent).data(Qt::ToolTipRole).toString(), true);
+            }
+            if (model.hasChildren(model.index(row, 0, parent))) {
+                inspect(model, model.index(row, 0, parent));
+            }
+        }
+    }
+
+    QString where_;
+};
+
+} // namespace
+
+class TestLiteralText : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void namesAndPayloadsStayText()
+    {
+        TextAudit audit;
+        const QString name = QString::fromStdString(kMarkup);
+        const QString logDir = audit.demo() + name;
+        for (const std::string& topic : {kMarkup, std::string("orders")}) {
+            test::PartitionBuilder builder(topic);
+            builder.segment().batch({.records = {{kMarkup, kMarkup, 1'700'000'000'000, {}, {{kMarkup, kMarkup}}}}});
+            test::FileMap files = builder.files();
+            files.erase(builder.path(0, ".index"));
+            files[builder.dir() + '/' + kMarkup + ".deleted"] = {};
+            test::writeFiles(logDir.toStdString(), files);
+        }
+        audit.program().preferences().setBackupFolder(logDir + u"-backups"_s);
+        audit.open(logDir);
+        audit.inspectPages();
+        audit.inspectDialog(u"file.scrub"_s);
+
+        audit.document().openPartition(name + u"-0"_s);
+        audit.settle();
+        audit.inspectPages();
+        audit.workspace().pages().find(u"ZZ"_s);
+        audit.settle();
+        emit audit.workspace().pages().recordRequested();
+        audit.inspect(u"matches"_s);
+        audit.workspace().showPage(u"log"_s);
+        audit.inspect(u"record"_s);
+        audit.workspace().selection().select({name + u"-0"_s, name + u".deleted"_s});
+        audit.inspect(u"file"_s);
+        audit.workspace().showPage(u"compare"_s);
+        audit.window().findChild<ui::CompareView*>()->compareWith(logDir + u"/orders-0"_s);
+        audit.workspace().pages().tellWritten(logDir, core::Done{});
+        audit.inspect(u"compared"_s);
+        audit.workspace().pages().planRebuild({});
+        for (const QString& id : {u"repair.execute"_s, u"repair.history"_s, u"repair.truncate"_s, u"file.report"_s,
+                                  u"analyse.topicSettings"_s, u"edit.settings"_s}) {
+            audit.inspectDialog(id);
+        }
+
+        QVERIFY(QDir(logDir + u'/' + name + u"-0"_s).removeRecursively());
+        audit.open(logDir + u"/orders-0"_s);
+        audit.workspace().showPage(u"startup"_s);
+        audit.inspect(u"successful startup"_s);
+        audit.window().open(logDir + u"-absent"_s);
+        audit.inspect(u"failure"_s);
+        audit.window().closePath();
+        audit.inspect(u"start page"_s);
+        for (const QString& text : audit.faults.keys()) {
+            qInfo() << audit.faults[text] << text;
+        }
+        QCOMPARE(audit.faults.size(), 0);
+        QVERIFY(audit.literal > 100);
+    }
+};
+
+QTEST_MAIN(TestLiteralText)
+
+#include "tst_literal_text.moc"

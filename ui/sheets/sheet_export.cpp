@@ -1,0 +1,111 @@
+#include "ui/sheets/sheet_export.h"
+
+#include <QCoreApplication>
+#include <QFile>
+
+#include "core/report/text/csv.h"
+#include "core/report/text/json_writer.h"
+#include "core/report/ticket/report_file.h"
+#include "ui/document/document.h"
+#include "ui/look/item_menu.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+namespace {
+
+class SheetExport {
+    Q_DECLARE_TR_FUNCTIONS(ui::SheetExport)
+};
+
+struct ExportedCell {
+    std::string text = {};
+    bool number = false;
+};
+
+ExportedCell exportedCell(const core::SheetCell& cell, const Wording& wording)
+{
+    using Kind = core::TextArg::Kind;
+    if (const auto* value = std::get_if<core::TextArg>(&cell)) {
+        if (value->kind == Kind::Time) {
+            return {core::englishTime(value->number)};
+        }
+        const bool number = value->kind < Kind::Hex32;
+        return {number ? std::to_string(value->number) : wording.text(*value).toStdString(), number};
+    }
+    if (const auto* share = std::get_if<core::SheetShare>(&cell)) {
+        return {QString::number(share->fraction).toStdString(), true};
+    }
+    const auto* text = std::get_if<core::Text>(&cell);
+    return {text != nullptr ? wording.text(*text).toStdString() : std::string()};
+}
+
+std::string tableAsCsv(const core::SheetTable& table, const Wording& wording)
+{
+    std::string out = "\xEF\xBB\xBF"; // or Excel does not read it as UTF-8
+    for (const char* title : table.columns) {
+        out.append(core::csvText(title)).push_back(',');
+    }
+    out.back() = '\n';
+    for (const core::SheetRow& row : table.rows) {
+        for (const core::SheetCell& cell : row.cells) {
+            const ExportedCell value = exportedCell(cell, wording);
+            out.append(value.number ? value.text : core::csvText(value.text)).push_back(',');
+        }
+        out.back() = '\n';
+    }
+    return out;
+}
+
+std::string tableAsJsonLines(const core::SheetTable& table, const Wording& wording)
+{
+    std::string out;
+    for (const core::SheetRow& row : table.rows) {
+        std::string line;
+        core::JsonWriter json(line);
+        json.beginObject();
+        for (std::size_t column = 0; column < table.columns.size(); ++column) {
+            const ExportedCell value = exportedCell(row.cells[column], wording);
+            json.key(table.columns[column]);
+            value.number ? json.raw(value.text) : json.value(value.text);
+        }
+        json.endObject();
+        out.append(line).push_back('\n');
+    }
+    return out;
+}
+
+void writeSheetTable(const ViewContext& context, const std::shared_ptr<const core::SheetTable>& table,
+                     const QString& file)
+{
+    context.document.run<core::Done>(
+        &context.pages, QStringLiteral("export %1").arg(qHash(file)), SheetExport::tr("Export table"),
+        [table, file, glance = context.document.sharedGlance(),
+         wording = Wording::ofWindow()](const core::RunContext&) -> core::Status {
+            const std::string path = QFile::encodeName(file).toStdString();
+            if (core::liesIn(path, glance->opened)) {
+                return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
+            }
+            const bool csv = file.endsWith(u".csv", Qt::CaseInsensitive);
+            return core::writeUserFile(path, csv ? tableAsCsv(*table, wording) : tableAsJsonLines(*table, wording));
+        },
+        [pages = &context.pages, file, omitted = table->omitted](const core::Status& written) {
+            pages->tellWritten(file, written);
+            if (written && omitted > 0) {
+                emit pages->notified(
+                    SheetExport::tr("The table is too long to list in full. Only the listed rows were exported."));
+            }
+        });
+}
+
+} // namespace
+
+void exportSheetTable(const ViewContext& context, core::SheetTable table, QWidget* parent)
+{
+    const auto shared = std::make_shared<const core::SheetTable>(std::move(table));
+    askForExportFile(parent, SheetExport::tr("Export table"),
+                     context.document.title() + u'-' + QLatin1String(shared->id),
+                     [context, shared](const QString& file) { writeSheetTable(context, shared, file); });
+}
+
+} // namespace ui
