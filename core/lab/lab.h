@@ -11,12 +11,12 @@ namespace core {
 inline constexpr std::size_t kMaxLabCommands = 100'000;
 inline constexpr std::size_t kMaxLabTextBytes = std::size_t{16} << 20;
 inline constexpr std::string_view kLabViews =
-    "disk|bytes|log|indexes|timeline|lookup|retention|compaction|transactions|startup|health";
+    "diagram|bytes|log|indexes|timeline|lookup|retention|compaction|transactions|startup|health";
 
 /// What the window should show.
 struct LabFocus {
     std::string topic = {}; // the last one that a command named
-    std::string view = "disk";
+    std::string view = "diagram";
     std::string file = {}; // a path; empty: what changed
     std::uint64_t pos = 0;
     std::uint64_t length = 0;

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "ui/document/step_changes.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
@@ -37,6 +38,16 @@ QString fileText(const core::DiagramFile& file, bool shortName)
     return localized(
                core::arg::path(file.name.substr(shortName ? std::min(file.name.find('.'), file.name.size()) : 0))) +
            QStringLiteral("  ") + sizeText(file);
+}
+
+/// "zstd 296 B" takes two lines in a narrow box.
+QStringList detailLines(const core::DiagramCell& cell, int width)
+{
+    if (cell.detail.args.size() == 2 &&
+        QFontMetrics(smallFont()).horizontalAdvance(localized(cell.detail)) > width - 8) {
+        return {localized(cell.detail.args[0]), localized(cell.detail.args[1])};
+    }
+    return {localized(cell.detail)};
 }
 
 } // namespace
@@ -110,18 +121,22 @@ void FileDiagram::addSegment(const core::DiagramSegment& segment)
           {Item::Shape::Note, localized(segment.state)}});
     newLine(0);
     if (segment.live) {
-        const QRect room(cursor_, QSize(lineWidth() - 2 * cursor_.x(), scaled(kStripHeight)));
+        QRect room(cursor_, QSize(lineWidth() - 2 * cursor_.x(), scaled(kStripHeight)));
         const auto xOf = [&](std::uint64_t pos) {
             return room.left() +
                    static_cast<int>(static_cast<double>(pos) / static_cast<double>(frame_->fullBytes) * room.width());
         };
+        const auto wraps = [&](const core::DiagramCell& cell) {
+            return detailLines(cell, xOf(cell.pos + cell.length) - xOf(cell.pos) - 2).size() > 1;
+        };
+        room.adjust(0, 0, 0, std::ranges::any_of(segment.log.cells, wraps) ? QFontMetrics(smallFont()).height() : 0);
         items_.push_back({.shape = Item::Shape::Room, .rect = room});
         for (const core::DiagramCell& cell : segment.log.cells) {
             const QRect box(xOf(cell.pos), room.top(), std::max(2, xOf(cell.pos + cell.length) - xOf(cell.pos) - 2),
                             room.height());
             items_.push_back({Item::Shape::Batch, QString::fromStdString(cell.label), &segment.log, &cell, box});
         }
-        cursor_.ry() += scaled(kStripHeight + 4);
+        cursor_.ry() += room.height() + scaled(4);
     }
     for (const core::DiagramFile& file : segment.companions) {
         addFile(file, true);
@@ -202,14 +217,16 @@ void FileDiagram::paintCell(QPainter& painter, const Item& item) const
                               : tints.color(batch ? Tint::Segment : Tint::Alternate));
     painter.drawRoundedRect(QRectF(item.rect).adjusted(1, 1, -1, -1), kCornerRadius, kCornerRadius);
     painter.setPen(tints.color(pointed ? Tint::OnAccent : Tint::Text));
-    const int half = batch ? item.rect.height() / 2 - scaled(2) : 0;
-    painter.drawText(item.rect.adjusted(0, 0, 0, -half), Qt::AlignCenter,
+    const int titleHeight = batch ? scaled(kStripHeight / 2 + 2) : item.rect.height();
+    painter.drawText(item.rect.adjusted(0, 0, 0, titleHeight - item.rect.height()), Qt::AlignCenter,
                      painter.fontMetrics().elidedText(item.text, Qt::ElideLeft, item.rect.width() - 4));
     if (batch) {
         painter.setFont(smallFont());
-        painter.drawText(
-            item.rect.adjusted(0, half, 0, 0), Qt::AlignCenter,
-            painter.fontMetrics().elidedText(localized(item.cell->detail), Qt::ElideRight, item.rect.width() - 2));
+        QStringList lines = detailLines(*item.cell, item.rect.width());
+        for (QString& line : lines) {
+            line = painter.fontMetrics().elidedText(line, Qt::ElideRight, item.rect.width() - 2);
+        }
+        painter.drawText(item.rect.adjusted(0, titleHeight - scaled(4), 0, 0), Qt::AlignCenter, lines.join(u'\n'));
     }
 }
 
@@ -295,9 +312,7 @@ bool FileDiagram::event(QEvent* event)
     } else if (event->type() == QEvent::ToolTip) {
         const auto* const help = static_cast<QHelpEvent*>(event);
         const Item* const item = itemAt(help->pos());
-        QToolTip::showText(
-            help->globalPos(),
-            item != nullptr ? QStringLiteral("<p>%1</p>").arg(describe(*item).toHtmlEscaped()) : QString(), this);
+        QToolTip::showText(help->globalPos(), item != nullptr ? literalToolTip(describe(*item)) : QString(), this);
         return true;
     }
     return QWidget::event(event);

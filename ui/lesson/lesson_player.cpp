@@ -3,6 +3,8 @@
 #include <QFile>
 #include <QSaveFile>
 
+#include <algorithm>
+
 #include "ui/look/language.h"
 #include "ui/look/words.h"
 
@@ -53,7 +55,18 @@ core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request,
         return text ? lab.error() : text.error();
     }
     text.value().steps.resize(std::max<std::size_t>(text.value().steps.size(), 1));
-    return Run{text.value(), {std::make_shared<const core::LabFrame>(core::LabFrame{lab.value()})}}.completed(context);
+    core::Result<Run> run =
+        Run{text.value(), {std::make_shared<const core::LabFrame>(core::LabFrame{lab.value()})}}.completed(context);
+    // An opening question is asked in front of its empty topic instead of an empty stage.
+    core::LessonStep setup = text.value().steps.front();
+    if (run && !setup.choices.empty() && setup.commands.size() > 1 &&
+        setup.commands.front().text.starts_with("topic ")) {
+        setup.commands.resize(1);
+        if (auto frame = core::runLessonStep(lab.value(), setup, {}, context)) {
+            run.value().frames.front() = std::make_shared<const core::LabFrame>(std::move(frame).value());
+        }
+    }
+    return run;
 }
 
 void LessonPlayer::start(Job<Run>::Work work, const std::function<void(const Run&)>& done, const QString& commands)

@@ -96,7 +96,7 @@ LessonStage::~LessonStage()
 
 void LessonStage::offerViews(const QStringList& ids)
 {
-    offered_ = QStringList{u"disk"_s, u"bytes"_s, u"log"_s, u"indexes"_s, u"timeline"_s} + ids;
+    offered_ = QStringList{u"diagram"_s, u"bytes"_s, u"log"_s, u"indexes"_s, u"timeline"_s} + ids;
     refreshTabs();
 }
 
@@ -108,8 +108,7 @@ void LessonStage::refreshTabs()
     }
     tabs_->setAccessibleName(tr("Views of the lab"));
     for (const QString& id : labViewIds()) {
-        // The lab's file diagram shares its id with the Disk use page.
-        if (const ViewSpec* spec = id == u"disk" ? nullptr : findView(id); offered_.contains(id) || id == view_) {
+        if (const ViewSpec* spec = findView(id); offered_.contains(id) || id == view_) {
             const int tab =
                 tabs_->addTab(spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk"));
             tabs_->setTabData(tab, id);
@@ -135,13 +134,13 @@ void LessonStage::showView(const QString& id)
     if (frame_ == nullptr || !labViewIds().contains(id)) {
         return;
     }
-    view_ = frame_->segments.empty() ? u"disk"_s : id;
+    view_ = frame_->segments.empty() ? u"diagram"_s : id;
     refreshTabs();
     delete views_->takeWidget();
-    views_->setVisible(view_ != u"disk");
+    views_->setVisible(view_ != u"diagram");
     views_->setMaximumHeight(view_ == u"timeline" ? scaled(kFullTimeline) : QWIDGETSIZE_MAX);
-    diagramArea_->setVisible(view_ == u"disk" || view_ == u"timeline");
-    if (opened_ == nullptr && view_ != u"disk") {
+    diagramArea_->setVisible(view_ == u"diagram" || view_ == u"timeline");
+    if (opened_ == nullptr && view_ != u"diagram") {
         openFiles();
     }
     buildViews();
@@ -189,7 +188,7 @@ void LessonStage::select()
 
 void LessonStage::buildViews()
 {
-    if (view_ == u"disk" || !opened_->document.hasSettings()) {
+    if (view_ == u"diagram" || !opened_->document.hasSettings()) {
         return;
     }
     auto* holder = new QWidget(this);

@@ -405,12 +405,12 @@ void LessonView::fitSizes()
     next_->setMinimumWidth(scaled(110));
     // The real views need the room, and most of them say the same.
     const bool roomy =
-        player_.isFree() || stage_->view() == u"disk" || stage_->view() == u"timeline" || height() >= scaled(850);
+        player_.isFree() || stage_->view() == u"diagram" || stage_->view() == u"timeline" || height() >= scaled(850);
     QTextDocument& text = *transcript_->document();
     text.setTextWidth(width() - side - (withSteps ? steps_->width() : 0) - scaled(20));
     transcript_->setVisible(roomy && !text.isEmpty());
     transcript_->setFixedHeight(std::min(player_.isFree() ? scaled(130) : static_cast<int>(text.size().height()) + 2,
-                                         height() / (stage_->view() == u"disk" ? 4 : 8)));
+                                         height() / (stage_->view() == u"diagram" ? 4 : 8)));
 }
 
 void LessonView::refresh()

@@ -7,6 +7,7 @@
 
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
+#include "tests/ui/window/clipped_text.h"
 #include "ui/bytes/hex_view.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/lesson/lab_console.h"
@@ -219,6 +220,25 @@ private Q_SLOTS:
         QCOMPARE(asked.name, u"12"_s);
         shown.window->actions().action(u"help.labCopy"_s)->trigger();
         QCOMPARE(Classroom(asked).logEnd(), shown.document().glance().logEnd->value);
+    }
+
+    void anOpeningQuestionShowsItsTopic()
+    {
+        for (const QString& lesson : {u"3"_s, u"5"_s, u"10"_s}) {
+            const Classroom room({lesson});
+            QVERIFY(!room.player().isRevealed() && !room.player().frame()->segments.empty());
+            QCOMPARE(room.logEnd(), 0);
+        }
+    }
+
+    void compressedSizesAreWhole()
+    {
+        Classroom room({.name = u"2"_s, .step = 4});
+        for (const QSize size : {QSize(1440, 900), QSize(1000, 640)}) {
+            room.window.resize(size);
+            room.settle();
+            QCOMPARE(test::clippedTexts(*room.child<ui::LessonStage>()).join(u'|'), QString());
+        }
     }
 };
 
