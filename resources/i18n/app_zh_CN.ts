@@ -14501,10 +14501,6 @@ Uses Qt %1.</source>
         <translation>日志目录离线</translation>
     </message>
     <message>
-        <source>Broker does not fix it</source>
-        <translation>不会修复</translation>
-    </message>
-    <message>
         <source>position %1 · offset %2</source>
         <translation>物理位置 %1 · 偏移量 %2</translation>
     </message>
@@ -16830,10 +16826,6 @@ what is wrong with index files, and the way out</extracomment>
     <message>
         <source>Export records</source>
         <translation>导出记录</translation>
-    </message>
-    <message>
-        <source>JSON lines (*.jsonl);;CSV (*.csv)</source>
-        <translation>JSON Lines (*.jsonl);;CSV (*.csv)</translation>
     </message>
     <message>
         <source>Exporting records</source>
