@@ -5,6 +5,7 @@
 #include "core/format/record.h"
 #include "core/segment/damage_parts.h"
 #include "ui/document/step_changes.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/icons.h"
 #include "ui/look/table_font.h"
 #include "ui/look/words.h"
@@ -394,7 +395,10 @@ QVariant BatchTableModel::data(const QModelIndex& index, int role) const
         }
         const MarkedBytes* const mark = worstMark(place);
         const bool broken = place.damage || rows_.hasBadCrc(*place.batch);
-        if (role == Qt::ToolTipRole || role == Qt::AccessibleTextRole) {
+        if (role == Qt::ToolTipRole) {
+            return literalToolTip(index.data(Qt::AccessibleTextRole).toString());
+        }
+        if (role == Qt::AccessibleTextRole) {
             if (mark != nullptr && !mark->words.isEmpty()) {
                 return mark->words;
             }

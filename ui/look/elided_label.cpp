@@ -1,5 +1,6 @@
 #include "ui/look/elided_label.h"
 
+#include <QCache>
 #include <QEvent>
 #include <QPainter>
 #include <QRegularExpression>
@@ -9,6 +10,12 @@ namespace ui {
 
 QStringList wrapText(const QString& text, const QFont& font, int width, int lines, Qt::TextElideMode mode)
 {
+    // The verdict bar tries dozens of widths on each update, and shaping the text would take most of its time.
+    thread_local QCache<QString, QStringList> wrapped(1 << 18); // characters
+    const QString key = QStringLiteral("%1/%2/%3/").arg(width).arg(lines).arg(mode) + font.key() + u'/' + text;
+    if (const QStringList* known = wrapped.object(key)) {
+        return *known;
+    }
     QStringList shown;
     QTextLayout layout(text, font);
     QTextOption option;
@@ -22,6 +29,7 @@ QStringList wrapText(const QString& text, const QFont& font, int width, int line
                             : text.mid(line.textStart(), line.textLength()).trimmed());
     }
     layout.endLayout();
+    wrapped.insert(key, new QStringList(shown), key.size());
     return shown;
 }
 
