@@ -66,7 +66,8 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
         return notRegularFile("read", path);
     }
     Measuring measuring;
-    std::vector<std::byte> block(kBlockBytes);
+    const std::uint64_t longest = std::max(static_cast<std::uint64_t>(status.st_size), part.zeros);
+    std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kBlockBytes));
     for (std::uint64_t done = 0; done < part.length;) {
         if (context.stopRequested()) {
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while reading files"));
@@ -87,7 +88,7 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
         measuring.add(Bytes(block).first(static_cast<std::size_t>(got)));
         done += static_cast<std::uint64_t>(got);
     }
-    std::ranges::fill(block, std::byte{0});
+    std::fill_n(block.begin(), std::min<std::uint64_t>(block.size(), part.zeros), std::byte{0});
     for (std::uint64_t left = part.zeros; left > 0;) {
         const std::size_t length = std::min<std::uint64_t>(block.size(), left);
         measuring.add(Bytes(block).first(length));

@@ -1,11 +1,15 @@
 // A repair with every kind of step, failing or killed at each of its system calls: what is left can be taken back, and,
-// once all new contents are written, ended. Undo and resume are killed likewise.
+// once all new contents are written, ended. Undo and resume are killed likewise, and so is the plan of each repair
+// verb.
 
 #include <QTest>
 
 #include <filesystem>
 
 #include "core/change/executor.h"
+#include "core/change/write_copy.h"
+#include "core/io/copy_tree.h"
+#include "tests/core/repair/repair_cases.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/sample.h"
@@ -85,6 +89,47 @@ private:
                      return core::execute(plan, bench_->backups, {}) ? 0 : 1;
                  }),
                  9);
+    }
+
+    core::Status apply(const test::RepairCase& repair, const core::RepairPlan& plan) const
+    {
+        if (repair.writesCopy()) {
+            const std::string copy = test::RepairCase::copyOf(*bench_);
+            const core::Status copied = core::copyTree(bench_->root, copy, {});
+            return copied ? core::takeStepsInCopy(plan, bench_->root, copy, {}) : copied;
+        }
+        const auto done = core::execute(plan, bench_->backups, {});
+        return done ? core::Status(core::Done{}) : done.error();
+    }
+
+    auto resultOf(const test::RepairCase& repair) const
+    {
+        return test::bytesOf(test::deepTreeOf(repair.writesCopy() ? test::RepairCase::copyOf(*bench_) : bench_->root));
+    }
+
+    /// `step` counts through the calls of the repair and then of its undo.
+    void survives(const test::RepairCase& repair, Fault fault, int step, bool resumes, const test::FileMap& planned)
+    {
+        repair.write(*bench_);
+        const test::Tree before = bench_->tree();
+        const core::RepairPlan plan = repair.plan(*bench_);
+        const int code = test::inChild([&] {
+            const test::FaultAt fails(fault, step, step % 2 == 0 ? ENOSPC : EIO);
+            if (const core::Status done = apply(repair, plan); !done) {
+                return done.error().code == Errc::Io ? 9 : 1;
+            }
+            if (resultOf(repair) != planned) {
+                return 2;
+            }
+            return repair.writesCopy() || core::undo(bench_->root, bench_->backups, {}) ? 0 : 9;
+        });
+        QVERIFY2(code == 0 || code == 9, at(step, std::to_string(code)).c_str());
+        if (const auto last = core::lastChange(bench_->root, bench_->backups); resumes && last && last->resumable) {
+            const auto resumed = core::resume(bench_->root, bench_->backups, {});
+            QVERIFY2(resumed, at(step, resumed ? "" : resumed.error().detail).c_str());
+            QVERIFY2(resultOf(repair) == planned, at(step, "").c_str());
+        }
+        undoes(step, before);
     }
 
     static void bothFaults()
@@ -213,6 +258,37 @@ private Q_SLOTS:
                 undoes(step, before);
             });
         QVERIFY(kills > 40);
+    }
+
+    void everyRepairSurvivesKillsAndFailures_data()
+    {
+        QTest::addColumn<std::size_t>("number");
+        std::size_t number = 0;
+        for (const test::RepairCase& repair : test::RepairCase::all()) {
+            QTest::newRow(repair.name.c_str()) << number++;
+        }
+    }
+    void everyRepairSurvivesKillsAndFailures()
+    {
+        QFETCH(std::size_t, number);
+        const test::RepairCase repair = test::RepairCase::all()[number];
+        repair.write(*bench_);
+        const core::RepairPlan plan = repair.plan(*bench_);
+        QVERIFY2(!plan.steps.empty(), "repair_cases.h has no damage for this verb");
+        auto counter = std::make_unique<test::FaultAt>(Fault::None, -1);
+        const core::Status done = apply(repair, plan);
+        QVERIFY2(done, done ? "" : done.error().detail.c_str());
+        const test::FileMap planned = resultOf(repair);
+        QVERIFY(repair.writesCopy() || core::undo(bench_->root, bench_->backups, {}));
+        constexpr Fault kFaults[] = {Fault::Refuse, Fault::DieBefore, Fault::DieAfter};
+        const int cases = static_cast<int>(counter->steps.size()) * 6;
+        counter.reset();
+        test::Sample sample(cases / 12);
+        for (int i = 0; i < cases && !QTest::currentTestFailed(); ++i) {
+            if (!sample.skips()) {
+                survives(repair, kFaults[i % 3], i / 6, i % 2 == 0, planned);
+            }
+        }
     }
 
     // Stopped by the person who started it: everything is as before, at once.
