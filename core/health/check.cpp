@@ -86,6 +86,13 @@ public:
         start(segment);
         sequence_.flush(true);
         handOn();
+        if (summary.value().fileChanged && wasTruncated(segment)) { // what is gone was read as zeros
+            const auto reading = makeReadingCheck(context_);
+            reading->startSegment(*segment_);
+            reading->endSegment(summary.value());
+            return end(segment, makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+                                          {arg::path(joinPath(context_.partition().dir, segment.log.name))}));
+        }
         for (const auto& check : checks_) {
             check->endSegment(summary.value());
         }
@@ -118,6 +125,12 @@ private:
         for (const auto& check : checks_) {
             check->startSegment(*segment_);
         }
+    }
+
+    bool wasTruncated(const Segment& segment) const
+    {
+        const Result<FileContent> log = openFile(context_.partition(), segment.log.name);
+        return !log || log.value().size() != segment.log.size;
     }
 
     void damage(const DamagedRange& range)

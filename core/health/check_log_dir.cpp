@@ -8,6 +8,7 @@
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
+#include "core/input/frozen_dir.h"
 #include "core/insight/remote_uploads.h"
 #include "core/io/syscalls.h"
 #include "core/payload/cluster_settings.h"
@@ -245,12 +246,23 @@ private:
         return Depth::Walk;
     }
 
+    /// A partition that the running broker removes during the check is no longer part of the log dir.
+    bool skipsRemoved(const LogDirFacts& facts, const std::string& dir)
+    {
+        const bool removed =
+            facts.whole && facts.root->lock == LockState::Held && isRemovedByBroker(*facts.directory, dir);
+        checked_.coverage.partitions -= std::size_t{removed};
+        return removed;
+    }
+
     void checkDir(std::size_t logDir, const std::string& dir)
     {
         const LogDirFacts& facts = logDirs_[logDir];
         const Result<PartitionDir> partition = glancePartition(facts.directory, dir, facts.root);
         if (!partition) {
-            keep(dir, partition.error());
+            if (!skipsRemoved(facts, dir)) {
+                keep(dir, partition.error());
+            }
             return;
         }
         std::vector<Finding> findings;
@@ -283,6 +295,9 @@ private:
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         });
+        if (skipsRemoved(facts, dir)) {
+            return;
+        }
         PartitionChecked one =
             summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
         one.coverage.depth = own.depth;

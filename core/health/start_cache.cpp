@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
+#include "core/input/frozen_dir.h"
 #include "core/io/path_status.h"
 #include "core/payload/cluster_state.h"
 
@@ -17,7 +18,7 @@ namespace {
 class OneDirOf : public Directory {
 public:
     explicit OneDirOf(const PartitionDir& partition)
-        : whole_(partition.directory)
+        : whole_(partition.root->lock == LockState::Held ? frozenIfRunning(partition.directory) : partition.directory)
     {
         for (const NamedFile& file : partition.root->files) {
             root_.push_back(file.entry);
@@ -62,7 +63,9 @@ private:
     void shorten(const std::string& file, const OffsetCheckpoint& content, const PartitionDir& partition)
     {
         const auto entry = std::ranges::find(root_, file, &DirEntry::name);
-        if (!partition.name || entry == root_.end() || content.fault || content.entries.size() < 2) {
+        const bool mayBeReplaced = partition.root->lock == LockState::Held;
+        if (!partition.name || entry == root_.end() || content.fault ||
+            (content.entries.size() < 2 && !mayBeReplaced)) {
             return;
         }
         std::vector<PartitionOffset> own;
@@ -170,7 +173,7 @@ Result<StartPrediction> StartCache::ofRoot(const CheckOptions& options, const Ru
     if (!otherLogDirs.empty()) {
         start.otherLogDirs = std::move(otherLogDirs);
     }
-    return predictStart(logDir_, start, context);
+    return predictStart(frozenIfRunning(logDir_), start, context);
 }
 
 Result<StartHandle> StartCache::ofPartition(const PartitionDir& partition, const CheckOptions& options,

@@ -95,6 +95,15 @@ FileContent partOf(FileContent whole, std::uint64_t pos, std::uint64_t length)
     return FileContent(part, std::make_shared<const PartBacking>(std::move(whole), pos));
 }
 
+FileContent withZeroTail(Bytes head, std::uint64_t size)
+{
+    if (size == 0) {
+        return {};
+    }
+    const auto backing = std::make_shared<const ZeroTailBacking>(head, static_cast<std::size_t>(size));
+    return {backing->bytes(), backing};
+}
+
 Overlay::Overlay(std::shared_ptr<const Directory> base)
     : base_(std::move(base))
 {
@@ -220,9 +229,7 @@ Result<FileContent> Overlay::contentOf(const Node& node) const
     if (size <= kept) {
         return partOf(std::move(whole), 0, size);
     }
-    auto backing = std::make_shared<const ZeroTailBacking>(whole.bytes(0, kept), static_cast<std::size_t>(size));
-    const Bytes bytes = backing->bytes();
-    return FileContent(bytes, std::move(backing));
+    return withZeroTail(whole.bytes(0, kept), size);
 }
 
 Result<FileContent> Overlay::open(const std::string& path) const

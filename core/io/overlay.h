@@ -17,6 +17,8 @@ namespace core {
 
 /// A part of another content, which it keeps alive; no bytes are copied.
 FileContent partOf(FileContent whole, std::uint64_t pos, std::uint64_t length);
+/// A copy of `head`, filled up to `size` with zeros that take no memory.
+FileContent withZeroTail(Bytes head, std::uint64_t size);
 
 class Overlay : public Directory {
 public:

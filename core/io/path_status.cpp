@@ -30,7 +30,9 @@ std::optional<PathStatus> statusOf(const std::string& path)
     if (::stat(path.c_str(), &status) != 0) {
         return std::nullopt;
     }
-    return PathStatus{status.st_uid, status.st_mode & 07777U, status.st_gid, status.st_dev};
+    const auto ms = [](const timespec& time) { return std::int64_t{time.tv_sec} * 1000 + time.tv_nsec / 1'000'000; };
+    return PathStatus{status.st_uid, status.st_mode & 07777U, status.st_gid,     status.st_dev,
+                      status.st_ino, ms(status.st_mtim),      ms(status.st_ctim)};
 }
 
 bool isImmutable(const std::string& path)

@@ -12,6 +12,9 @@ struct PathStatus {
     std::uint32_t mode = 0; // permission bits
     std::uint32_t gid = 0;
     std::uint64_t device = 0;
+    std::uint64_t inode = 0;
+    std::int64_t modifiedMs = 0;
+    std::int64_t changedMs = 0; // ctime, which a rename sets too
 };
 /// Nothing when it cannot be asked.
 std::optional<PathStatus> statusOf(const std::string& path);

@@ -8,6 +8,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/parallel.h"
+#include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/insight/remote_uploads.h"
 #include "core/io/disk_file.h"
@@ -224,14 +225,6 @@ void shareClusterStates(std::vector<StorageDir>& logDirs)
     }
 }
 
-/// A running broker renames and deletes partition directories at any time.
-bool hasVanished(const Storage& storage, const PartitionStorage& partition)
-{
-    const std::optional<std::string> path = storage.logDirs[partition.logDir].directory->diskPath();
-    std::error_code error;
-    return path && !std::filesystem::exists(*path + "/" + partition.dir, error) && !error;
-}
-
 void addUse(StorageUse& sum, const StorageUse& part)
 {
     sum.partitions += part.partitions;
@@ -328,7 +321,7 @@ Result<Storage> surveyStorage(std::span<const Opened> inputs, const Settings& se
         [&](std::size_t i, Result<PartitionStorage> partition) {
             if (partition) {
                 storage.partitions.push_back(std::move(partition).value());
-            } else if (!hasVanished(storage, found[i])) {
+            } else if (!isRemovedByBroker(*storage.logDirs[found[i].logDir].directory, found[i].dir)) {
                 storage.errors.push_back(partition.error());
             }
             return true;

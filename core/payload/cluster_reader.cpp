@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/text_files.h"
+#include "core/input/frozen_dir.h"
 #include "core/payload/cluster_changes.h"
 #include "core/payload/cluster_state.h"
 #include "core/segment/decode.h"
@@ -55,6 +56,8 @@ public:
         return std::optional(std::move(state_));
     }
 
+    TimestampMs lastWritten() const { return lastWritten_; }
+
 private:
     Result<bool> list()
     {
@@ -78,6 +81,7 @@ private:
             }
             if (name.kind == FileKind::Log && name.canonical) {
                 files_.segments.push_back({entry.name, *name.base});
+                lastWritten_ = {entry.mtimeMs};
             } else if (name.kind == FileKind::KraftSnapshot && name.epoch && (!end_ || *name.base <= *end_)) {
                 files_.snapshots.push_back({entry.name, *name.base, *name.epoch});
             }
@@ -259,6 +263,7 @@ private:
     const RunContext& context_;
     const std::optional<Offset> end_;
     MetadataFiles files_;
+    TimestampMs lastWritten_ = {};
     BatchDecoder decoder_;
     bool corrupt_ = false; // the file that was read last
     std::string corruptSnapshot_;
@@ -270,7 +275,16 @@ private:
 Result<std::optional<ClusterState>> readClusterState(const Directory& logDir, const RunContext& context,
                                                      std::optional<Offset> asOf)
 {
-    return ClusterReader(logDir, context, asOf).read();
+    if (!hasRunningBroker(logDir)) {
+        return ClusterReader(logDir, context, asOf).read();
+    }
+    const auto frozen = frozenIfRunning(diskDirectory(*logDir.diskPath(), true));
+    ClusterReader reader(*frozen, context, asOf);
+    Result<std::optional<ClusterState>> state = reader.read();
+    if (state && state.value()) {
+        state.value()->liveAsOf = reader.lastWritten();
+    }
+    return state;
 }
 
 } // namespace core

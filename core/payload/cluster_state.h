@@ -98,6 +98,14 @@ struct ClusterState {
         Text why = {};
     };
 
+    /// With a running broker: when the last record that was read had been written.
+    std::optional<TimestampMs> liveAsOf = {};
+    /// A running broker is about to delete this replica, or created it after the metadata was read.
+    bool isReplicaChanging(const std::string& topicId, TimestampMs created) const
+    {
+        return liveAsOf && (created >= *liveAsOf || quorum.deletedTopicIds.contains(topicId));
+    }
+
     Offset asOf = {};                                // every record below it is in
     std::string snapshot = {};                       // the file that it starts from; empty: the log alone
     std::map<std::string, ClusterTopic> topics = {}; // by id

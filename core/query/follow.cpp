@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/input/frozen_dir.h"
 #include "core/io/pages_behind.h"
 #include "core/segment/lookup.h"
 
@@ -33,7 +34,7 @@ std::string_view followEventName(FollowEvent::Kind kind)
 }
 
 LogFollower::LogFollower(const PartitionDir& partition, std::optional<Offset> from)
-    : directory_(partition.directory)
+    : logDir_(partition.directory)
     , dir_(partition.dir)
     , from_(from)
 {
@@ -44,6 +45,7 @@ LogFollower::LogFollower(const PartitionDir& partition, std::optional<Offset> fr
 
 Status LogFollower::poll(const RunContext& context, const Sink& sink)
 {
+    directory_ = frozenIfRunning(logDir_);
     Status status = advance(context, sink);
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "following was cancelled"};

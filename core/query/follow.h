@@ -55,7 +55,8 @@ private:
     bool skipCorrupt(const FileContent& log, bool active, const RunContext& context, const Sink& sink);
     bool isSkipping() const { return !from_ || next_ < *from_; }
 
-    std::shared_ptr<const Directory> directory_;
+    std::shared_ptr<const Directory> logDir_;
+    std::shared_ptr<const Directory> directory_; // logDir_ as the current poll sees it
     std::string dir_;
     std::optional<Offset> from_; // batches before it are not reported
     Logs logs_;

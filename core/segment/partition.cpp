@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/input/frozen_dir.h"
 #include "core/segment/nested_data.h"
 
 namespace core {
@@ -15,12 +16,12 @@ constexpr std::uint64_t kMostHopBytes = std::uint64_t{64} << 20;
 constexpr std::size_t kMostEntriesTried = 64;
 constexpr const char* kIndexCacheDir = "remote-log-index-cache"; // tiered storage; the broker skips it
 
-std::optional<FileContent> openText(const Directory& directory, const std::string& dir, const DirEntry& entry)
+std::optional<FileContent> openText(const Directory& directory, const DirEntry& entry)
 {
     if (!entry.readable || entry.size > kMostTextBytes) {
         return std::nullopt;
     }
-    Result<FileContent> content = directory.open(joinPath(dir, entry.name));
+    Result<FileContent> content = directory.open(entry.name);
     return content ? std::optional(std::move(content).value()) : std::nullopt;
 }
 
@@ -51,7 +52,7 @@ void readRootFile(const Directory& directory, const NamedFile& file, RootState& 
     OffsetCheckpoint* const checkpoint = checkpointOf(root, file.name.kind);
     const bool wanted = checkpoint != nullptr || file.name.kind == FileKind::MetaProperties ||
                         file.name.kind == FileKind::CleanShutdown;
-    const std::optional<FileContent> content = wanted ? openText(directory, "", file.entry) : std::nullopt;
+    const std::optional<FileContent> content = wanted ? openText(directory, file.entry) : std::nullopt;
     if (!content) {
         return;
     }
@@ -146,6 +147,37 @@ std::uint64_t lastIndexedPosition(const PartitionDir& partition, const Segment& 
     return 0;
 }
 
+Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
+{
+    if (partition.root->lock != LockState::Held || !partition.directory->diskPath()) {
+        return partition.directory->list(partition.dir);
+    }
+    const auto frozen = FrozenDir::take(*partition.directory->diskPath(), partition.dir);
+    if (!frozen) {
+        return frozen.error();
+    }
+    partition.frozen = frozen.value();
+    return partition.frozen->entries();
+}
+
+/// A checkpoint from before a running broker created the partition is about a deleted topic of the same name.
+void dropOlderCheckpoints(PartitionDir& partition)
+{
+    const auto writtenAt = [](const std::vector<NamedFile>& files, FileKind kind) {
+        const auto found = std::ranges::find(files, kind, [](const NamedFile& file) { return file.name.kind; });
+        return found == files.end() ? 0 : found->entry.mtimeMs;
+    };
+    const std::int64_t created = writtenAt(partition.files, FileKind::PartitionMetadata);
+    for (const auto& [kind, offset] : {std::pair(FileKind::RecoveryPointCheckpoint, &partition.recoveryPoint),
+                                       std::pair(FileKind::LogStartCheckpoint, &partition.logStartCheckpoint),
+                                       std::pair(FileKind::ReplicationCheckpoint, &partition.highWatermark),
+                                       std::pair(FileKind::CleanerCheckpoint, &partition.cleanerPoint)}) {
+        if (writtenAt(partition.root->files, kind) < created) {
+            offset->reset();
+        }
+    }
+}
+
 bool holdsSegments(const Directory& directory, const std::string& dir)
 {
     const Result<std::vector<DirEntry>> entries = directory.list(dir);
@@ -213,12 +245,14 @@ Result<std::shared_ptr<const RootState>> readRoot(const Directory& directory)
 Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory, const std::string& dir,
                                      std::shared_ptr<const RootState> root)
 {
-    const Result<std::vector<DirEntry>> entries = directory->list(dir);
+    PartitionDir partition;
+    partition.directory = std::move(directory);
+    partition.dir = dir;
+    partition.root = root != nullptr ? std::move(root) : std::make_shared<const RootState>();
+    const Result<std::vector<DirEntry>> entries = listOrFreeze(partition);
     if (!entries) {
         return entries.error();
     }
-    PartitionDir partition;
-    partition.dir = dir;
     partition.name = parsePartitionDirName(dir);
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::File) {
@@ -227,21 +261,20 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         }
         partition.files.push_back({entry, parseFileName(entry.name)});
         const FileName& name = partition.files.back().name;
-        if (name.state != FileState::Live) {
+        if (name.state != FileState::Live || entry.size > kMostTextBytes) {
             continue;
         }
         if (name.kind == FileKind::LeaderEpochCheckpoint) {
-            if (const std::optional<FileContent> content = openText(*directory, dir, entry)) {
+            if (const std::optional<FileContent> content = openCompanion(partition, entry)) {
                 partition.leaderEpochs = readLeaderEpochCheckpoint(content->bytes());
             }
         } else if (name.kind == FileKind::PartitionMetadata) {
-            if (const std::optional<FileContent> content = openText(*directory, dir, entry)) {
+            if (const std::optional<FileContent> content = openCompanion(partition, entry)) {
                 partition.metadata = readPartitionMetadata(content->bytes());
             }
         }
     }
     partition.segments = segmentsOf(partition.files);
-    partition.root = root != nullptr ? std::move(root) : std::make_shared<const RootState>();
     if (partition.name &&
         (partition.name->state == PartitionDirState::Live || partition.name->state == PartitionDirState::Future)) {
         const auto& [topic, number, state, uid] = *partition.name;
@@ -250,7 +283,9 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         partition.highWatermark = partition.root->highWatermarks.find(topic, number);
         partition.cleanerPoint = partition.root->cleanerPoints.find(topic, number);
     }
-    partition.directory = std::move(directory);
+    if (partition.frozen != nullptr) {
+        dropOlderCheckpoints(partition);
+    }
     return partition;
 }
 
@@ -339,7 +374,8 @@ Result<LogDirListing> listLogDir(const Directory& directory)
 
 Result<FileContent> openFile(const PartitionDir& partition, const std::string& file)
 {
-    return partition.directory->open(joinPath(partition.dir, file));
+    return partition.frozen != nullptr ? partition.frozen->open(file)
+                                       : partition.directory->open(joinPath(partition.dir, file));
 }
 
 } // namespace core

@@ -18,6 +18,8 @@
 
 namespace core {
 
+class FrozenDir;
+
 /// A file of the partition dir or of the root, with what its name says.
 struct NamedFile {
     DirEntry entry;
@@ -65,6 +67,7 @@ struct PartitionDir {
     std::optional<Offset> logStartCheckpoint;
     std::optional<Offset> highWatermark;
     std::optional<Offset> cleanerPoint;
+    std::shared_ptr<const FrozenDir> frozen = {}; // with a running broker: the files as they were listed
 
     const Segment* segment(Offset base) const;
     const Segment* segmentOf(Offset offset) const; // greatest base <= offset; null below the first

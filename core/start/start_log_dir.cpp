@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
+#include "core/input/frozen_dir.h"
 #include "core/io/read_failures.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/nested_data.h"
@@ -14,6 +15,7 @@
 #include "core/start/start_actions.h"
 #include "core/start/start_identity.h"
 #include "core/start/start_load.h"
+#include "core/start/start_loss.h"
 #include "core/start/start_metadata.h"
 #include "core/start/start_node.h"
 #include "core/start/start_strays.h"
@@ -183,7 +185,7 @@ private:
         }
         context_.toWalk += bytesToWalk(dirs);
         for (const std::string& dir : dirs) {
-            load(dir);
+            loadUnlessRemoved(dir);
         }
         if (!aborted_) {
             cleanUpStrays();
@@ -288,6 +290,9 @@ private:
     /// The logs that an unclean start walks; a clean one looks at little.
     std::uint64_t bytesToWalk(const std::vector<std::string>& dirs) const
     {
+        // A running broker's partition must not be frozen long before it is read.
+        const Directory& base = overlay_->base();
+        const auto logDir = hasRunningBroker(base) ? diskDirectory(*base.diskPath(), true) : overlay_;
         std::uint64_t bytes = 0;
         for (const std::string& dir : dirs) {
             const PartitionDirName name = loadedName(dir);
@@ -297,19 +302,7 @@ private:
             }
             const Offset from =
                 metadataLog ? Offset{0} : recoveryPoints_.find(name.topic, name.partition).value_or(Offset{0});
-            std::uint64_t below = 0; // of the segment that holds the recovery point
-            for (const DirEntry& entry : orThrow(overlay_->list(dir))) {
-                const FileName file = parseFileName(entry.name);
-                if (file.kind != FileKind::Log || file.state != FileState::Live) {
-                    continue;
-                }
-                if (file.base <= from) {
-                    below = entry.size;
-                } else {
-                    bytes += entry.size;
-                }
-            }
-            bytes += below;
+            bytes += logBytesFrom(*logDir, dir, from);
         }
         return bytes;
     }
@@ -325,6 +318,17 @@ private:
         return options.cluster == nullptr
                    ? withDescribedTopic(options.settings, topic)
                    : settingsOfTopic(options.settings, *options.cluster, topic, identity_.nodeId);
+    }
+
+    void loadUnlessRemoved(const std::string& dir)
+    {
+        try {
+            load(dir);
+        } catch (const Error& error) {
+            if (error.code != Errc::Io || context_.options.onlyDir || !isRemovedByBroker(overlay_->base(), dir)) {
+                throw;
+            }
+        }
     }
 
     void load(const std::string& dir)
@@ -388,7 +392,10 @@ private:
         StartAction action;
         action.file = model.dir();
         action.section = "2.2f";
-        if (!identity_.zookeeper) {
+        const std::optional<DirEntry> idFile = orThrow(overlay_->find(joinPath(model.dir(), kPartitionMetadataFile)));
+        const bool changing =
+            idFile && options.cluster != nullptr && options.cluster->isReplicaChanging(topicId, {idFile->mtimeMs});
+        if (!identity_.zookeeper && !changing) {
             const Belonging belonging = belongingOf(options, identity_, topicId, name.partition);
             if (belonging != Belonging::Here && rules_.strays == ReleaseRules::Strays::Renamed) {
                 action.op = StartOp::MarkStray;

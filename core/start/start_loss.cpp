@@ -213,4 +213,26 @@ Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start
     return loss;
 }
 
+std::uint64_t logBytesFrom(const Directory& logDir, const std::string& dir, Offset from)
+{
+    std::uint64_t bytes = 0;
+    std::uint64_t below = 0; // of the segment that holds `from`
+    const auto entries = logDir.list(dir);
+    if (!entries) {
+        return 0;
+    }
+    for (const DirEntry& entry : entries.value()) {
+        const FileName file = parseFileName(entry.name);
+        if (file.kind != FileKind::Log || file.state != FileState::Live) {
+            continue;
+        }
+        if (file.base <= from) {
+            below = entry.size;
+        } else {
+            bytes += entry.size;
+        }
+    }
+    return bytes + below;
+}
+
 } // namespace core

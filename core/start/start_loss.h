@@ -39,4 +39,7 @@ const StartAction* strayAction(const PartitionStart& start);
 /// Error: Cancelled. A log that cannot be read counts with its bytes alone.
 Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start, const RunContext& context);
 
+/// The size of the segment that holds `from` and of all later ones; 0 if the directory cannot be listed.
+std::uint64_t logBytesFrom(const Directory& logDir, const std::string& dir, Offset from);
+
 } // namespace core

@@ -12503,6 +12503,10 @@
         <source>%1; the copy is incomplete</source>
         <translation>%1；副本不完整</translation>
     </message>
+    <message>
+        <source>the running broker changed or removed %1 before it was read; try again</source>
+        <translation>运行中的 Broker 在读取前更改或删除了 %1，请重试</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

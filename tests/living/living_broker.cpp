@@ -153,6 +153,11 @@ bool Child::runs()
     return pid_ > 0;
 }
 
+int Child::exitCode() const
+{
+    return pid_ == 0 && WIFEXITED(status_) ? WEXITSTATUS(status_) : -1;
+}
+
 void Child::signal(int number) const
 {
     if (pid_ > 0) {

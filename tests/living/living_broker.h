@@ -26,6 +26,8 @@ public:
     void signal(int number) const;
     /// Waits for its end; false when it had to be killed after `seconds`.
     bool wait(int seconds);
+    /// -1 while it runs, and if a signal ended it.
+    int exitCode() const;
     bool succeeded() const { return pid_ == 0 && status_ == 0; }
 
 private:

@@ -22,6 +22,7 @@ void Document::extendActiveSegment(const core::BatchHeader& last, std::shared_pt
 {
     // Jobs share the current values, so they are replaced rather than changed.
     auto grown = std::make_shared<core::PartitionDir>(*partition());
+    grown->frozen.reset(); // it ends where the log did when it was opened
     core::Segment& active = grown->segments.back();
     active.log.size = std::max(active.log.size, last.end());
     for (core::NamedFile& file : grown->files) {

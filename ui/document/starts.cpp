@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
+#include "core/input/frozen_dir.h"
 #include "core/io/disk_place.h"
 #include "core/start/recovery_cache.h"
 #include "ui/document/document.h"
@@ -262,7 +263,7 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
          options = document_.checkOptions()](const core::RunContext& context) -> core::Result<LogDirAfter> {
             core::StartOptions start = cache->startOptions(options, context); // the cache keeps no files
             start.onlyDir = dir;
-            auto made = core::predictStart(directory, start, context);
+            auto made = core::predictStart(core::frozenIfRunning(directory), start, context);
             if (!made) {
                 return made.error();
             }

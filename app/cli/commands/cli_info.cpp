@@ -4,6 +4,7 @@
 #include "app/cli/frame/cli_table.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
+#include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/report/tables/info_rows.h"
 
@@ -111,7 +112,9 @@ private:
             }
             const core::Result<core::PartitionDir> partition = core::glancePartition(path.opened.directory, dir, root);
             if (!partition) {
-                session_.fail(partition.error());
+                if (!core::isRemovedByBroker(*path.opened.directory, dir)) {
+                    session_.fail(partition.error());
+                }
                 continue;
             }
             const core::PartitionInfo info = core::lookAt(partition.value());

@@ -10,6 +10,7 @@
 #include "core/health/catalogue/finding.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/node_outlook.h"
+#include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/report/tables/start_rows.h"
 #include "core/start/start_node.h"
@@ -218,9 +219,9 @@ private:
             return false;
         }
         const core::RunContext context = session_.context();
-        core::Result<std::shared_ptr<const core::Directory>> logDir = members_[member].directory;
+        core::Result<std::shared_ptr<const core::Directory>> logDir = core::frozenIfRunning(members_[member].directory);
         if (!session_.arguments().whatIf.empty()) {
-            logDir = core::withoutIndexFiles(members_[member].directory, options->onlyDir);
+            logDir = core::withoutIndexFiles(logDir.value(), options->onlyDir);
         }
         core::Result<core::StartPrediction> prediction =
             logDir ? core::predictStart(logDir.value(), *options, context) : logDir.error();

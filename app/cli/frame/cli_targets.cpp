@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/input/frozen_dir.h"
 #include "core/io/disk_file.h"
 #include "core/segment/open_input.h"
 
@@ -190,7 +191,9 @@ private:
         const Opened& opened = path.opened;
         core::Result<core::PartitionDir> partition = core::glancePartition(opened.directory, dir, root);
         if (!partition) {
-            session_.fail(partition.error());
+            if (opened.what != Opened::What::LogDir || !core::isRemovedByBroker(*opened.directory, dir)) {
+                session_.fail(partition.error());
+            }
             return;
         }
         Target target;

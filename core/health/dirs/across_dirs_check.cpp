@@ -8,6 +8,7 @@
 #include "core/base/release_rules.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
+#include "core/input/frozen_dir.h"
 #include "core/payload/cluster_state.h"
 #include "core/start/start_identity.h"
 
@@ -53,6 +54,11 @@ private:
     {
         const std::vector<std::string>& dirs = logDirs_[where.logDir].dirs;
         return std::ranges::find(dirs, where.partition->dir) != dirs.end();
+    }
+
+    bool hasMoved(const Where& where) const
+    {
+        return isRemovedByBroker(*logDirs_[where.logDir].directory, where.partition->dir);
     }
 
     template <class Action>
@@ -163,7 +169,7 @@ private:
                 const Where here{i, &partition};
                 const auto [at, isNew] = seen.emplace(
                     std::make_tuple(partition.name->topic, partition.name->partition, partition.name->state), here);
-                if (!isNew && (isChecked(here) || isChecked(at->second))) {
+                if (!isNew && (isChecked(here) || isChecked(at->second)) && !hasMoved(at->second) && !hasMoved(here)) {
                     reportDuplicate(at->second, here);
                 }
             }
@@ -265,7 +271,7 @@ private:
         const PartitionFacts& partition = *here.partition;
         const std::string& id = partition.topicId;
         if (id.empty() || partition.name->topic == kMetadataTopic || !isChecked(here) ||
-            options_.cluster->topicOfId(id) != nullptr) {
+            options_.cluster->topicOfId(id) != nullptr || options_.cluster->isReplicaChanging(id, partition.created)) {
             return;
         }
         const Release& release = options_.settings.release;

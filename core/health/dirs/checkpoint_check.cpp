@@ -67,7 +67,14 @@ private:
     void recoveryPoint(const std::vector<const Segment*>& damaged);
     void highWatermark();
     void cleanerPoint();
-    void missingLine(const char* name) { context_.report(draft("ck-missing-line", Severity::Info, name)); }
+    /// A running broker writes its checkpoints periodically, so they lag behind the log.
+    bool mayLag() const { return root_.lock == LockState::Held; }
+    void missingLine(const char* name)
+    {
+        if (!mayLag()) {
+            context_.report(draft("ck-missing-line", Severity::Info, name));
+        }
+    }
 
     CheckContext& context_;
     const PartitionDir& partition_;
@@ -115,7 +122,8 @@ void Checkpoints::highWatermark()
     }
     const std::optional<Offset> mark = partition_.highWatermark;
     const bool holds = end_ > Offset{0};
-    if (mark.value_or(Offset{0}) == Offset{0} && holds && partition_.name->state == PartitionDirState::Live) {
+    if (mark.value_or(Offset{0}) == Offset{0} && holds && !mayLag() &&
+        partition_.name->state == PartitionDirState::Live) {
         // A recovery point of 0 too: neither file has been written since the partition was made.
         const bool lost = partition_.recoveryPoint.value_or(Offset{0}) > Offset{0};
         FindingDraft finding = draft("ck-hw-zero", lost ? Severity::Degraded : Severity::Info, kHighWatermarkFile);
@@ -144,7 +152,7 @@ void Checkpoints::cleanerPoint()
         return;
     }
     const Offset start = partition_.logStart().value_or(first());
-    if (*partition_.cleanerPoint >= start && *partition_.cleanerPoint <= end_) {
+    if ((*partition_.cleanerPoint >= start || mayLag()) && *partition_.cleanerPoint <= end_) {
         return;
     }
     FindingDraft finding = draft("ck-cleaner-out-of-range", Severity::Degraded, kCleanerPointFile);

@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/walk_check.h"
+#include "core/input/frozen_dir.h"
 
 namespace core {
 
@@ -27,6 +28,13 @@ Leftovers filesIn(const PartitionDir& partition, FileState state)
             found.files.push_back(&file);
             found.bytes += file.entry.allocated;
         }
+    }
+    // The cleaner works on a set of files, of which only the log is written all the time.
+    const auto isInUse = [&](const NamedFile* file) { return partition.frozen->isInUse(file->entry.name); };
+    if (partition.frozen != nullptr && state != FileState::Swap &&
+        (state == FileState::Cleaned ? std::ranges::any_of(found.files, isInUse)
+                                     : std::ranges::all_of(found.files, isInUse))) {
+        return {};
     }
     return found;
 }

@@ -116,7 +116,7 @@ private:
                 places.add({line.pos, 0, line.offset});
             }
         }
-        if (first == nullptr) {
+        if (first == nullptr || root_.lock == LockState::Held) { // its next checkpoint drops the line
             return;
         }
         FindingDraft finding = draftOfLogDir("ck-stale-partition-line", Severity::Info, {}, each.name);
@@ -127,6 +127,9 @@ private:
 
     void leftovers()
     {
+        if (root_.lock == LockState::Held) {
+            return; // each checkpoint is first written to a .tmp file
+        }
         for (const NamedFile& each : root_.files) {
             if (each.name.state != FileState::Temporary || each.name.kind == FileKind::Foreign) {
                 continue;

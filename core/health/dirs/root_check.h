@@ -18,6 +18,7 @@ struct PartitionFacts {
     std::string dir;
     std::optional<PartitionDirName> name = {};
     std::string topicId = {}; // empty: none that could be read
+    TimestampMs created = {}; // when the topic id was written
     std::optional<Offset> logEnd = {};
     bool zeroTailed = false; // the active segment's index ends in zeros
     bool aheadOfLog = false; // its recovery point, high watermark or a producer snapshot lies beyond its log end

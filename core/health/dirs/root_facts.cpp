@@ -51,6 +51,8 @@ PartitionFacts factsOfPartition(const PartitionDir& partition, const Settings& s
     for (const NamedFile& file : partition.files) {
         if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live) {
             snapshot = std::max(snapshot, file.name.base);
+        } else if (file.name.kind == FileKind::PartitionMetadata) {
+            facts.created = {file.entry.mtimeMs};
         }
     }
     for (const std::optional<Offset>& known : {partition.recoveryPoint, partition.highWatermark, snapshot}) {

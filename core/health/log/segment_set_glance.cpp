@@ -21,7 +21,9 @@ void reportStart(CheckContext& context)
     }
     const Segment& first = partition.segments.front();
     const bool lives = partition.name && partition.name->state == PartitionDirState::Live;
-    const bool mark = lives && partition.highWatermark && *partition.highWatermark < first.base;
+    // A running broker can delete segments before it checkpoints the high watermark again.
+    const bool mark = lives && partition.root->lock != LockState::Held && partition.highWatermark &&
+                      *partition.highWatermark < first.base;
     const bool readable = partition.leaderEpochs && !partition.leaderEpochs->fault;
     // An orderly stop notes a log start below the first segment for a topic in tiered storage alone.
     const bool tiered =

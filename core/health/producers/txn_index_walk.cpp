@@ -186,7 +186,9 @@ void TxnIndexWalk::end()
         reportBeyondSegment(context_, *at_.segment, std::move(at_.beyond), at_.lastOffset);
     }
     reportNoMarker();
-    reportMissing();
+    if (at_.content || !at_.segment->txnIndex) { // an unreadable index may have the entries
+        reportMissing();
+    }
     reportStable();
     if (at_.content && at_.content->size() == 0 && at_.missing.entries.places.empty()) {
         reportEmptyTxnIndex(context_, *at_.segment);

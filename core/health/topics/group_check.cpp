@@ -63,6 +63,14 @@ bool isOfEarlierTopic(const TopicContext& topic, const GroupOffset& at)
     return !at.topicId.empty() && metadata && !metadata->fault && metadata->topicId != at.topicId;
 }
 
+/// The groups of a running broker can have been read later than the partition.
+bool hasGrownTo(const TopicContext& topic, Offset offset)
+{
+    const std::optional<PartitionDir> now =
+        topic.partition.frozen != nullptr ? topic.replicas.open(topic.key) : std::nullopt;
+    return now && glanceLogEnd(*now) >= offset;
+}
+
 FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
 {
     FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
@@ -159,7 +167,8 @@ void checkGroupOffsets(const TopicContext& topic)
             continue;
         }
         // The checkpoint checks report a log that ends below its own high watermark.
-        if (topic.end && at->offset > std::max(*topic.end, topic.partition.highWatermark.value_or(Offset{0}))) {
+        if (topic.end && at->offset > std::max(*topic.end, topic.partition.highWatermark.value_or(Offset{0})) &&
+            !hasGrownTo(topic, at->offset)) {
             findings.add(*group, beyondEnd(topic, *group, *at));
         } else if (at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {
             findings.add(*group, belowStart(topic, *group, *at));

@@ -5,6 +5,7 @@
 #include "core/base/shell_word.h"
 #include "core/health/catalogue/topic_rows.h"
 #include "core/health/topics/topic_context.h"
+#include "core/input/frozen_dir.h"
 #include "core/payload/internal_topic.h"
 
 namespace core {
@@ -73,6 +74,16 @@ std::string TopicContext::resetCommand(const Group& group, const std::string& ta
            shellWord(key.topic + ':' + std::to_string(key.partition)) + " --reset-offsets " + target + " --execute";
 }
 
+/// A group seems to be below the log start offset, but the running broker changed the log after the groups were read.
+bool TopicChecks::mayHaveCommittedSince(const PartitionDir& partition, const PartitionKey& key)
+{
+    return partition.frozen != nullptr && partition.frozen->changed() >= groupsReadAt_ &&
+           std::ranges::any_of(positions_[key], [&](const auto& position) {
+               const auto& [group, at] = position;
+               return at->offset < partition.logStart();
+           });
+}
+
 void TopicChecks::check(const PartitionDir& partition, const CheckOptions& options,
                         const std::optional<std::vector<std::string>>& onlyDirs, const RunContext& context,
                         const FindingSink& sink)
@@ -85,6 +96,9 @@ void TopicChecks::check(const PartitionDir& partition, const CheckOptions& optio
     }
     if (!replicas_) {
         replicas_.emplace(logDirs_, options.cluster);
+    }
+    if (groups_ == nullptr || mayHaveCommittedSince(partition, *key)) {
+        groupsReadAt_ = systemTime();
         groups_ = std::make_unique<const GroupTable>(readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context));
         positions_ = positionsOf(*groups_);
     }

@@ -21,10 +21,13 @@ public:
                const FindingSink& sink);
 
 private:
+    bool mayHaveCommittedSince(const PartitionDir& partition, const PartitionKey& key);
+
     std::vector<std::shared_ptr<const Directory>> logDirs_;
     std::optional<LocalReplicas> replicas_;
     std::unique_ptr<const GroupTable> groups_;
     GroupPositions positions_;
+    TimestampMs groupsReadAt_ = {};
 };
 
 } // namespace core

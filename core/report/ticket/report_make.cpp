@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/health/check_log_dir.h"
+#include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/payload/cluster_settings.h"
 #include "core/report/sheets/sheet.h"
@@ -334,8 +335,8 @@ private:
         StartPrediction all = *start.value()->prediction;
         if (all.next != nullptr && all.partitions.size() > 1 && !options_.onlyDirs) {
             // A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
-            const auto whole =
-                predictStart(opened_.directory, starts_->startOptions(checkOptions_, context_), context_);
+            const auto whole = predictStart(frozenIfRunning(opened_.directory),
+                                            starts_->startOptions(checkOptions_, context_), context_);
             if (!whole) {
                 return whole.error();
             }

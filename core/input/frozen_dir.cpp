@@ -1,0 +1,400 @@
+#include "core/input/frozen_dir.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <ctime>
+#include <filesystem>
+#include <mutex>
+
+#include "core/base/clock.h"
+#include "core/base/kafka_names.h"
+#include "core/format/file_name.h"
+#include "core/format/index.h"
+#include "core/format/record.h"
+#include "core/io/disk_file.h"
+#include "core/io/lock.h"
+#include "core/io/overlay.h"
+#include "core/io/path_status.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::int64_t kOperationMs = 2000;
+constexpr std::int64_t kFileClockMs = 12;       // file times advance with the kernel's tick, at least every 10 ms
+constexpr std::int64_t kInUseMs = 120'000;      // twice the default of file.delete.delay.ms
+constexpr std::uint64_t kWriteStepBytes = 4096; // a write becomes visible page by page
+constexpr timespec kRetryPause = {0, 5'000'000};
+constexpr std::uint64_t kMostFrozenBytes = std::uint64_t{64} << 20; // of a text file, or after the last index entry
+
+/// File times come from the real clock, whatever reference time a check uses.
+bool isWithin(std::int64_t ms, std::int64_t fileTimeMs)
+{
+    return std::abs(systemTime().value - fileTimeMs) < ms;
+}
+
+Error changedByBroker(const std::string& path)
+{
+    return makeError(Errc::Io,
+                     CORE_TEXT("core", "the running broker changed or removed %1 before it was read; try again"),
+                     {arg::path(path)});
+}
+
+/// A binary search, because the preallocated rest of the index is large.
+std::uint64_t lastIndexedBelow(const OffsetIndexView& index, std::uint64_t logBytes)
+{
+    std::uint64_t found = 0;
+    for (std::size_t low = 0, high = index.slots(); low < high;) {
+        const std::size_t middle = (low + high) / 2;
+        if (const auto pos = static_cast<std::uint64_t>(index.at(middle).position); pos > 0 && pos < logBytes) {
+            found = pos;
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return found;
+}
+
+bool isUnwrittenAt(const FileContent& log, std::uint64_t pos, std::uint64_t length = kLogOverhead)
+{
+    return textOf(log.bytes(pos, length)).find_first_not_of('\0') == std::string_view::npos;
+}
+
+/// With preallocate=true the broker appends into a hole. Data after zeros that it does not fill is corruption.
+bool isPreallocatedFrom(const FileContent& log, std::uint64_t pos)
+{
+    constexpr std::uint64_t kLargestBlock = std::uint64_t{128} << 10;
+    const auto isEmpty = [&] {
+        return isUnwrittenAt(log, pos, kLargestBlock) &&
+               (pos + kLargestBlock >= log.size() || log.skipHole(pos + kLargestBlock) >= log.size());
+    };
+    return log.size() - pos >= kLogOverhead && isUnwrittenAt(log, pos) && (isEmpty() || !isUnwrittenAt(log, pos));
+}
+
+bool isAbortMarker(Bytes log, const BatchHeader& batch)
+{
+    if (!batch.isControl()) {
+        return false;
+    }
+    RecordReader reader(log.first(batch.end()).last(batch.size - kMinBatchBytesV2), batch);
+    const Record* const record = reader.next();
+    return record != nullptr && record->key &&
+           controlType(*record->key) == static_cast<std::int16_t>(ControlType::Abort);
+}
+
+/// A roll trims a preallocated log, which does not change its listed part.
+class ListedPrefix : public FileContent::Backing {
+public:
+    ListedPrefix(FileContent whole, std::string path, std::uint64_t size)
+        : whole_(std::move(whole))
+        , path_(std::move(path))
+        , size_(size)
+    {
+    }
+    void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(from, to); }
+    std::uint64_t skipHole(std::uint64_t pos) const override { return std::min(whole_.skipHole(pos), size_); }
+    bool changed() const override
+    {
+        if (!whole_.changedWhileReading()) {
+            return false;
+        }
+        std::error_code error;
+        const std::uint64_t now = std::filesystem::file_size(path_, error);
+        return error || now < size_ || now >= whole_.size();
+    }
+
+private:
+    FileContent whole_;
+    std::string path_;
+    std::uint64_t size_;
+};
+
+class FrozenLogDir : public Directory {
+public:
+    explicit FrozenLogDir(std::shared_ptr<const Directory> disk)
+        : disk_(std::move(disk))
+    {
+    }
+
+    Result<std::vector<DirEntry>> list(const std::string& dir) const override
+    {
+        if (const auto known = frozen(dir)) {
+            return known->entries();
+        }
+        const auto taken = FrozenDir::take(*diskPath(), dir);
+        if (!taken) {
+            return taken.error();
+        }
+        const std::scoped_lock lock(mutex_);
+        return dirs_.emplace(dir, taken.value()).first->second->entries();
+    }
+
+    Result<FileContent> open(const std::string& path) const override
+    {
+        const std::size_t slash = path.rfind('/');
+        const auto dir = frozen(slash == std::string::npos ? std::string() : path.substr(0, slash));
+        return dir != nullptr ? dir->open(path.substr(slash + 1)) : disk_->open(path);
+    }
+
+    std::string displayPath(const std::string& path) const override { return disk_->displayPath(path); }
+    std::optional<std::string> diskPath() const override { return disk_->diskPath(); }
+    bool hasRootFiles() const override { return true; }
+
+private:
+    std::shared_ptr<const FrozenDir> frozen(const std::string& dir) const
+    {
+        const std::scoped_lock lock(mutex_);
+        const auto found = dirs_.find(dir);
+        return found == dirs_.end() ? nullptr : found->second;
+    }
+
+    std::shared_ptr<const Directory> disk_;
+    mutable std::mutex mutex_;
+    mutable std::map<std::string, std::shared_ptr<const FrozenDir>> dirs_;
+};
+
+} // namespace
+
+Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logDir, const std::string& dir)
+{
+    const TimestampMs start = systemTime();
+    for (;; ::nanosleep(&kRetryPause, nullptr)) {
+        const bool mayWait = isWithin(kOperationMs, start.value);
+        const bool mayRetry = isWithin(2 * kOperationMs, start.value);
+        const auto frozen = std::make_shared<FrozenDir>();
+        frozen->path_ = joinPath(logDir, dir);
+        frozen->isRoot_ = dir.empty();
+        const Result<Reading> reading = frozen->read();
+        if (!reading) {
+            return reading.error();
+        }
+        if (reading.value() == Reading::Settled || (reading.value() == Reading::Incomplete && !mayWait)) {
+            return std::shared_ptr<const FrozenDir>(frozen);
+        }
+        if (!mayRetry) {
+            return changedByBroker(frozen->path_);
+        }
+    }
+}
+
+Result<FrozenDir::Reading> FrozenDir::read()
+{
+    const auto lastChange = [this](const std::string& file = {}) {
+        return statusOf(joinPath(path_, file)).value_or(PathStatus{}).changedMs;
+    };
+    changed_ = {lastChange()};
+    if (!isRoot_ && isWithin(kFileClockMs, changed_.value)) {
+        return Reading::Changed; // another change could get the same time
+    }
+    Result<std::vector<DirEntry>> listed = diskDirectory(path_, false)->list("");
+    if (!listed) {
+        return listed.error();
+    }
+    entries_ = std::move(listed).value();
+    for (DirEntry& entry : entries_) {
+        const FileName name = parseFileName(entry.name);
+        if (entry.kind != EntryKind::File || name.state != FileState::Live || name.kind == FileKind::Foreign) {
+            continue;
+        }
+        const std::string path = joinPath(path_, entry.name);
+        if (name.base) {
+            inodes_[entry.name] = statusOf(path).value_or(PathStatus{}).inode;
+            active_ = name.kind == FileKind::Log && name.canonical ? name.base : active_;
+        } else if (const auto text = openDiskFile(path); text && entry.size <= kMostFrozenBytes) {
+            entry.size = text.value().size();
+            textFiles_[entry.name] = text.value();
+        }
+    }
+    if (isRoot_) {
+        return Reading::Settled;
+    }
+    const bool appending = active_ && !(readLogEnd() && readTxnIndexEnd()) &&
+                           isWithin(kOperationMs, lastChange(segmentFileName(*active_, ".log")));
+    if (lastChange() != changed_.value) {
+        return Reading::Changed;
+    }
+    return appending || (isWithin(kOperationMs, changed_.value) && hasIncompleteSegments()) ? Reading::Incomplete
+                                                                                            : Reading::Settled;
+}
+
+/// Creating, rolling, replacing and deleting segments each take several file operations.
+bool FrozenDir::hasIncompleteSegments() const
+{
+    const auto lacks = [this](Offset base, const char* suffix) { return !find(segmentFileName(base, suffix)); };
+    const auto isIncomplete = [&](const DirEntry& entry) {
+        const FileName name = parseFileName(entry.name);
+        if (name.state != FileState::Live || !name.base) {
+            return name.state == FileState::Swap || name.state == FileState::Temporary;
+        }
+        switch (name.kind) {
+        case FileKind::Log:
+            return entry.size > 0 && (lacks(*name.base, ".index") || lacks(*name.base, ".timeindex"));
+        case FileKind::OffsetIndex:
+        case FileKind::TimeIndex:
+        case FileKind::TxnIndex:
+            return lacks(*name.base, ".log");
+        default:
+            return name.kind == FileKind::ProducerSnapshot && entry.size % kWriteStepBytes == 0;
+        }
+    };
+    return !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile)) ||
+           std::ranges::any_of(entries_, isIncomplete);
+}
+
+/// False if the active segment does not end in a valid batch.
+bool FrozenDir::readLogEnd()
+{
+    const std::string name = segmentFileName(*active_, ".log");
+    const Result<FileContent> opened = openDiskFile(joinPath(path_, name));
+    const Result<FileContent> index = openDiskFile(joinPath(path_, segmentFileName(*active_, ".index")));
+    if (!opened) {
+        return true; // reported when it is opened again
+    }
+    const FileContent& log = opened.value();
+    const std::uint64_t from = index ? lastIndexedBelow({index.value().bytes(), *active_}, log.size()) : 0;
+    std::optional<BatchHeader> last;
+    for (endPos_ = from; endPos_ < log.size() && endPos_ - from < kMostFrozenBytes; endPos_ = last->end()) {
+        const std::optional<BatchHeader> batch = frameAt(log.bytes(), endPos_).state == Frame::State::Whole
+                                                     ? readBatchHeader(log.bytes(), endPos_)
+                                                     : std::nullopt;
+        if (!batch) {
+            break;
+        }
+        last = batch;
+    }
+    const bool valid =
+        last ? computeBatchCrc(log.bytes(endPos_ - last->size, last->size), last->magic) == last->crc : from == 0;
+    if (!valid || (endPos_ < log.size() && !isPreallocatedFrom(log, endPos_))) {
+        resize(name, log.size());
+        return false;
+    }
+    resize(name, endPos_);
+    end_ = last ? last->nextOffset() : *active_;
+    endsInAbort_ = last && isAbortMarker(log.bytes(), *last);
+    return true;
+}
+
+/// False if the log ends in an ABORT marker that is not in the transaction index.
+bool FrozenDir::readTxnIndexEnd()
+{
+    const std::string name = segmentFileName(*active_, ".txnindex");
+    const Result<FileContent> file = openDiskFile(joinPath(path_, name));
+    if (!file || !find(name)) {
+        return !endsInAbort_;
+    }
+    const TxnIndexView index(file.value().bytes(), *active_);
+    const bool grown = logHasGrown();
+    std::size_t kept = index.slots();
+    while (grown && kept > 0 && index.at(kept - 1).lastOffset >= end_) {
+        --kept;
+    }
+    resize(name, kept * kTxnEntryBytes + index.surplusBytes());
+    return index.surplusBytes() == 0 && (!endsInAbort_ || (kept > 0 && index.at(kept - 1).lastOffset + 1 == end_));
+}
+
+const DirEntry* FrozenDir::find(const std::string& file) const
+{
+    const auto found = std::ranges::lower_bound(entries_, file, {}, &DirEntry::name);
+    return found != entries_.end() && found->name == file ? &*found : nullptr;
+}
+
+void FrozenDir::resize(const std::string& file, std::uint64_t size)
+{
+    std::ranges::lower_bound(entries_, file, {}, &DirEntry::name)->size = size;
+}
+
+/// The listed file with its present content.
+Result<FileContent> FrozenDir::openListed(const DirEntry& entry) const
+{
+    const bool grows = parseFileName(entry.name).base == active_;
+    for (const char* const suffix : {"", ".deleted"}) {
+        const std::string path = joinPath(path_, entry.name + suffix);
+        Result<FileContent> content = openDiskFile(path);
+        const std::optional<PathStatus> status = statusOf(path);
+        // File systems reuse inode numbers, so the size and time count too.
+        if (status && status->inode == inodes_.at(entry.name) &&
+            (!content || grows || (content.value().size() == entry.size && status->modifiedMs == entry.mtimeMs))) {
+            return content;
+        }
+    }
+    return changedByBroker(joinPath(path_, entry.name));
+}
+
+bool FrozenDir::logHasGrown() const
+{
+    const Result<FileContent> log = openListed(*find(segmentFileName(*active_, ".log")));
+    return end_ && (!log || !isUnwrittenAt(log.value(), endPos_));
+}
+
+/// The broker writes the log before its indexes, so entries beyond a log that has not grown are corrupt, and stay.
+template <class Entry>
+FileContent FrozenDir::withoutLaterEntries(const FileContent& index, std::size_t entryBytes, std::uint64_t size) const
+{
+    const IndexView<Entry> view(index.bytes(0, size), *active_);
+    std::size_t kept = view.entries();
+    const bool grown = kept > 0 && logHasGrown();
+    while (grown && kept > 0 && view.at(kept - 1).offset >= end_) {
+        --kept;
+    }
+    return withZeroTail(index.bytes(0, kept * entryBytes), size);
+}
+
+Result<FileContent> FrozenDir::open(const std::string& file) const
+{
+    if (const auto text = textFiles_.find(file); text != textFiles_.end()) {
+        return text->second;
+    }
+    if (!inodes_.contains(file) || inodes_.at(file) == 0) {
+        return openDiskFile(joinPath(path_, file));
+    }
+    const DirEntry& entry = *find(file);
+    const Result<FileContent> content = openListed(entry);
+    if (!content) {
+        return content.error();
+    }
+    const FileName name = parseFileName(file);
+    if (name.base == active_ && name.kind == FileKind::OffsetIndex) {
+        return withoutLaterEntries<OffsetEntry>(content.value(), kOffsetEntryBytes, entry.size);
+    }
+    if (name.base == active_ && name.kind == FileKind::TimeIndex) {
+        return withoutLaterEntries<TimeEntry>(content.value(), kTimeEntryBytes, entry.size);
+    }
+    if (content.value().size() < entry.size) {
+        return changedByBroker(joinPath(path_, file));
+    }
+    return FileContent(content.value().bytes(0, entry.size),
+                       std::make_shared<ListedPrefix>(content.value(), joinPath(path_, file), entry.size));
+}
+
+bool FrozenDir::isInUse(const std::string& file) const
+{
+    const std::optional<PathStatus> status = statusOf(joinPath(path_, file));
+    return !status || isWithin(kInUseMs, status->changedMs);
+}
+
+bool hasRunningBroker(const Directory& logDir)
+{
+    const std::optional<std::string> path = logDir.diskPath();
+    return path && logDir.hasRootFiles() && probeLock(*path) == LockState::Held;
+}
+
+std::shared_ptr<const Directory> frozenIfRunning(std::shared_ptr<const Directory> logDir)
+{
+    return hasRunningBroker(*logDir) ? std::make_shared<FrozenLogDir>(std::move(logDir)) : std::move(logDir);
+}
+
+bool isRemovedByBroker(const Directory& logDir, const std::string& dir)
+{
+    if (!hasRunningBroker(logDir)) {
+        return false;
+    }
+    const std::string path = joinPath(*logDir.diskPath(), dir);
+    if (const std::optional<PathStatus> status = statusOf(path)) {
+        return dir.ends_with("-delete") && isWithin(kOperationMs, status->changedMs);
+    }
+    std::error_code error;
+    return !std::filesystem::exists(path, error) && !error;
+}
+
+} // namespace core

@@ -1,0 +1,62 @@
+#pragma once
+// A consistent view of a directory that a running broker changes. A partition is listed between two of the broker's
+// operations, and its files are later read as they were then: without what was appended since, and under their
+// .deleted name once retention or compaction has replaced them. No file is kept open, so the broker can free the space.
+
+#include <map>
+
+#include "core/base/id.h"
+#include "core/io/directory.h"
+
+namespace core {
+
+class FrozenDir {
+public:
+    /// `dir` is a partition directory, or empty for the root files. Waits up to two seconds for an operation that is
+    /// in progress; what is still incomplete then is shown as it is.
+    static Result<std::shared_ptr<const FrozenDir>> take(const std::string& logDir, const std::string& dir);
+
+    const std::vector<DirEntry>& entries() const { return entries_; }
+    /// Io if the broker has since removed or truncated the file.
+    Result<FileContent> open(const std::string& file) const;
+    /// When a file was last created, renamed or deleted.
+    TimestampMs changed() const { return changed_; }
+    /// The broker wrote or renamed this .cleaned or .deleted file so recently that it is no leftover.
+    bool isInUse(const std::string& file) const;
+
+private:
+    enum class Reading : std::uint8_t { Settled, Incomplete, Changed };
+
+    Result<Reading> read();
+    bool hasIncompleteSegments() const;
+    bool readLogEnd();
+    bool readTxnIndexEnd();
+    const DirEntry* find(const std::string& file) const;
+    void resize(const std::string& file, std::uint64_t size);
+    Result<FileContent> openListed(const DirEntry& entry) const;
+    bool logHasGrown() const;
+    template <class Entry>
+    FileContent withoutLaterEntries(const FileContent& index, std::size_t entryBytes, std::uint64_t size) const;
+
+    std::string path_;
+    bool isRoot_ = false;
+    std::vector<DirEntry> entries_;
+    std::map<std::string, std::uint64_t> inodes_;  // of files named after an offset
+    std::map<std::string, FileContent> textFiles_; // the broker replaces these as a whole
+    TimestampMs changed_ = {};
+    std::optional<Offset> active_;
+    std::optional<Offset> end_; // unknown if the end of the active segment is corrupt
+    std::uint64_t endPos_ = 0;
+    bool endsInAbort_ = false;
+};
+
+/// The log dir is on disk, and a broker holds its lock.
+bool hasRunningBroker(const Directory& logDir);
+
+/// With a running broker, a view that freezes each directory when it is first listed. Otherwise `logDir` itself.
+std::shared_ptr<const Directory> frozenIfRunning(std::shared_ptr<const Directory> logDir);
+
+/// A running broker has renamed or deleted this partition directory, or is deleting its files right now.
+bool isRemovedByBroker(const Directory& logDir, const std::string& dir);
+
+} // namespace core

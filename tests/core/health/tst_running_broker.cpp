@@ -1,0 +1,261 @@
+// Each race with a running broker, replayed step by step: the test holds the lock and changes the files after they
+// were listed. living.busy does the same with a real broker.
+
+#include <QtTest>
+
+#include <filesystem>
+#include <fstream>
+#include <thread>
+
+#include "core/health/check_log_dir.h"
+#include "core/input/frozen_dir.h"
+#include "core/payload/cluster_state.h"
+#include "tests/support/bytes.h"
+#include "tests/support/checked.h"
+#include "tests/support/damage.h"
+#include "tests/support/repair_bench.h"
+#include "tests/support/walked.h"
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Segments 0, 16 and 32 of aborted transactions, with four offsets each.
+test::FileMap filesWith(int activeTransactions, bool rolled = false)
+{
+    test::PartitionBuilder builder;
+    builder.cleanMarker(false).indexOptions({.offsetIndexBytes = 96'000, .timeIndexBytes = 96'000});
+    std::int64_t producer = 0;
+    for (const int transactions : {4, 4, activeTransactions}) {
+        test::SegmentBuilder& segment = builder.segment().timestamps(1'700'000'000'000 + producer * 10, 1);
+        for (int i = 0; i < transactions; ++i) {
+            segment.producer(++producer, 0, true).records(3, 1500).marker(0, producer, 0);
+        }
+    }
+    if (rolled) {
+        builder.segment();
+    }
+    test::FileMap files = builder.recoveryPoint(32).highWatermark(32).files();
+    files.erase(builder.path(builder.nextOffset(), ".snapshot"));
+    return files;
+}
+
+std::string nameOf(std::int64_t base, const std::string& suffix)
+{
+    return "orders-0/" + test::segmentName(base, suffix);
+}
+
+struct LockedLogDir {
+    explicit LockedLogDir(const test::FileMap& files = filesWith(2))
+    {
+        test::writeFiles(root, files);
+        test::setTime(root + "/orders-0/partition.metadata", 1'600'000'000);
+    }
+
+    std::string path(std::int64_t base, const std::string& suffix) const { return root + '/' + nameOf(base, suffix); }
+    core::PartitionDir glance() const { return test::glanced(root, "orders-0"); }
+    std::shared_ptr<const core::Directory> directory() const { return core::diskDirectory(root, true); }
+
+    void renameSegment(std::int64_t base, const std::string& from, const std::string& to) const
+    {
+        for (const std::string suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
+            fs::rename(path(base, suffix + from), path(base, suffix + to));
+        }
+    }
+
+    /// Writes the files from segment 32 on, in place.
+    void append(const test::FileMap& files) const
+    {
+        test::writeFiles(root, {files.lower_bound(nameOf(32, ".")), files.lower_bound("orders-0/a")});
+    }
+
+    QTemporaryDir temporary;
+    std::string root = temporary.path().toStdString();
+    core::Result<core::HeldLock> lock = core::HeldLock::take(root + "/.lock", true);
+};
+
+std::string problemsOf(const core::PartitionDir& partition)
+{
+    const test::Checked checked = test::checked(partition);
+    return checked.serious() + checked.rootSerious();
+}
+
+} // namespace
+
+class TestRunningBroker : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void appendsAndRollsAfterTheListingAreNotSeen()
+    {
+        const LockedLogDir live;
+        const core::PartitionDir partition = live.glance();
+        const test::FileMap listed = filesWith(2);
+        for (const bool rolled : {false, true}) {
+            test::FileMap later = filesWith(5, rolled);
+            later.erase(nameOf(32, ".snapshot"));
+            live.append(later);
+            for (const char* const suffix : {".log", ".index", ".txnindex"}) {
+                const auto content = core::openFile(partition, test::segmentName(32, suffix));
+                QVERIFY2(std::ranges::equal(content.value().bytes(), listed.at(nameOf(32, suffix))), suffix);
+            }
+            QCOMPARE(problemsOf(partition), "");
+        }
+    }
+
+    void deletedAndCompactedSegmentsAreReadAsListed()
+    {
+        const LockedLogDir live;
+        const core::PartitionDir partition = live.glance();
+        live.renameSegment(0, "", ".deleted");
+        live.renameSegment(16, "", ".deleted");
+        // The cleaner keeps the modification time, and the size can be the same too.
+        test::writeFile(live.path(0, ".index"), test::garbage(partition.segments[0].index->size));
+        fs::last_write_time(live.path(0, ".index"), fs::last_write_time(live.path(0, ".index.deleted")));
+        QCOMPARE(problemsOf(partition), "");
+        QCOMPARE(test::checked(partition).scanned.batches, 20U);
+    }
+
+    void aLostFileIsAnErrorAndNoFinding()
+    {
+        for (const char* const suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot", ""}) {
+            const LockedLogDir live;
+            const core::PartitionDir partition = live.glance();
+            if (!fs::remove(live.path(16, suffix))) {
+                fs::resize_file(live.path(32, ".log"), 0); // as a follower truncates
+            }
+            test::Checked found;
+            const auto scanned = core::checkPartition(
+                partition, {}, {}, [&](core::Finding finding) { found.findings.push_back(std::move(finding)); });
+            QVERIFY2(!scanned && scanned.error().detail.ends_with("try again"), suffix);
+            QCOMPARE(suffix + found.serious() + found.rootSerious(), suffix);
+        }
+    }
+
+    void truncationDuringTheWalkIsNoCorruption()
+    {
+        const LockedLogDir live(filesWith(1200));
+        const std::string log = live.path(32, ".log");
+        const std::uint64_t kept = fs::file_size(log) - 20'000;
+        core::RunContext context = test::withThreads(1);
+        context.progress = [&](std::uint64_t done, std::uint64_t) {
+            if (done > 100'000) {
+                fs::resize_file(log, kept);
+            }
+        };
+        test::Checked found;
+        QVERIFY(!core::checkPartition(live.glance(), {}, context,
+                                      [&](core::Finding finding) { found.findings.push_back(std::move(finding)); }));
+        QVERIFY(found.has("file-changed-while-reading"));
+        QVERIFY2((found.serious() + found.rootSerious()).empty(), found.ids().c_str());
+    }
+
+    void anOperationInProgressIsAwaited()
+    {
+        for (const char* const suffix : {".log", ".txnindex", ".snapshot", ".swap"}) {
+            test::FileMap files = filesWith(2);
+            const bool swaps = !files.contains(nameOf(32, suffix));
+            std::string rest;
+            if (!swaps) {
+                test::ByteVector& bytes = files[nameOf(32, suffix)];
+                const std::size_t written =
+                    suffix == std::string(".snapshot") ? 0 : bytes.size() - core::kTxnEntryBytes;
+                rest = test::asText(bytes).substr(written);
+                bytes.resize(written);
+            }
+            QElapsedTimer timer;
+            timer.start();
+            const LockedLogDir live(files);
+            live.renameSegment(16, "", swaps ? ".swap" : "");
+            std::jthread broker([&] {
+                std::this_thread::sleep_for(std::chrono::milliseconds(60));
+                if (swaps) {
+                    live.renameSegment(16, ".swap", "");
+                } else {
+                    std::ofstream(live.path(32, suffix), std::ios::app) << rest;
+                }
+            });
+            const core::PartitionDir partition = live.glance();
+            const bool stalled = timer.hasExpired(1900); // the reader does not wait for ever
+            broker.join();
+            QVERIFY2(stalled || (problemsOf(partition).empty() && test::checked(partition).scanned.batches == 20),
+                     suffix);
+        }
+    }
+
+    void realDamageIsStillReported()
+    {
+        test::FileMap files = filesWith(2);
+        test::flipBit(files[nameOf(0, ".log")], 100);
+        test::patch64(files[nameOf(32, ".index")], 16, 0x0000'0100'0010'0000);
+        files.erase(nameOf(16, ".index"));
+        const std::string whenStopped = problemsOf(test::glanced(files, "orders-0"));
+        QVERIFY(whenStopped.find("batch-crc-mismatch") != std::string::npos);
+        QCOMPARE(problemsOf(LockedLogDir(files).glance()), whenStopped);
+    }
+
+    void aPreallocatedLogEndsAtItsLastBatch()
+    {
+        const LockedLogDir live;
+        const std::uint64_t used = fs::file_size(live.path(32, ".log"));
+        fs::resize_file(live.path(32, ".log"), 4 << 20);
+        if (core::openFile(live.glance(), test::segmentName(32, ".log")).value().size() != used) {
+            QCOMPARE(live.directory()->open(nameOf(32, ".log")).value().skipHole(3 << 20), 3U << 20);
+            QSKIP("This file system does not report holes.");
+        }
+        const auto log = core::openFile(live.glance(), test::segmentName(32, ".log"));
+        fs::resize_file(live.path(32, ".log"), used);
+        QVERIFY(!log.value().changedWhileReading());
+        fs::resize_file(live.path(32, ".log"), 4 << 20);
+        std::ofstream(live.path(32, ".log"), std::ios::app) << 'x';
+        QCOMPARE(live.glance().segments.back().log.size, (4U << 20) + 1);
+    }
+
+    void checkpointsMayLag()
+    {
+        test::FileMap files = filesWith(2);
+        files["replication-offset-checkpoint"] = files["cleaner-offset-checkpoint"] =
+            test::ofText("0\n1\norders 0 0\n");
+        files["recovery-point-offset-checkpoint"] = test::ofText("0\n1\norders 0 9000\n");
+        const LockedLogDir live(files);
+        QCOMPARE(test::checked(live.glance()).has("ck-rp-beyond-leo"), true);
+        test::setTime(live.root + "/recovery-point-offset-checkpoint", 1'500'000'000); // of an earlier topic
+        live.renameSegment(0, "", ".deleted");
+        QCOMPARE(problemsOf(live.glance()), "");
+        QVERIFY(!test::checked(live.glance()).has("tmp-deleted"));
+    }
+
+    void aTopicMayBeNewerThanTheMetadata()
+    {
+        const LockedLogDir live;
+        const auto cluster = std::make_shared<core::ClusterState>();
+        core::CheckOptions options;
+        options.cluster = cluster;
+        for (const bool newer : {false, true}) {
+            cluster->liveAsOf = core::TimestampMs{newer ? 1'500'000'000'000 : 1'700'000'000'000};
+            const test::CheckedBroker checked = test::checkedLogDirs({live.directory()}, options);
+            QCOMPARE(checked.has("pmeta-id-mismatch"), !newer);
+            QCOMPARE(checked.outlook.stray.empty(), newer);
+        }
+    }
+
+    void aDeletedPartitionIsSkipped()
+    {
+        const LockedLogDir live;
+        const auto frozen = core::frozenIfRunning(live.directory());
+        QVERIFY(frozen->list(""));
+        const core::LogDirToCheck logDir{live.directory()};
+        const core::LogDirsChecked checked =
+            core::checkLogDirs({&logDir, 1}, {}, {},
+                               {.finding = [](std::size_t, const core::Finding&) {},
+                                .rootsChecked = [&] { fs::remove_all(live.root + "/orders-0"); }});
+        QVERIFY(!checked.error);
+        QCOMPARE(checked.coverage.partitions, 0U);
+        test::writeFile(live.root + "/recovery-point-offset-checkpoint", test::ofText("0\n0\n"));
+        const auto prediction = core::predictStart(frozen, {}, {});
+        QVERIFY(prediction && !prediction.value().failure && prediction.value().partitions.empty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRunningBroker)
+#include "tst_running_broker.moc"
