@@ -7,7 +7,7 @@ namespace core {
 
 unsigned threadCount(const RunContext& context)
 {
-    const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
+    static const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
     return context.threads == 0 ? cores : std::min(context.threads, 256U);
 }
 

@@ -124,7 +124,8 @@ FileName parseSegmentFile(std::string_view name)
             out.kind = kind.kind;
             const bool snapshotAside = kind.kind == FileKind::ProducerSnapshot &&
                                        (out.state == FileState::Cleaned || out.state == FileState::Swap);
-            out.canonical = stem == segmentFileName(*out.base, kind.name) && !snapshotAside;
+            const bool padded = stem[0] == '0' && dot == kOffsetDigits && stem.size() == dot + kind.name.size();
+            out.canonical = (padded || stem == segmentFileName(*out.base, kind.name)) && !snapshotAside;
         } else {
             out.breaksStart = out.state == FileState::Live;
         }
@@ -173,7 +174,11 @@ std::string segmentFileName(Offset base, std::string_view suffix)
 {
     const bool negative = base.value < 0;
     const auto raw = static_cast<std::uint64_t>(base.value);
-    return fmt::format("{}{:020}{}", negative ? "-" : "", negative ? 0 - raw : raw, suffix);
+    const fmt::format_int digits(negative ? 0 - raw : raw);
+    std::string name(negative ? "-" : "");
+    name.reserve(1 + kOffsetDigits + suffix.size());
+    name.append(kOffsetDigits - digits.size(), '0').append(digits.data(), digits.size()).append(suffix);
+    return name;
 }
 
 std::optional<PartitionDirName> parsePartitionDirName(std::string_view name)

@@ -6,7 +6,6 @@
 
 #include "core/base/kafka_names.h"
 #include "core/input/frozen_dir.h"
-#include "core/io/path_status.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
@@ -47,17 +46,10 @@ public:
 private:
     static DirEntry entryOf(const PartitionDir& partition)
     {
-        DirEntry entry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
-        if (const std::optional<std::string> root = partition.directory->diskPath()) {
-            if (const std::optional<PathStatus> status = statusOf(joinPath(*root, partition.dir))) {
-                entry.uid = status->uid;
-                entry.mode = status->mode;
-            }
-        } else if (const auto entries = partition.directory->list("")) {
-            const auto found = std::ranges::find(entries.value(), partition.dir, &DirEntry::name);
-            return found == entries.value().end() ? entry : *found;
-        }
-        return entry;
+        const auto entry = partition.directory->find(partition.dir);
+        return entry && entry.value() && entry.value()->name == partition.dir
+                   ? *entry.value()
+                   : DirEntry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
     }
 
     void shorten(const std::string& file, const OffsetCheckpoint& content, const PartitionDir& partition)

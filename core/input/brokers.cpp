@@ -15,7 +15,7 @@ constexpr std::uint64_t kMaxMetaPropertiesBytes = 65'536;
 BrokerDirs identify(const Directory& logDir, std::size_t index)
 {
     BrokerDirs broker{.logDirs = {index}, .rootFiles = logDir.hasRootFiles()};
-    if (const auto entries = logDir.list("")) {
+    if (const auto entries = logDir.names("")) {
         for (const DirEntry& entry : entries.value()) {
             if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
                 broker.partitions.insert(entry.name);

@@ -23,7 +23,7 @@ LocalReplicas::LocalReplicas(const std::vector<std::shared_ptr<const Directory>>
     : cluster_(std::move(cluster))
 {
     for (const std::shared_ptr<const Directory>& logDir : logDirs) {
-        const Result<std::vector<DirEntry>> entries = logDir->list("");
+        const Result<std::vector<DirEntry>> entries = logDir->names("");
         const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
         if (!entries || !root) {
             continue;

@@ -56,7 +56,7 @@ bool readUploadEvents(const PartitionDir& partition, const RunContext& context, 
 
 void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const RunContext& context)
 {
-    const Result<std::vector<DirEntry>> entries = logDir->list("");
+    const Result<std::vector<DirEntry>> entries = logDir->names("");
     if (!entries) {
         return;
     }

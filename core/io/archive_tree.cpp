@@ -320,6 +320,12 @@ Result<std::vector<DirEntry>> ArchiveTree::list(const std::string& path) const
     return entries;
 }
 
+std::optional<DirEntry> ArchiveTree::entryAt(const std::string& path) const
+{
+    const Member* const known = find(path);
+    return known == nullptr ? std::nullopt : std::optional(entryOf(path, path.substr(path.rfind('/') + 1), *known));
+}
+
 Result<FileContent> ArchiveTree::open(const std::string& path) const
 {
     const std::optional<std::string> target = followed(path);
@@ -401,6 +407,15 @@ public:
             entries.push_back({.name = name, .kind = EntryKind::Directory, .mode = 0755});
         }
         return entries;
+    }
+
+    Result<std::optional<DirEntry>> find(const std::string& path) const override
+    {
+        if (dirs_ && dirs_->contains(path)) {
+            return std::optional(DirEntry{.name = path, .kind = EntryKind::Directory, .mode = 0755});
+        }
+        const std::optional<DirEntry> entry = dirs_ ? std::nullopt : tree_->entryAt(joinPath(root_, path));
+        return entry ? entry : Directory::find(path);
     }
 
     Result<FileContent> open(const std::string& path) const override

@@ -61,6 +61,8 @@ public:
     /// As Directory::list() and open(), for any path.
     Result<std::vector<DirEntry>> list(const std::string& path) const;
     Result<FileContent> open(const std::string& path) const;
+    /// Nothing also where a link leads to its directory.
+    std::optional<DirEntry> entryAt(const std::string& path) const;
 
     // Making one.
     /// Unsupported when a limit is reached. A path that can't be shown is counted and left out. The path under which

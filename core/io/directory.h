@@ -38,6 +38,10 @@ public:
     virtual ~Directory() = default;
     /// Entries sorted by name (bytes). `dir` is "" for the root or the path of a directory in it. Links are followed.
     virtual Result<std::vector<DirEntry>> list(const std::string& dir) const = 0;
+    /// As list(), but only name and kind need be set, which saves a system call per entry on disk.
+    virtual Result<std::vector<DirEntry>> names(const std::string& dir) const { return list(dir); }
+    /// The entry at `path`; nothing when there is none.
+    virtual Result<std::optional<DirEntry>> find(const std::string& path) const;
     /// `path` is "file" or "dir/file". Only regular files (links are followed) can be opened.
     virtual Result<FileContent> open(const std::string& path) const = 0;
     /// Where `path` is, as a person would name it; empty for memory.

@@ -25,13 +25,13 @@ EntryKind kindOf(mode_t mode)
     return S_ISREG(mode) ? EntryKind::File : S_ISDIR(mode) ? EntryKind::Directory : EntryKind::Other;
 }
 
-bool mayRead(int dir, const char* name, EntryKind kind)
+bool mayRead(int dir, const char* name, const DirEntry& entry)
 {
-    switch (kind) {
+    switch (entry.kind) {
     case EntryKind::File:
-        return ::faccessat(dir, name, R_OK, AT_EACCESS) == 0;
+        return (entry.mode & 0444U) == 0444U || ::faccessat(dir, name, R_OK, AT_EACCESS) == 0;
     case EntryKind::Directory:
-        return ::faccessat(dir, name, R_OK | X_OK, AT_EACCESS) == 0;
+        return (entry.mode & 0555U) == 0555U || ::faccessat(dir, name, R_OK | X_OK, AT_EACCESS) == 0;
     default:
         return false;
     }
@@ -49,37 +49,37 @@ void fill(DirEntry& entry, const struct stat& status)
 
 /// Nothing when the entry went away meanwhile. Any other failure is told: an entry that is left out would count as one
 /// that is not there.
-Result<std::optional<DirEntry>> describe(int dir, const dirent& found, const std::string& path)
+Result<std::optional<DirEntry>> describe(int dir, const char* name, unsigned char type, const std::string& path)
 {
-    DirEntry entry{found.d_name};
+    DirEntry entry{name};
     struct stat status = {};
-    if (::fstatat(dir, found.d_name, &status, 0) == 0) {
+    if (::fstatat(dir, name, &status, 0) == 0) {
         entry.kind = kindOf(status.st_mode);
         fill(entry, status);
-        entry.readable = mayRead(dir, found.d_name, entry.kind);
+        entry.readable = mayRead(dir, name, entry);
         return std::optional(std::move(entry));
     }
     const int failure = errno;
     const bool forbidden = failure == EACCES;
     entry.readable = false;
-    if (::fstatat(dir, found.d_name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
+    if (::fstatat(dir, name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
         // A link leads nowhere, round in a circle, or to where we may not look; anything else has come back meanwhile.
         entry.kind = S_ISLNK(status.st_mode) ? EntryKind::DanglingLink : kindOf(status.st_mode);
         fill(entry, status);
-        entry.readable = mayRead(dir, found.d_name, entry.kind);
+        entry.readable = mayRead(dir, name, entry);
         return std::optional(std::move(entry));
     }
     if (errno == ENOENT) {
         return std::optional<DirEntry>();
     }
     if (!forbidden) {
-        return ReadFailures::record("read the attributes of", joinPath(path, found.d_name), failure);
+        return ReadFailures::record("read the attributes of", joinPath(path, name), failure);
     }
     // A directory that may be listed but not searched tells names and kinds.
-    entry.kind = found.d_type == DT_REG   ? EntryKind::File
-                 : found.d_type == DT_DIR ? EntryKind::Directory
-                 : found.d_type == DT_LNK ? EntryKind::DanglingLink
-                                          : EntryKind::Other;
+    entry.kind = type == DT_REG   ? EntryKind::File
+                 : type == DT_DIR ? EntryKind::Directory
+                 : type == DT_LNK ? EntryKind::DanglingLink
+                                  : EntryKind::Other;
     return std::optional(std::move(entry));
 }
 
@@ -92,46 +92,19 @@ public:
     {
     }
 
-    Result<std::vector<DirEntry>> list(const std::string& dir) const override
+    Result<std::vector<DirEntry>> list(const std::string& dir) const override { return read(dir, true); }
+    Result<std::vector<DirEntry>> names(const std::string& dir) const override { return read(dir, false); }
+
+    Result<std::optional<DirEntry>> find(const std::string& path) const override
     {
-        if (!shows(dir)) {
-            return ioError("list", displayPath(dir), ENOENT);
+        if (!shows(path)) {
+            return std::optional<DirEntry>();
         }
-        const std::string path = displayPath(dir);
-        const OpenFile handle(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (!handle) {
-            return ReadFailures::record("list", path, errno);
+        Result<std::optional<DirEntry>> entry = describe(AT_FDCWD, displayPath(path).c_str(), DT_UNKNOWN, {});
+        if (entry && entry.value()) {
+            entry.value()->name = path.substr(path.rfind('/') + 1);
         }
-        std::vector<DirEntry> entries;
-        if (dir.empty() && onlyDir_) {
-            dirent only = {};
-            onlyDir_->copy(only.d_name, sizeof only.d_name - 1);
-            only.d_type = DT_DIR;
-            if (Status done = add(handle.fd(), only, path, entries); !done) {
-                return done.error();
-            }
-            return entries;
-        }
-        const int copy = ::fcntl(handle.fd(), F_DUPFD_CLOEXEC, 0);
-        const std::unique_ptr<DIR, CloseDir> stream(copy < 0 ? nullptr : ::fdopendir(copy));
-        if (stream == nullptr) {
-            return ReadFailures::record("list", path, errno);
-        }
-        errno = 0;
-        while (const dirent* found = ::readdir(stream.get())) {
-            const std::string_view name = found->d_name;
-            if (name != "." && name != "..") {
-                if (Status done = add(handle.fd(), *found, path, entries); !done) {
-                    return done.error();
-                }
-            }
-            errno = 0;
-        }
-        if (errno != 0) {
-            return ReadFailures::record("list", path, errno);
-        }
-        std::ranges::sort(entries, {}, &DirEntry::name);
-        return entries;
+        return entry;
     }
 
     Result<FileContent> open(const std::string& path) const override
@@ -147,16 +120,44 @@ public:
     bool hasRootFiles() const override { return hasRootFiles_; }
 
 private:
-    static Status add(int dir, const dirent& found, const std::string& path, std::vector<DirEntry>& entries)
+    Result<std::vector<DirEntry>> read(const std::string& dir, bool withAttributes) const
     {
-        Result<std::optional<DirEntry>> entry = describe(dir, found, path);
-        if (!entry) {
-            return entry.error();
+        const std::string path = displayPath(dir);
+        if (!shows(dir)) {
+            return ioError("list", path, ENOENT);
         }
-        if (entry.value()) {
-            entries.push_back(*std::move(entry).value());
+        const std::unique_ptr<DIR, CloseDir> stream(::opendir(path.c_str()));
+        if (stream == nullptr) {
+            return ReadFailures::record("list", path, errno);
         }
-        return Done{};
+        std::vector<DirEntry> entries;
+        const auto add = [&](const char* name, unsigned char type) -> Status {
+            Result<std::optional<DirEntry>> entry = describe(::dirfd(stream.get()), name, type, path);
+            if (entry && entry.value()) {
+                entries.push_back(*std::move(entry.value()));
+            }
+            return entry ? Status(Done{}) : entry.error();
+        };
+        if (dir.empty() && onlyDir_) {
+            const Status done = add(onlyDir_->c_str(), DT_DIR);
+            return done ? Result<std::vector<DirEntry>>(std::move(entries)) : done.error();
+        }
+        for (errno = 0; const dirent* found = ::readdir(stream.get()); errno = 0) {
+            const std::string_view name = found->d_name;
+            if (name == "." || name == "..") {
+                continue;
+            }
+            if (!withAttributes && (found->d_type == DT_REG || found->d_type == DT_DIR)) {
+                entries.push_back({found->d_name, found->d_type == DT_REG ? EntryKind::File : EntryKind::Directory});
+            } else if (const Status done = add(found->d_name, found->d_type); !done) {
+                return done.error();
+            }
+        }
+        if (errno != 0) {
+            return ReadFailures::record("list", path, errno);
+        }
+        std::ranges::sort(entries, {}, &DirEntry::name);
+        return entries;
     }
 
     bool shows(const std::string& path) const

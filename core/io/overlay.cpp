@@ -281,12 +281,7 @@ Result<std::optional<DirEntry>> Overlay::find(const std::string& path) const
         entry.mtimeMs = at->second.given.mtimeMs.value_or(entry.mtimeMs);
         return std::optional(std::move(entry));
     }
-    const auto entries = list(dirName);
-    if (!entries) {
-        return entries.error();
-    }
-    const auto at = std::ranges::lower_bound(entries.value(), name, {}, &DirEntry::name);
-    return at == entries.value().end() || at->name != name ? std::nullopt : std::optional(*at);
+    return Directory::find(path);
 }
 
 Status Overlay::hold(const std::string& dir)

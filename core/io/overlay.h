@@ -33,8 +33,7 @@ public:
 
     const Directory& base() const { return *base_; }
     const std::shared_ptr<const Directory>& baseDirectory() const { return base_; }
-    /// The entry at `path`; nothing when there is none.
-    Result<std::optional<DirEntry>> find(const std::string& path) const;
+    Result<std::optional<DirEntry>> find(const std::string& path) const override;
 
     /// Lists a directory of the base once and for all, so that find() and list() cost nothing more.
     Status hold(const std::string& dir);

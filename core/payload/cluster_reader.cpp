@@ -61,7 +61,7 @@ public:
 private:
     Result<bool> list()
     {
-        const Result<std::vector<DirEntry>> root = logDir_.list("");
+        const Result<std::vector<DirEntry>> root = logDir_.names("");
         if (!root) {
             return root.error();
         }

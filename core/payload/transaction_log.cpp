@@ -84,7 +84,7 @@ void TransactionLog::read()
 {
     std::map<std::int32_t, PartitionDir> longest; // a lagging replica has outdated states
     for (const std::shared_ptr<const Directory>& logDir : std::exchange(unreadDirs_, {})) {
-        const Result<std::vector<DirEntry>> entries = logDir->list("");
+        const Result<std::vector<DirEntry>> entries = logDir->names("");
         const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
         if (!entries || !root) {
             continue;

@@ -105,7 +105,7 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
     std::optional<Error> incomplete;
     for (std::size_t i = 0; i < queue.size(); ++i) {
         const std::string path = queue[i];
-        const Result<std::vector<DirEntry>> entries = directory.list(path);
+        const Result<std::vector<DirEntry>> entries = directory.names(path);
         if (!entries) {
             incomplete = entries.error();
             continue;
@@ -136,7 +136,7 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
 
 bool isLogDirContainer(const Directory& directory, const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = directory.list(dir);
+    const Result<std::vector<DirEntry>> entries = directory.names(dir);
     if (!entries) {
         return false;
     }

@@ -83,7 +83,7 @@ std::optional<Location> placeOf(const std::string& path)
 
 Result<std::vector<DirEntry>> listDir(const std::string& path)
 {
-    return diskDirectory(path, false)->list("");
+    return diskDirectory(path, false)->names("");
 }
 
 bool holdsRootFiles(const std::string& dir)

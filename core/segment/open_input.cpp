@@ -71,7 +71,7 @@ Opened recogniseFile(const Opened& literal, const std::string& path)
 
 bool hasPartitionData(const Directory& directory, const std::string& dir)
 {
-    const auto entries = directory.list(dir);
+    const auto entries = directory.names(dir);
     return entries && isPartitionEvidence(evidenceOf(entries.value()));
 }
 
@@ -82,7 +82,7 @@ bool isDataItself(const Opened& literal)
     if (literal.what == Opened::What::PartitionDir) {
         return directory.hasRootFiles() || hasPartitionData(directory, literal.partitionDir);
     }
-    const auto entries = directory.list("");
+    const auto entries = directory.names("");
     return directory.hasRootFiles() && entries && std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
                return entry.kind == EntryKind::Directory && hasPartitionData(directory, entry.name);
            });
@@ -120,7 +120,7 @@ Result<Opened> searchFolder(const Opened& literal, const std::string& path, cons
     const FoundData found = findKafkaData(
         [&](const std::string& dir) {
             const bool isNew = visited.insert(realPath(top->displayPath(dir)).value_or(dir)).second;
-            return isNew ? top->list(dir) : std::vector<DirEntry>();
+            return isNew ? top->names(dir) : std::vector<DirEntry>();
         },
         context);
     if (context.stopRequested()) {

@@ -103,6 +103,7 @@ std::vector<Segment> segmentsOf(const std::vector<NamedFile>& files)
         }
     }
     std::vector<Segment> segments;
+    segments.reserve(byBase.size());
     for (auto& [base, segment] : byBase) {
         if (!segments.empty()) {
             segments.back().nextBase = segment.base;
@@ -180,7 +181,7 @@ void dropOlderCheckpoints(PartitionDir& partition)
 
 bool holdsSegments(const Directory& directory, const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = directory.list(dir);
+    const Result<std::vector<DirEntry>> entries = directory.names(dir);
     return entries && std::ranges::any_of(entries.value(), [](const DirEntry& entry) {
                const FileName name = parseFileName(entry.name);
                return entry.kind == EntryKind::File && name.base &&
@@ -226,13 +227,20 @@ Result<std::shared_ptr<const RootState>> readRoot(const Directory& directory)
     if (!root->known) {
         return std::shared_ptr<const RootState>(root);
     }
-    const Result<std::vector<DirEntry>> entries = directory.list("");
+    const Result<std::vector<DirEntry>> entries = directory.names("");
     if (!entries) {
         return entries.error();
     }
     for (const DirEntry& entry : entries.value()) {
-        if (entry.kind == EntryKind::File) {
-            root->files.push_back({entry, parseFileName(entry.name)});
+        if (entry.kind != EntryKind::File) {
+            continue;
+        }
+        const Result<std::optional<DirEntry>> file = directory.find(entry.name);
+        if (!file) {
+            return file.error();
+        }
+        if (file.value()) {
+            root->files.push_back({*file.value(), parseFileName(entry.name)});
             readRootFile(directory, root->files.back(), *root);
         }
     }
@@ -254,6 +262,7 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         return entries.error();
     }
     partition.name = parsePartitionDirName(dir);
+    partition.files.reserve(entries.value().size());
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::File) {
             partition.oddEntries.push_back(entry);
@@ -350,7 +359,7 @@ std::optional<Offset> glanceLogEnd(const PartitionDir& partition)
 
 Result<LogDirListing> listLogDir(const Directory& directory)
 {
-    const Result<std::vector<DirEntry>> entries = directory.list("");
+    const Result<std::vector<DirEntry>> entries = directory.names("");
     if (!entries) {
         return entries.error();
     }

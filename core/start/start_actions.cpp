@@ -20,7 +20,7 @@ constexpr std::size_t kBaseDigits = 20;
 /// BASE.log, BASE.index ...: the padded name of a segment's file.
 std::optional<Offset> baseOf(const std::string& name, std::string_view suffix)
 {
-    const FileName parsed = parseFileName(name);
+    const FileName parsed = name.ends_with(suffix) ? parseFileName(name) : FileName{};
     return parsed.base && name == segmentFileName(*parsed.base, suffix) ? parsed.base : std::nullopt;
 }
 

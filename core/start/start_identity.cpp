@@ -55,7 +55,7 @@ StartIdentity identityOf(const Directory& logDir, const Release& release)
 {
     StartIdentity identity;
     identity.zookeeper = !rulesOf(release).kraftReady;
-    const Result<std::vector<DirEntry>> entries = logDir.list("");
+    const Result<std::vector<DirEntry>> entries = logDir.names("");
     if (!entries) {
         return identity;
     }

@@ -412,7 +412,7 @@ private:
         }
         checkOtherLogDirs(model.dir(), name);
         if (!identity_.zookeeper && rules_.promotesFutureDirs &&
-            isReplacedByFutureLog(options, others_, name, topicId)) {
+            isReplacedByFutureLog(options, others_, *elsewhere_, name, topicId)) {
             action.op = StartOp::Rename;
             action.to = markedDirName(name, "<random>", "-delete");
             action.reason = {{CORE_TEXT("core", "The replica has moved to another log dir, so this copy is deleted.")}};
@@ -435,17 +435,14 @@ private:
 
     void checkOtherLogDirs(const std::string& dir, const PartitionDirName& name)
     {
-        for (const std::shared_ptr<const Directory>& other : context_.options.otherLogDirs) {
-            for (const DirEntry& entry : orThrow(other->list(""))) {
-                const std::optional<PartitionDirName> there = parsePartitionDirName(entry.name);
-                if (entry.kind == EntryKind::Directory && there && there->topic == name.topic &&
-                    there->partition == name.partition && there->state == name.state) {
-                    fail({StartFailure::Effect::AbortStart,
-                          {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log dir, as %2.")},
-                           {arg::name(escapeName(dir)), arg::name(escapeName(entry.name))}},
-                          "2.2f"});
-                }
-            }
+        if (!elsewhere_) {
+            elsewhere_ = partitionsElsewhere(context_.options);
+        }
+        if (const auto other = elsewhere_->find({name.topic, name.partition, name.state}); other != elsewhere_->end()) {
+            fail({StartFailure::Effect::AbortStart,
+                  {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log dir, as %2.")},
+                   {arg::path(dir), arg::path(other->second.front().dir)}},
+                  "2.2f"});
         }
     }
 
@@ -567,6 +564,7 @@ private:
     OffsetCheckpoint logStarts_;
     StartIdentity identity_;
     std::vector<StartIdentity> others_;
+    std::optional<PartitionsElsewhere> elsewhere_;
     std::vector<std::string> withoutTopicId_;
     std::vector<std::pair<std::size_t, Belonging>> strays_; // by place in prediction_.partitions
     bool loaded_ = false;                                   // the loading of partitions has begun

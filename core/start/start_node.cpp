@@ -75,7 +75,7 @@ bool isZooKeeperDir(const StartIdentity& identity, const ClusterState* cluster)
 
 bool partitionsLack(const Directory& logDir, const char* file)
 {
-    const Result<std::vector<DirEntry>> entries = logDir.list("");
+    const Result<std::vector<DirEntry>> entries = logDir.names("");
     return entries && std::ranges::none_of(entries.value(), [&](const DirEntry& entry) {
                return entry.kind == EntryKind::Directory && logDir.open(entry.name + '/' + file);
            });

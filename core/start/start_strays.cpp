@@ -67,23 +67,34 @@ std::string markedDirName(const PartitionDirName& name, const std::string& uniqu
 }
 
 bool isReplacedByFutureLog(const StartOptions& options, const std::vector<StartIdentity>& others,
-                           const PartitionDirName& name, const std::string& topicId)
+                           const PartitionsElsewhere& elsewhere, const PartitionDirName& name,
+                           const std::string& topicId)
 {
-    for (std::size_t i = 0; i < others.size() && name.state == PartitionDirState::Live; ++i) {
-        if (options.assignedHere || !isAssignedHere(options, others[i], topicId, name.partition)) {
-            continue;
-        }
-        const Directory& other = *options.otherLogDirs[i];
-        for (const DirEntry& entry : orThrow(other.list(""))) {
-            const std::optional<PartitionDirName> there = parsePartitionDirName(entry.name);
-            if (there && there->state == PartitionDirState::Future && there->topic == name.topic &&
-                there->partition == name.partition) {
-                const Result<FileContent> file = other.open(entry.name + '/' + kPartitionMetadataFile);
-                return file && readPartitionMetadata(file.value().bytes()).topicId == topicId;
-            }
+    const auto future = elsewhere.find({name.topic, name.partition, PartitionDirState::Future});
+    if (future == elsewhere.end() || name.state != PartitionDirState::Live || options.assignedHere) {
+        return false;
+    }
+    for (const auto& [i, dir] : future->second) {
+        if (isAssignedHere(options, others[i], topicId, name.partition)) {
+            const Result<FileContent> file = options.otherLogDirs[i]->open(dir + '/' + kPartitionMetadataFile);
+            return file && readPartitionMetadata(file.value().bytes()).topicId == topicId;
         }
     }
     return false;
+}
+
+PartitionsElsewhere partitionsElsewhere(const StartOptions& options)
+{
+    PartitionsElsewhere found;
+    for (std::size_t i = 0; i < options.otherLogDirs.size(); ++i) {
+        for (const DirEntry& entry : orThrow(options.otherLogDirs[i]->names(""))) {
+            const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
+            if (name && entry.kind == EntryKind::Directory) {
+                found[{name->topic, name->partition, name->state}].push_back({i, entry.name});
+            }
+        }
+    }
+    return found;
 }
 
 } // namespace core

@@ -31,10 +31,20 @@ bool isAssignedHere(const StartOptions& options, const StartIdentity& broker, co
 /// TOPIC-N.UNIQUE and the suffix, cut to what a file system takes.
 std::string markedDirName(const PartitionDirName& name, const std::string& unique, const char* suffix);
 
+struct DirElsewhere {
+    std::size_t logDir = 0; // in StartOptions::otherLogDirs
+    std::string dir;
+};
+/// By topic, partition and state.
+using PartitionsElsewhere =
+    std::map<std::tuple<std::string, std::int32_t, PartitionDirState>, std::vector<DirElsewhere>>;
+PartitionsElsewhere partitionsElsewhere(const StartOptions& options);
+
 /// Another log dir has a future log of this live partition, and the metadata already assigns the replica to it.
 /// `others` are the identities of StartOptions::otherLogDirs.
 bool isReplacedByFutureLog(const StartOptions& options, const std::vector<StartIdentity>& others,
-                           const PartitionDirName& name, const std::string& topicId);
+                           const PartitionsElsewhere& elsewhere, const PartitionDirName& name,
+                           const std::string& topicId);
 inline constexpr const char* kMovedReplicaSection = "2.9";
 
 } // namespace core

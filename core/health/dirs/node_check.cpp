@@ -191,7 +191,7 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
     const ReleaseRules rules = rulesOf(release);
     bool kraftChecked = options.cluster == nullptr;
     for (std::size_t i = 0; i < logDirs.size(); ++i) {
-        const Result<std::vector<DirEntry>> entries = logDirs[i].directory->list("");
+        const Result<std::vector<DirEntry>> entries = logDirs[i].directory->names("");
         if (!entries) {
             continue;
         }

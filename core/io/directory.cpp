@@ -1,0 +1,18 @@
+#include "core/io/directory.h"
+
+#include <algorithm>
+
+namespace core {
+
+Result<std::optional<DirEntry>> Directory::find(const std::string& path) const
+{
+    const std::size_t nameStart = path.rfind('/') + 1;
+    const auto entries = list(nameStart == 0 ? std::string() : path.substr(0, nameStart - 1));
+    if (!entries) {
+        return entries.error();
+    }
+    const auto found = std::ranges::find(entries.value(), path.substr(nameStart), &DirEntry::name);
+    return found == entries.value().end() ? std::nullopt : std::optional(*found);
+}
+
+} // namespace core
