@@ -151,11 +151,11 @@ Result<Overlay::Dir*> Overlay::readDir(const std::string& name)
             return entries.error();
         }
         for (DirEntry& entry : entries.value()) {
-            const std::string file = entry.name;
+            std::string file = entry.name;
             Node node{std::move(entry), {inBase(*dir, file), 0}};
             node.origin.kept = node.entry.size;
-            dir->nodes.emplace(file, std::move(node));
-            dir->seen.insert(file);
+            dir->nodes.emplace_hint(dir->nodes.end(), file, std::move(node));
+            dir->seen.push_back(std::move(file));
         }
     }
     dir->read = true;
@@ -182,7 +182,6 @@ Result<std::vector<DirEntry>> Overlay::entriesOf(const Dir& dir) const
     entries.reserve(dir.nodes.size());
     for (const auto& [name, node] : dir.nodes) {
         entries.push_back(node.entry);
-        entries.back().name = name;
         entries.back().mtimeMs = node.given.mtimeMs.value_or(node.entry.mtimeMs);
     }
     return entries;
@@ -290,8 +289,41 @@ Status Overlay::hold(const std::string& dir)
     return read ? Status(Done{}) : Status(read.error());
 }
 
+void Overlay::aboutToChange(const std::string& path)
+{
+    const std::string top = path.substr(0, path.find('/'));
+    const Dir* const dir = dirOf(top);
+    rootVersion_ += dir == nullptr ? 1 : 0;
+    if (!saved_ || saved_->contains(top)) {
+        return;
+    }
+    if (const Result<Node*> node = nodeOf(top)) { // otherwise the change fails too
+        Saved& saved = (*saved_)[top];
+        saved.node = node.value() != nullptr ? std::optional(*node.value()) : std::nullopt;
+        saved.dir = dir != nullptr ? std::optional(*dir) : std::nullopt;
+    }
+}
+
+void Overlay::rollBack()
+{
+    for (auto& [name, saved] : saved_.value()) {
+        dirOf("")->nodes.erase(name);
+        dirs_.erase(name);
+        if (saved.node) {
+            dirOf("")->nodes.emplace(name, *std::move(saved.node));
+        }
+        if (saved.dir) {
+            dirs_.emplace(name, *std::move(saved.dir));
+        } else {
+            ++rootVersion_;
+        }
+    }
+    saved_->clear();
+}
+
 Status Overlay::makeDirectory(const std::string& name)
 {
+    aboutToChange(name);
     auto root = readDir("");
     if (!root) {
         return root.error();
@@ -313,6 +345,7 @@ Status Overlay::write(const std::string& path, std::vector<std::byte> content)
 
 Status Overlay::write(const std::string& path, FileContent content)
 {
+    aboutToChange(path);
     const auto [dirName, name] = split(path);
     auto dir = readDir(dirName);
     if (!dir) {
@@ -333,6 +366,7 @@ Status Overlay::write(const std::string& path, FileContent content)
 
 Status Overlay::resize(const std::string& path, std::uint64_t size)
 {
+    aboutToChange(path);
     auto found = nodeOf(path);
     if (!found) {
         return found.error();
@@ -349,6 +383,8 @@ Status Overlay::resize(const std::string& path, std::uint64_t size)
 
 Status Overlay::rename(const std::string& from, const std::string& to)
 {
+    aboutToChange(from);
+    aboutToChange(to);
     auto found = nodeOf(from);
     if (!found) {
         return found.error();
@@ -385,6 +421,7 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 
 Status Overlay::unlink(const std::string& path)
 {
+    aboutToChange(path);
     auto found = nodeOf(path);
     if (!found) {
         return found.error();
@@ -399,6 +436,7 @@ Status Overlay::unlink(const std::string& path)
 
 Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32_t gid, std::uint32_t mode)
 {
+    aboutToChange(path);
     auto found = nodeOf(path);
     if (!found || found.value() == nullptr) {
         return found ? ioError("set the owner of", path, ENOENT) : found.error();
@@ -413,6 +451,7 @@ Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32
 
 Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 {
+    aboutToChange(path);
     auto found = nodeOf(path);
     if (!found || found.value() == nullptr) {
         return found ? ioError("set the modification time of", path, ENOENT) : found.error();
@@ -423,6 +462,7 @@ Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 
 Status Overlay::removeDirectory(const std::string& name)
 {
+    aboutToChange(name);
     auto found = nodeOf(name);
     if (!found) {
         return found.error();
@@ -474,7 +514,7 @@ bool Overlay::isRead(const std::string& dir) const
 bool Overlay::hasSeen(const std::string& dir, const std::string& name) const
 {
     const Dir* const known = dirOf(dir);
-    return known != nullptr && known->seen.contains(name);
+    return known != nullptr && std::ranges::binary_search(known->seen, name);
 }
 
 std::optional<std::string> Overlay::baseDirOf(const std::string& name) const

@@ -54,6 +54,12 @@ public:
     /// With all that is in it.
     Status removeDirectory(const std::string& dir);
 
+    /// rollBack() returns to the state at the last savepoint(). It costs a copy of each directory changed since then.
+    void savepoint() { saved_.emplace(); }
+    void rollBack();
+    /// Increases whenever a root file may have changed.
+    std::uint64_t rootVersion() const { return rootVersion_; }
+
     /// What `path` is made of, for telling what was changed.
     struct Origin {
         std::optional<std::string> basePath = {}; // its bytes are those of this file of the base ...
@@ -89,9 +95,15 @@ private:
         std::optional<std::string> baseDir = {}; // its name there; the entries are the base's until it is read
         bool read = false;
         std::map<std::string, Node> nodes = {};
-        std::set<std::string> seen = {}; // the names in the base when it was read
+        std::vector<std::string> seen = {}; // the names in the base when it was read, sorted
     };
 
+    struct Saved {
+        std::optional<Node> node;
+        std::optional<Dir> dir;
+    };
+
+    void aboutToChange(const std::string& path);
     Dir* dirOf(const std::string& dir);
     const Dir* dirOf(const std::string& dir) const;
     Result<Dir*> readDir(const std::string& dir);
@@ -101,7 +113,9 @@ private:
     static std::string inBase(const Dir& dir, const std::string& name);
 
     std::shared_ptr<const Directory> base_;
-    std::map<std::string, Dir> dirs_; // "" is the root
+    std::map<std::string, Dir> dirs_;                   // "" is the root
+    std::optional<std::map<std::string, Saved>> saved_; // by name in the root
+    std::uint64_t rootVersion_ = 0;
 };
 
 } // namespace core

@@ -26,12 +26,10 @@ void setCount(std::string& text, std::size_t count)
     text.replace(from, lineEnd(text, from) - from, std::to_string(count) + "\n");
 }
 
-std::string edited(const std::string& text, const OffsetCheckpoint& checkpoint, const PartitionDirName& name,
+std::string edited(const std::string& text, const OffsetCheckpoint& checkpoint,
+                   std::vector<PartitionOffset>::const_iterator entry, const PartitionDirName& name,
                    std::optional<Offset> offset)
 {
-    const auto entry = std::ranges::find_if(checkpoint.entries, [&](const PartitionOffset& e) {
-        return e.topic == name.topic && e.partition == name.partition;
-    });
     if (checkpoint.entries.empty()) {
         return offset ? "0\n1\n" + lineOf(name, *offset) : text;
     }
@@ -60,12 +58,29 @@ std::string edited(const std::string& text, const OffsetCheckpoint& checkpoint, 
 
 } // namespace
 
-std::vector<std::byte> checkpointWithLine(Bytes text, const OffsetCheckpoint& checkpoint, const PartitionDirName& name,
+std::vector<std::byte> checkpointWithLine(Bytes text, OffsetCheckpoint& checkpoint, const PartitionDirName& name,
                                           std::optional<Offset> offset)
 {
     const std::string before(reinterpret_cast<const char*>(text.data()), text.size());
-    const std::string after = edited(before, checkpoint, name, offset);
+    auto entry = std::ranges::find_if(checkpoint.entries, [&](const PartitionOffset& e) {
+        return e.partition == name.partition && e.topic == name.topic;
+    });
+    const std::string after = edited(before, checkpoint, entry, name, offset);
     const auto* const at = reinterpret_cast<const std::byte*>(after.data());
+    const bool unique = entry != checkpoint.entries.end() && checkpoint.entries.size() == checkpoint.offsets.size();
+    const bool countMoved = lineEnd(before, lineEnd(before, 0)) != lineEnd(after, lineEnd(after, 0));
+    if (unique && !countMoved && before.find('\r') == std::string::npos) { // parsing again would cost far more
+        std::for_each(entry + 1, checkpoint.entries.end(),
+                      [&](PartitionOffset& e) { e.pos += after.size() - before.size(); });
+        if (offset) {
+            checkpoint.offsets[{name.topic, name.partition}] = entry->offset = *offset;
+        } else {
+            checkpoint.offsets.erase({name.topic, name.partition});
+            checkpoint.entries.erase(entry);
+        }
+    } else if (after != before) {
+        checkpoint = readOffsetCheckpoint({at, after.size()});
+    }
     return {at, at + after.size()};
 }
 

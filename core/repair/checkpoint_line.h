@@ -12,8 +12,8 @@
 namespace core {
 
 /// `text` with the line set, added, or dropped where there is no offset. `checkpoint`: what stands in it, without
-/// fault; an empty text is an empty checkpoint.
-std::vector<std::byte> checkpointWithLine(Bytes text, const OffsetCheckpoint& checkpoint, const PartitionDirName& name,
+/// fault; an empty text is an empty checkpoint. It is updated to match the result.
+std::vector<std::byte> checkpointWithLine(Bytes text, OffsetCheckpoint& checkpoint, const PartitionDirName& name,
                                           std::optional<Offset> offset);
 
 } // namespace core

@@ -1,9 +1,6 @@
 #include "core/repair/handover.h"
 
-#include <algorithm>
-
 #include "core/base/kafka_names.h"
-#include "core/repair/checkpoint_line.h"
 
 namespace core {
 
@@ -20,33 +17,25 @@ constexpr Sentence kNoRoot{
     CORE_TEXT("core", "The log directory's top-level files are missing. Before starting a broker on the modified log, "
                       "delete %1 and remove the partition's line from %2.")};
 
-Status lower(Overlay& after, const std::string& dir, Offset base, std::vector<RepairNote>& notes)
+void lower(const RepairStage& stage, const std::string& dir, Offset base, std::vector<RepairNote>& notes)
 {
-    const auto content = after.open(kRecoveryPointFile);
-    if (!content) {
-        return content.error();
-    }
-    const Bytes text = content.value().bytes();
-    const OffsetCheckpoint checkpoint = readOffsetCheckpoint(text);
+    const OffsetCheckpoint& checkpoint = stage.checkpoint(kRecoveryPointFile);
     const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
     if (checkpoint.fault || !name || name->state != PartitionDirState::Live) {
-        return Done{}; // of a file with a fault the broker takes all points for 0, or refuses the log dir
+        return; // of a file with a fault the broker takes all points for 0, or refuses the log dir
     }
-    const bool above = std::ranges::any_of(checkpoint.entries, [&](const PartitionOffset& entry) {
-        return entry.topic == name->topic && entry.partition == name->partition && entry.offset > base;
-    });
-    if (!above) {
-        return Done{};
+    if (checkpoint.find(name->topic, name->partition) > base) {
+        stage.setCheckpointLine(kRecoveryPointFile, *name, base);
+        notes.push_back({kRecoveryPointFile, base, {kLower}, {kLowerWhy, {arg::offset(base.value)}}});
     }
-    notes.push_back({kRecoveryPointFile, base, {kLower}, {kLowerWhy, {arg::offset(base.value)}}});
-    return after.write(kRecoveryPointFile, checkpointWithLine(text, checkpoint, *name, base));
 }
 
 } // namespace
 
-Status handOver(Overlay& after, const std::map<std::string, Offset>& changed, std::vector<RepairNote>& notes,
+Status handOver(const RepairStage& stage, const std::map<std::string, Offset>& changed, std::vector<RepairNote>& notes,
                 std::vector<PlanOmission>& omissions)
 {
+    Overlay& after = *stage.overlay();
     if (changed.empty()) {
         return Done{};
     }
@@ -70,10 +59,12 @@ Status handOver(Overlay& after, const std::map<std::string, Offset>& changed, st
     if (!points.value()) {
         return Done{}; // no line means 0
     }
-    for (const auto& [dir, base] : changed) {
-        if (Status done = lower(after, dir, base, notes); !done) {
-            return done;
+    try {
+        for (const auto& [dir, base] : changed) {
+            lower(stage, dir, base, notes);
         }
+    } catch (const Error& error) {
+        return error;
     }
     return Done{};
 }

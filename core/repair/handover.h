@@ -11,9 +11,9 @@
 
 namespace core {
 
-/// Makes these changes in `after` and tells why. `changed`: partition dirs as the broker will find them, each with the
+/// Makes these changes in `stage` and tells why. `changed`: partition dirs as the broker will find them, each with the
 /// base offset of its first changed segment. Without root files nothing can be done, which is an omission.
-Status handOver(Overlay& after, const std::map<std::string, Offset>& changed, std::vector<RepairNote>& notes,
+Status handOver(const RepairStage& stage, const std::map<std::string, Offset>& changed, std::vector<RepairNote>& notes,
                 std::vector<PlanOmission>& omissions);
 
 } // namespace core

@@ -35,7 +35,8 @@ public:
     Difference(const RepairOutcome& outcome, const RunContext& context)
         : outcome_(outcome)
         , context_(context)
-        , after_(*outcome.after)
+        , stage_(outcome.after)
+        , after_(*stage_.overlay())
         , base_(after_.base())
         , notes_(outcome.notes)
     {
@@ -104,7 +105,7 @@ private:
             }
         }
         std::vector<RepairNote> added;
-        if (Status done = handOver(after_, changed, added, plan_.omissions); !done) {
+        if (Status done = handOver(stage_, changed, added, plan_.omissions); !done) {
             return done;
         }
         notes_.insert(notes_.begin(), added.begin(), added.end());
@@ -472,7 +473,8 @@ private:
 
     const RepairOutcome& outcome_;
     const RunContext& context_;
-    Overlay after_; // a copy: the hand-over changes it
+    RepairStage stage_; // a copy: the hand-over changes it
+    const Overlay& after_;
     const Directory& base_;
     std::vector<RepairNote> notes_;
     std::map<std::string, std::size_t> noteOf_; // by path

@@ -30,10 +30,7 @@ bool isAboutEveryPartition(const Finding& ofRoot)
     return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
 }
 
-bool isSame(const PlanOmission& a, const PlanOmission& b)
-{
-    return a.segment == b.segment && a.file == b.file && a.why == b.why;
-}
+using OmissionKey = std::tuple<std::optional<Offset>, std::string, std::string>;
 
 template <class T>
 void append(std::vector<T>& all, std::vector<T>&& more)
@@ -42,7 +39,7 @@ void append(std::vector<T>& all, std::vector<T>&& more)
 }
 
 /// `dir` is put before the file names of omissions. An omission about a root file is kept once.
-void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir)
+void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir, std::set<OmissionKey>& known)
 {
     all.after = std::move(next.after);
     append(all.notes, std::move(next.notes));
@@ -51,7 +48,7 @@ void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir)
         if (!isRootFile(parseFileName(omission.file).kind)) {
             omission.file = joinPath(dir, omission.file);
         }
-        if (std::ranges::none_of(all.omissions, [&](const PlanOmission& other) { return isSame(other, omission); })) {
+        if (known.emplace(omission.segment, omission.file, english(omission.why)).second) {
             all.omissions.push_back(std::move(omission));
         }
     }
@@ -246,12 +243,12 @@ private:
     {
         const Settings settings = settingsOf(partition);
         if (request_.verb == Verb::Truncate) {
-            return truncateLog(current(), partition.dir, {request_.to, settings}, context_);
+            return truncateLog(stage_, partition.dir, {request_.to, settings}, context_);
         }
         if (request_.verb == Verb::Salvage) {
-            return salvageLog(current(), partition.dir, {settings, request_.records}, context_);
+            return salvageLog(stage_, partition.dir, {settings, request_.records}, context_);
         }
-        return cleanLeftovers(current(), partition.dir, {{}, settings}, context_);
+        return cleanLeftovers(stage_, partition.dir, {{}, settings}, context_);
     }
 
     void forEachPartition(const std::function<void(const PartitionDir&)>& action)
@@ -364,16 +361,16 @@ private:
             own.push_back(std::move(finding));
         }
         const std::vector<Finding>& ofRoot = byDir[""];
-        take(repairFindings(current(), {}, ofRoot, wanted, context_), {});
+        take(repairFindings(stage_, {}, ofRoot, wanted, context_), {});
         for (const auto& [dir, settings] : checked_) {
             if (stopped_) {
                 return;
             }
-            std::vector<Finding> own = byDir[dir];
+            std::vector<Finding> own = std::move(byDir[dir]);
             std::ranges::copy_if(ofRoot, std::back_inserter(own), isAboutEveryPartition);
             sortFindings(own);
             wanted.settings = settings;
-            take(repairFindings(current(), dir, own, wanted, context_), dir);
+            take(repairFindings(stage_, dir, own, wanted, context_), dir);
         }
     }
 
@@ -382,7 +379,7 @@ private:
         if (context_.stop.stop_requested()) {
             fail({Errc::Cancelled, "planning was cancelled"}, {}, true);
         } else if (outcome) {
-            addRepair(made_, std::move(outcome).value(), isSingle() && !target_.namesFromRoot ? "" : dir);
+            addRepair(made_, std::move(outcome).value(), isSingle() && !target_.namesFromRoot ? "" : dir, omitted_);
         } else {
             fail(outcome.error(), dir, outcome.error().code != Errc::Refused || (isSingle() && !events_.failed));
         }
@@ -408,12 +405,14 @@ private:
     }
 
     RepairTarget target_;
+    RepairStage stage_ = target_.logDir;
     std::string root_;
     const RepairRequest& request_;
     const RunContext& context_;
     const RepairEvents& events_;
     std::vector<std::pair<std::string, Settings>> checked_; // partition dirs, in the order of the check
     RepairOutcome made_;
+    std::set<OmissionKey> omitted_;
     std::optional<Error> error_; // the latest
     bool stopped_ = false;
 };
@@ -447,7 +446,7 @@ Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& reque
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);
         const Result<LogDirListing> all = listLogDir(*target.logDir);
-        if (all && std::ranges::is_permutation(target.dirs, all.value().partitionDirs)) {
+        if (all && target.dirs == all.value().partitionDirs) {
             target.dirs.clear();
         }
     }

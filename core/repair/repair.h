@@ -9,6 +9,7 @@
 
 #include "core/change/plan.h"
 #include "core/io/overlay.h"
+#include "core/repair/repair_stage.h"
 #include "core/start/start.h"
 
 namespace core {

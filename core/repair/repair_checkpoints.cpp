@@ -2,7 +2,6 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
-#include "core/repair/checkpoint_line.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
@@ -42,14 +41,15 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
     if (!offset && !work.exists(file)) {
         return;
     }
-    const FileContent content = work.exists(file) ? work.open(file) : FileContent();
-    const OffsetCheckpoint checkpoint = content.size() > 0 ? readOffsetCheckpoint(content.bytes()) : OffsetCheckpoint();
-    requireReadable(file, checkpoint);
+    requireReadable(file, work.stage().checkpoint(file));
+    if (!work.stage().setCheckpointLine(file, *name, offset)) {
+        return;
+    }
     const TextArg partition = arg::name(escapeName(work.dir()));
-    work.write(file, checkpointWithLine(content.bytes(), checkpoint, *name, offset),
-               offset ? Text{{CORE_TEXT("core", "Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
-                      : Text{{CORE_TEXT("core", "Remove the entry for %1")}, {partition}},
-               why);
+    work.note(file,
+              offset ? Text{{CORE_TEXT("core", "Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
+                     : Text{{CORE_TEXT("core", "Remove the entry for %1")}, {partition}},
+              why);
 }
 
 void emptyCheckpointStep(RepairWork& work, const std::string& file)

@@ -254,8 +254,8 @@ void cleanRootStep(RepairWork& work, const std::string& file)
     removeTemporary(work, file, file);
 }
 
-Result<RepairOutcome> cleanLeftovers(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                     const CleanRequest& request, const RunContext& context)
+Result<RepairOutcome> cleanLeftovers(const RepairStage& logDir, const std::string& dir, const CleanRequest& request,
+                                     const RunContext& context)
 {
     return makeRepair(logDir, dir, request.settings, context, [&](RepairWork& work) { cleanStep(work, request); });
 }

@@ -52,7 +52,7 @@ public:
         }
         propose();
         rootFiles();
-        if (work_.dir().empty()) {
+        if (work_.dir().empty() || findings_.empty()) {
             return;
         }
         clean();
@@ -299,12 +299,19 @@ private:
 
     void cutTails()
     {
+        std::map<Offset, std::uint64_t> cuts;
+        const Finding* last = nullptr;
         for (const Finding* finding : with(RepairVerb::Truncate)) {
             if (!finding->segment || finding->places.empty()) {
                 tell(*finding, finding->repair.how);
                 continue;
             }
-            attempt(*finding, [&] { cutTailStep(work_, *finding->segment, finding->places.front().filePos); });
+            std::uint64_t& pos = cuts.try_emplace(*finding->segment, UINT64_MAX).first->second;
+            pos = std::min(pos, finding->places.front().filePos);
+            last = finding;
+        }
+        if (last != nullptr) {
+            attempt(*last, [&] { cutTailsStep(work_, cuts); });
         }
     }
 
@@ -323,6 +330,7 @@ private:
 
     void rebuildIndexes()
     {
+        const PartitionDir partition = work_.partition();
         RebuildRequest request;
         request.settings = request_.settings;
         for (const Finding* finding : with(RepairVerb::RebuildIndexes)) {
@@ -331,7 +339,7 @@ private:
             } else {
                 addThoseWithoutIndex(request.segments);
             }
-            distrustMarker(*finding);
+            distrustMarker(partition, *finding);
         }
         if (!request.segments.empty()) {
             rebuildStep(work_, request);
@@ -349,11 +357,10 @@ private:
 
     /// With the marker a start derives the log end from the last index entry of the active segment; where that was
     /// wrong, nothing else that the marker vouches for is to be believed.
-    void distrustMarker(const Finding& finding)
+    void distrustMarker(const PartitionDir& partition, const Finding& finding)
     {
         const bool wasTrusted = finding.id == "idx-zero-tail-active" || finding.id == "tidx-zero-tail-active" ||
                                 finding.id == "idx-position-beyond-log" || finding.id == "idx-offset-beyond-segment";
-        const PartitionDir partition = work_.partition();
         if (wasTrusted && finding.segment && partition.root->cleanMarker && !partition.segments.empty() &&
             partition.segments.back().base == *finding.segment) {
             handOverFrom(*finding.segment);
@@ -492,12 +499,11 @@ std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRe
     }
 }
 
-Result<RepairOutcome> repairFindings(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
+Result<RepairOutcome> repairFindings(const RepairStage& logDir, const std::string& dir,
                                      std::span<const Finding> findings, const FindingRepairRequest& request,
                                      const RunContext& context)
 {
-    const Result<std::vector<DirEntry>> dirs = logDir->list("");
-    if (!dir.empty() && dirs && std::ranges::find(dirs.value(), dir, &DirEntry::name) == dirs.value().end()) {
+    if (const auto entry = logDir.overlay()->find(dir); !dir.empty() && entry && !entry.value()) {
         return makeRepair(logDir, {}, request.settings, context, [](RepairWork&) {}); // one before this moved it out
     }
     return makeRepair(logDir, dir, request.settings, context,

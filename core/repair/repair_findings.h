@@ -29,7 +29,7 @@ std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRe
 
 /// Findings of other partition dirs are left alone; those of the root count. With an empty `dir` they alone do. Errors:
 /// Io, Cancelled. A step that is refused is an omission; the others are done.
-Result<RepairOutcome> repairFindings(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
+Result<RepairOutcome> repairFindings(const RepairStage& logDir, const std::string& dir,
                                      std::span<const Finding> findings, const FindingRepairRequest& request,
                                      const RunContext& context);
 

@@ -129,12 +129,11 @@ void renameSegmentStep(RepairWork& work, Offset segment)
 
 void fileNameStep(RepairWork& work, const std::string& file)
 {
-    const PartitionDir partition = work.partition();
-    const auto at = std::ranges::find(partition.files, file, [](const NamedFile& each) { return each.entry.name; });
-    if (at == partition.files.end()) {
+    const FileName parsed = parseFileName(file);
+    if (!work.exists(work.in(file))) {
         return; // a step before has renamed it
     }
-    if (at->name.breaksStart || !at->name.base) {
+    if (parsed.breaksStart || !parsed.base) {
         work.unlink(
             work.in(file), {kMoveOut},
             {{CORE_TEXT(
@@ -142,11 +141,11 @@ void fileNameStep(RepairWork& work, const std::string& file)
                 "It has a Kafka file extension but an invalid name, which prevents the broker from starting.")}});
         return;
     }
-    if (at->name.kind == FileKind::Log) {
-        renameAll(work, partition, *at->name.base);
+    if (parsed.kind == FileKind::Log) {
+        renameAll(work, work.partition(), *parsed.base);
         return;
     }
-    const std::string name = segmentFileName(*at->name.base, kindName(at->name.kind));
+    const std::string name = segmentFileName(*parsed.base, kindName(parsed.kind));
     if (work.exists(work.in(name))) {
         work.unlink(work.in(file), {kMoveOut},
                     {{CORE_TEXT("core", "The broker ignores it, and %1 exists.")}, {arg::name(name)}});
@@ -157,8 +156,8 @@ void fileNameStep(RepairWork& work, const std::string& file)
                 {{CORE_TEXT("core", "The broker ignores it, and the index is rebuilt from the log.")}});
     RebuildRequest request;
     request.settings = work.settings();
-    request.segments = {*at->name.base};
-    if (at->name.kind == FileKind::TxnIndex) {
+    request.segments = {*parsed.base};
+    if (parsed.kind == FileKind::TxnIndex) {
         request.kinds = {IndexKind::TxnIndex};
     }
     rebuildStep(work, request);

@@ -222,8 +222,8 @@ void rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<
     Rebuild(work, request, from).run();
 }
 
-Result<RepairOutcome> rebuildFiles(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                   const RebuildRequest& request, const RunContext& context)
+Result<RepairOutcome> rebuildFiles(const RepairStage& logDir, const std::string& dir, const RebuildRequest& request,
+                                   const RunContext& context)
 {
     return makeRepair(logDir, dir, request.settings, context, [&](RepairWork& work) { rebuildStep(work, request); });
 }

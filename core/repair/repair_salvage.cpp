@@ -316,8 +316,8 @@ private:
 
 } // namespace
 
-Result<RepairOutcome> salvageLog(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                 const SalvageRequest& request, const RunContext& context)
+Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
+                                 const RunContext& context)
 {
     return makeRepair(logDir, dir, request.settings, context, [&](RepairWork& work) { Salvage(work, request).run(); });
 }

@@ -17,9 +17,9 @@ void rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<
 
 // repair_truncate.cpp
 void truncateStep(RepairWork& work, Offset to);
-/// Cuts the log of a segment at a byte where no batch starts that anybody could read, and rebuilds its indexes. Later
-/// segments stay.
-void cutTailStep(RepairWork& work, Offset segment, std::uint64_t pos);
+/// Cuts the log of each segment at a byte where no batch starts that anybody could read, and rebuilds its indexes.
+/// Later segments stay.
+void cutTailsStep(RepairWork& work, const std::map<Offset, std::uint64_t>& cuts);
 
 // repair_split.cpp
 /// A segment with offsets that do not fit it, as a broker splits it (start-up 8).

@@ -110,11 +110,11 @@ void cutEpochs(RepairWork& work, Offset end)
     }
 }
 
-/// What is rebuilt of a segment that has become shorter.
-void rebuildShortened(RepairWork& work, Offset segment)
+/// What is rebuilt of segments that have become shorter.
+void rebuildShortened(RepairWork& work, const std::set<Offset>& segments)
 {
     RebuildRequest request;
-    request.segments = {segment};
+    request.segments = segments;
     request.settings = work.settings();
     rebuildStep(work, request);
 }
@@ -129,6 +129,28 @@ void rebuildSnapshots(RepairWork& work, Offset from)
     if (rulesOf(request.settings.release).producerStates) {
         rebuildStep(work, request, from);
     }
+}
+
+/// Returns the offset at which the segment now ends.
+Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
+{
+    const std::uint64_t size = at.log.size;
+    const bool zeros = zeroRunAround(work.open(work.in(at.log.name)), pos, pos, size, work.run()).to == size;
+    work.resize(work.in(at.log.name), pos,
+                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
+                {{CORE_TEXT("core", "No batch can be read from position %1 on.")},
+                 {arg::byte(static_cast<std::int64_t>(pos))}});
+    const FileContent log = work.open(work.in(at.log.name));
+    Offset end = at.base;
+    const Result<WalkSummary> walked = walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; });
+    if (walked && walked.value().nextOffset) {
+        end = *walked.value().nextOffset;
+    }
+    if (!zeros) {
+        work.lose({end, end, size - pos});
+    }
+    cutTxnIndex(work, at.base, end);
+    return end;
 }
 
 } // namespace
@@ -169,7 +191,7 @@ void truncateStep(RepairWork& work, Offset to)
     const Offset end = std::min(to, cut.end);
     work.lose({end, std::max(end, endBefore.value_or(end)), bytes});
     cutTxnIndex(work, segment.base, to);
-    rebuildShortened(work, segment.base);
+    rebuildShortened(work, {segment.base});
     cutEpochs(work, end);
     rebuildSnapshots(work, segment.base);
     clampCheckpointsStep(work, end);
@@ -177,42 +199,34 @@ void truncateStep(RepairWork& work, Offset to)
     handOverStep(work, segment.base);
 }
 
-void cutTailStep(RepairWork& work, Offset segment, std::uint64_t pos)
+void cutTailsStep(RepairWork& work, const std::map<Offset, std::uint64_t>& cuts)
 {
     const PartitionDir partition = work.partition();
-    const Segment* const at = partition.segment(segment);
-    if (at == nullptr || at->log.size <= pos) {
-        return; // a step before has cut it already
+    std::set<Offset> shortened;
+    Offset end = {};
+    for (const auto& [segment, pos] : cuts) {
+        work.stopIfAsked();
+        if (const Segment* const at = partition.segment(segment); at != nullptr && at->log.size > pos) {
+            end = cutTail(work, *at, pos);
+            shortened.insert(segment);
+        }
     }
-    const std::uint64_t size = at->log.size;
-    const bool zeros = zeroRunAround(work.open(work.in(at->log.name)), pos, pos, size, work.run()).to == size;
-    work.resize(work.in(at->log.name), pos,
-                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
-                {{CORE_TEXT("core", "No batch can be read from position %1 on.")},
-                 {arg::byte(static_cast<std::int64_t>(pos))}});
-    const FileContent log = work.open(work.in(at->log.name));
-    Offset end = segment;
-    const Result<WalkSummary> walked = walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; });
-    if (walked && walked.value().nextOffset) {
-        end = *walked.value().nextOffset;
+    if (shortened.empty()) {
+        return; // a step before has cut them already
     }
-    if (!zeros) {
-        work.lose({end, end, size - pos});
-    }
-    cutTxnIndex(work, segment, end);
-    rebuildShortened(work, segment);
-    if (at->isActive()) {
+    rebuildShortened(work, shortened);
+    if (const Offset active = partition.segments.back().base; shortened.contains(active)) {
         cutEpochs(work, end);
-        rebuildSnapshots(work, segment);
+        rebuildSnapshots(work, active);
         // The high watermark stays: it is the only remaining proof that acknowledged records are missing.
         clampCleanerPointStep(work, end);
     }
     work.changedLog();
-    handOverStep(work, segment);
+    handOverStep(work, *shortened.begin());
 }
 
-Result<RepairOutcome> truncateLog(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                  const TruncateRequest& request, const RunContext& context)
+Result<RepairOutcome> truncateLog(const RepairStage& logDir, const std::string& dir, const TruncateRequest& request,
+                                  const RunContext& context)
 {
     return makeRepair(logDir, dir, request.settings, context,
                       [&](RepairWork& work) { truncateStep(work, request.to); });

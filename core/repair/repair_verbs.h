@@ -11,8 +11,8 @@ namespace core {
 
 /// Writes index files, and what a replay of producer state gives, as a broker's recovery would. What cannot be made is
 /// an omission; files that come out the same stay as they are.
-Result<RepairOutcome> rebuildFiles(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                   const RebuildRequest& request, const RunContext& context);
+Result<RepairOutcome> rebuildFiles(const RepairStage& logDir, const std::string& dir, const RebuildRequest& request,
+                                   const RunContext& context);
 
 /// Everything that a broker does at its next start, done now. Of a clean start that would abort, the unclean one is
 /// taken that works. Refused when no start works.
@@ -28,8 +28,8 @@ struct TruncateRequest {
     Offset to = {};
     Settings settings = {};
 };
-Result<RepairOutcome> truncateLog(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                  const TruncateRequest& request, const RunContext& context);
+Result<RepairOutcome> truncateLog(const RepairStage& logDir, const std::string& dir, const TruncateRequest& request,
+                                  const RunContext& context);
 
 /// Keeps every good batch and leaves damage out; offsets stay, so gaps are left. Made for a copy: of the partition dir
 /// only what belongs to the salvaged log stays.
@@ -39,15 +39,15 @@ struct SalvageRequest {
     /// Whole batches to leave out besides: segment and byte.
     std::set<std::pair<Offset, std::uint64_t>> drop = {};
 };
-Result<RepairOutcome> salvageLog(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                 const SalvageRequest& request, const RunContext& context);
+Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
+                                 const RunContext& context);
 
 /// Removes leftovers. What is not surely void stays and is an omission.
 struct CleanRequest {
     std::set<std::string> files = {}; // names in the partition dir, or of root files; empty: all
     Settings settings = {};
 };
-Result<RepairOutcome> cleanLeftovers(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                     const CleanRequest& request, const RunContext& context);
+Result<RepairOutcome> cleanLeftovers(const RepairStage& logDir, const std::string& dir, const CleanRequest& request,
+                                     const RunContext& context);
 
 } // namespace core

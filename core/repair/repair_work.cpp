@@ -8,22 +8,20 @@
 
 namespace core {
 
-RepairWork::RepairWork(std::shared_ptr<const Directory> logDir, std::string dir, const Settings& settings,
-                       const RunContext& run)
-    : dir_(std::move(dir))
+RepairWork::RepairWork(RepairStage stage, std::string dir, const Settings& settings, const RunContext& run)
+    : stage_(std::move(stage))
+    , dir_(std::move(dir))
     , settings_(settings)
     , run_(run)
 {
-    // What an earlier repair made is gone on with, on a copy of it: all changes are against one base.
-    const auto earlier = std::dynamic_pointer_cast<const Overlay>(logDir);
-    outcome_.after = earlier ? std::make_shared<Overlay>(*earlier) : std::make_shared<Overlay>(std::move(logDir));
+    outcome_.after = stage_.overlay();
     orThrow(overlay()->hold(""));
     orThrow(overlay()->hold(dir_));
 }
 
 PartitionDir RepairWork::partition() const
 {
-    return orThrow(glancePartition(overlay(), dir_, orThrow(readRoot(*overlay()))));
+    return orThrow(glancePartition(overlay(), dir_, stage_.root()));
 }
 
 bool RepairWork::exists(const std::string& path) const
@@ -118,7 +116,7 @@ void RepairWork::lose(LostRange range)
 
 void RepairWork::handOver(Offset from)
 {
-    orThrow(core::handOver(*outcome_.after, {{dir_, from}}, outcome_.notes, outcome_.omissions));
+    orThrow(core::handOver(stage_, {{dir_, from}}, outcome_.notes, outcome_.omissions));
 }
 
 void RepairWork::stopIfAsked() const

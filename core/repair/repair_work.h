@@ -15,13 +15,13 @@ namespace core {
 
 class RepairWork {
 public:
-    RepairWork(std::shared_ptr<const Directory> logDir, std::string dir, const Settings& settings,
-               const RunContext& run);
+    RepairWork(RepairStage stage, std::string dir, const Settings& settings, const RunContext& run);
 
     const std::string& dir() const { return dir_; } // empty: only root files are worked on
     const Settings& settings() const { return settings_; }
     const RunContext& run() const { return run_; }
     const std::shared_ptr<Overlay>& overlay() const { return outcome_.after; }
+    const RepairStage& stage() const { return stage_; }
 
     /// The partition as it is by now.
     PartitionDir partition() const;
@@ -45,6 +45,7 @@ public:
     void removeDirectory(const std::string& path, Text what, Text why);
     void unlinkIfThere(const std::string& path, const Text& what, const Text& why);
 
+    void note(const std::string& path, Text what, Text why);
     void omit(std::optional<Offset> segment, const std::string& file, Text why);
     void lose(LostRange range);
     void changedLog() { outcome_.logChanged = true; }
@@ -56,8 +57,7 @@ public:
     RepairOutcome take() && { return std::move(outcome_); }
 
 private:
-    void note(const std::string& path, Text what, Text why);
-
+    RepairStage stage_;
     std::string dir_;
     const Settings& settings_;
     const RunContext& run_;
@@ -66,18 +66,20 @@ private:
 
 [[noreturn]] void refuse(const Text& why);
 
-/// Runs `verb(work)` on a new overlay of the log dir.
+/// Runs `verb(work)` on the stage, which a failure leaves as it was.
 template <class Verb>
-Result<RepairOutcome> makeRepair(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                 const Settings& settings, const RunContext& run, Verb verb)
+Result<RepairOutcome> makeRepair(const RepairStage& logDir, const std::string& dir, const Settings& settings,
+                                 const RunContext& run, Verb verb)
 {
     const ReadFailures failures;
+    logDir.overlay()->savepoint();
     try {
         RepairWork work(logDir, dir, settings, run);
         verb(work);
-        failures.throwIfAffected(logDir->displayPath(""));
+        failures.throwIfAffected(logDir.overlay()->base().displayPath(""));
         return std::move(work).take();
     } catch (const Error& error) {
+        logDir.overlay()->rollBack();
         return error;
     }
 }

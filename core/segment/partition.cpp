@@ -25,22 +25,6 @@ std::optional<FileContent> openText(const Directory& directory, const DirEntry& 
     return content ? std::optional(std::move(content).value()) : std::nullopt;
 }
 
-OffsetCheckpoint* checkpointOf(RootState& root, FileKind kind)
-{
-    switch (kind) {
-    case FileKind::RecoveryPointCheckpoint:
-        return &root.recoveryPoints;
-    case FileKind::LogStartCheckpoint:
-        return &root.logStarts;
-    case FileKind::ReplicationCheckpoint:
-        return &root.highWatermarks;
-    case FileKind::CleanerCheckpoint:
-        return &root.cleanerPoints;
-    default:
-        return nullptr;
-    }
-}
-
 void readRootFile(const Directory& directory, const NamedFile& file, RootState& root)
 {
     if (file.name.state != FileState::Live) {
@@ -190,6 +174,22 @@ bool holdsSegments(const Directory& directory, const std::string& dir)
 }
 
 } // namespace
+
+OffsetCheckpoint* checkpointOf(RootState& root, FileKind kind)
+{
+    switch (kind) {
+    case FileKind::RecoveryPointCheckpoint:
+        return &root.recoveryPoints;
+    case FileKind::LogStartCheckpoint:
+        return &root.logStarts;
+    case FileKind::ReplicationCheckpoint:
+        return &root.highWatermarks;
+    case FileKind::CleanerCheckpoint:
+        return &root.cleanerPoints;
+    default:
+        return nullptr;
+    }
+}
 
 const Segment* PartitionDir::segment(Offset base) const
 {

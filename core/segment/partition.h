@@ -52,6 +52,9 @@ struct RootState {
     LockState lock = LockState::Unknown;
 };
 
+/// Null for a kind that is no offset checkpoint.
+OffsetCheckpoint* checkpointOf(RootState& root, FileKind kind);
+
 struct PartitionDir {
     std::shared_ptr<const Directory> directory;
     std::string dir;                      // its name in the directory
