@@ -58,6 +58,12 @@ public:
 
     /// Begins anew with another batch.
     void start(Bytes stream, const BatchHeader& header);
+    /// Continues after records that the caller has read itself.
+    void skip(std::size_t bytes, std::int64_t records)
+    {
+        position_ += bytes;
+        read_ += records;
+    }
 
     /// The record stays valid until the next call (its headers are reused).
     const Record* next()

@@ -24,11 +24,11 @@ namespace {
 /// Feeds all checks that read the log from one walk.
 class CheckWalk {
 public:
-    CheckWalk(CheckContext& context, bool recordsOnly)
+    CheckWalk(CheckContext& context, const RunContext& run, bool recordsOnly)
         : context_(context)
     {
         if (recordsOnly) {
-            checks_.push_back(makeRecordsCheck(context));
+            checks_.push_back(makeRecordsCheck(context, run));
             return;
         }
         checks_.push_back(makeReadingCheck(context));
@@ -43,7 +43,7 @@ public:
             checks_.push_back(makeProducersCheck(context));
         }
         if (context.depth() == Depth::Decode) {
-            checks_.push_back(makeRecordsCheck(context));
+            checks_.push_back(makeRecordsCheck(context, run));
         }
         checks_.push_back(makeOffsetLedgerCheck(context));
         checks_.push_back(makeBatchShapeCheck(context));
@@ -189,7 +189,7 @@ void glanceAtFiles(CheckContext& context)
 Result<CheckScanned> walkBatches(CheckContext& context, bool recordsOnly, const RunContext& runContext)
 {
     const PartitionDir& partition = context.partition();
-    CheckWalk walk(context, recordsOnly);
+    CheckWalk walk(context, runContext, recordsOnly);
     const Status walked = walkPartition(
         partition, partition.segments, runContext,
         [&](const Segment& segment, const WalkBlock& block) {

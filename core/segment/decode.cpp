@@ -66,11 +66,14 @@ Bytes payloadOf(Bytes log, const BatchHeader& header)
 
 DecodeOutcome BatchDecoder::decode(Bytes log, const BatchHeader& header, const std::function<bool(const Record&)>& sink)
 {
-    DecodeOutcome outcome;
-    outcome.baseOffset = header.baseOffset;
+    return decodeInline(log, header, std::cref(sink));
+}
+
+void BatchDecoder::openStream(Bytes log, const BatchHeader& header, DecodeOutcome& outcome)
+{
     stream_ = {};
     if (!header.isLegacy() && header.count == 0) {
-        return outcome; // readers do not look at what follows
+        return; // readers do not look at what follows
     }
     const Bytes payload = payloadOf(log, header);
     const CodecId codec = header.codec();
@@ -86,9 +89,13 @@ DecodeOutcome BatchDecoder::decode(Bytes log, const BatchHeader& header, const s
             outcome.state = DecodeOutcome::State::Undecodable;
         }
     }
-    outcome.decompressedBytes = stream_.size();
+}
 
+void BatchDecoder::readRest(const BatchHeader& header, std::size_t from, const std::function<bool(const Record&)>& sink,
+                            DecodeOutcome& outcome)
+{
     reader_.start(stream_, header);
+    reader_.skip(from, outcome.records);
     bool enough = false;
     while (!enough) {
         const Record* const record = reader_.next();
@@ -103,14 +110,13 @@ DecodeOutcome BatchDecoder::decode(Bytes log, const BatchHeader& header, const s
     }
     const RecordFault fault = reader_.fault();
     if (enough || fault == RecordFault::None || outcome.state != DecodeOutcome::State::Whole) {
-        return outcome; // where decompressing stopped, the records stop too: that is no fault of theirs
+        return; // where decompressing stopped, the records stop too: that is no fault of theirs
     }
     const bool ends = fault == RecordFault::CountMismatch || fault == RecordFault::BytesLeft;
     outcome.state = ends ? DecodeOutcome::State::CountMismatch : DecodeOutcome::State::Undecodable;
     outcome.fault = fault;
     outcome.faultPos = reader_.faultPos();
     outcome.detail = fmt::format("{} (byte {} of the records)", faultWords(fault), outcome.faultPos);
-    return outcome;
 }
 
 } // namespace core

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/codec/codec.h"
-#include "core/format/record.h"
+#include "core/format/plain_records.h"
 #include "core/segment/partition.h"
 #include "core/segment/walk.h"
 
@@ -36,10 +36,36 @@ public:
     /// sink returns.
     DecodeOutcome decode(Bytes log, const BatchHeader& header, const std::function<bool(const Record&)>& sink);
 
+    /// The same with the loop compiled into the caller: for callers that read whole logs.
+    template <class Sink>
+    DecodeOutcome decodeInline(Bytes log, const BatchHeader& header, Sink sink)
+    {
+        DecodeOutcome outcome;
+        outcome.baseOffset = header.baseOffset;
+        const auto pos = static_cast<std::uint64_t>(header.pos.value);
+        if (!header.isLegacy() && header.codec() == CodecId::None && header.count > 0 && pos <= log.size() &&
+            header.size <= log.size() - pos && header.size >= kMinBatchBytesV2) {
+            stream_ = log.subspan(pos + kMinBatchBytesV2, header.size - kMinBatchBytesV2);
+        } else {
+            openStream(log, header, outcome);
+        }
+        outcome.decompressedBytes = stream_.size();
+        const PlainRecordsRead read = readPlainRecords(stream_, header, sink);
+        outcome.records = read.records;
+        if (!read.stopped && (header.isLegacy() || read.records != header.count || read.bytes != stream_.size())) {
+            readRest(header, read.bytes, sink, outcome);
+        }
+        return outcome;
+    }
+
     /// The stream that decode() last read records from: decompressed, or in place for a batch without codec.
     Bytes stream() const { return stream_; }
 
 private:
+    void openStream(Bytes log, const BatchHeader& header, DecodeOutcome& outcome);
+    void readRest(const BatchHeader& header, std::size_t from, const std::function<bool(const Record&)>& sink,
+                  DecodeOutcome& outcome);
+
     std::uint64_t limit_;
     std::vector<std::byte> buffer_;
     Bytes stream_;

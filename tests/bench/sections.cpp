@@ -29,7 +29,7 @@ std::uint64_t decodeAll(core::Bytes log, const std::vector<core::BatchHeader>& h
     core::BatchDecoder decoder;
     std::uint64_t sum = 0;
     for (const core::BatchHeader& header : headers) {
-        decoder.decode(log, header, [&](const core::Record& record) {
+        decoder.decodeInline(log, header, [&](const core::Record& record) {
             sum += static_cast<std::uint64_t>(record.offset.value - header.baseOffset.value) +
                    static_cast<std::uint64_t>(record.timestamp.value - header.baseTimestamp.value);
             return true;

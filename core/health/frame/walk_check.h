@@ -45,7 +45,7 @@ std::unique_ptr<WalkCheck> makeCheckpointCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeModifiedTimeCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeSwapCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context);
+std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run);
 std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context); // behind those that judge headers and records
 std::unique_ptr<WalkCheck> makeBatchShapeCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeTimestampCheck(CheckContext& context);

@@ -1,6 +1,7 @@
 // Whether the records of every batch can be read and go with its header (health checks 5): what a consumer would meet,
 // and neither a checksum nor a broker's start tells.
 
+#include "core/base/parallel.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/record_audit.h"
@@ -11,10 +12,11 @@ namespace core {
 
 namespace {
 
-class RecordsCheck : public BatchCheck<RecordsCheck> {
+class RecordsCheck : public WalkCheck {
 public:
-    explicit RecordsCheck(CheckContext& context)
+    RecordsCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , run_(run)
     {
     }
 
@@ -34,35 +36,18 @@ public:
         tombstones_ = {};
     }
 
-    void batch(const WalkedBatch& batch, bool /*inSequence*/)
+    void run(std::span<const SequencedBatch> batches) override
     {
-        const BatchHeader& header = batch.header;
-        if (!log_ || !batch.crcValid() || header.magic > 2 || header.end() > log_->size()) {
-            return;
-        }
-        RecordAudit audit(header);
-        const DecodeOutcome decoded = decoder_.decode(log_->bytes(), header, [&](const Record& record) {
-            audit.see(record);
-            return true;
-        });
-        // Readers do not look for records where the header counts none.
-        const bool hidesRecords = !header.isLegacy() && header.count == 0 && header.size > kMinBatchBytesV2;
-        Places* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
-        if (isWrapper(header)) {
-            if (judgeWrapper(header, decoded, audit)) {
-                places = nullptr; // what is wrong with it is told
+        const std::vector<std::optional<RecordAudit>> ahead = auditInParallel(batches);
+        for (std::size_t i = 0; i < batches.size() && !run_.stopRequested(); ++i) {
+            const BatchHeader& header = batches[i].batch->header;
+            if (!ahead.empty() && ahead[i]) {
+                judge(header, *ahead[i]);
+                pages_->reached(header.end());
+            } else if (isDecodable(*batches[i].batch)) {
+                decodeAndJudge(header);
             }
-        } else if (decoded.state == DecodeOutcome::State::Whole) {
-            judge(header, audit);
         }
-        if (places != nullptr) {
-            if (places->list.empty()) {
-                places->first = decoded;
-                places->header = header;
-            }
-            places->list.add({static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset});
-        }
-        pages_->reached(header.end());
     }
 
     void endSegment(const WalkSummary& /*summary*/) override
@@ -101,6 +86,76 @@ private:
         TimestampMs firstHorizon = {-1};
         TimestampMs lastHorizon = {-1};
     };
+
+    bool isDecodable(const WalkedBatch& batch) const
+    {
+        return log_ && batch.crcValid() && batch.header.magic <= 2 && batch.header.end() <= log_->size();
+    }
+
+    DecodeOutcome decode(BatchDecoder& decoder, const BatchHeader& header, RecordAudit& audit) const
+    {
+        return decoder.decodeInline(log_->bytes(), header, [&audit](const Record& record) {
+            audit.see(record);
+            return true;
+        });
+    }
+
+    /// Decompressing takes most of the time of a check. Only ordinary batches get a result here: faulty and very large
+    /// ones are decoded one at a time, which bounds memory.
+    std::vector<std::optional<RecordAudit>> auditInParallel(std::span<const SequencedBatch> batches)
+    {
+        constexpr std::uint64_t kBytesPerThread = 32 << 10; // less does not pay for starting one
+        constexpr std::uint64_t kMaxDecompressed = 4 << 20;
+        constexpr std::uint64_t kMaxThreads = 8;
+        std::uint64_t compressed = 0;
+        for (const SequencedBatch& each : batches) {
+            compressed += each.batch->header.codec() != CodecId::None ? each.batch->header.size : 0;
+        }
+        const std::size_t threads =
+            std::min<std::uint64_t>({threadCount(run_), compressed / kBytesPerThread, kMaxThreads, batches.size()});
+        if (threads < 2) {
+            return {};
+        }
+        threadDecoders_.resize(std::max(threads, threadDecoders_.size()), BatchDecoder(kMaxDecompressed));
+        std::vector<std::optional<RecordAudit>> audits(batches.size());
+        std::atomic<std::size_t> next = 0;
+        const auto work = [&](std::size_t thread) {
+            for (std::size_t i = next++; i < batches.size() && !run_.stopRequested(); i = next++) {
+                const BatchHeader& header = batches[i].batch->header;
+                RecordAudit audit(header);
+                if (isDecodable(*batches[i].batch) && !header.isLegacy() && header.count > 0 &&
+                    decode(threadDecoders_[thread], header, audit).state == DecodeOutcome::State::Whole) {
+                    audits[i] = audit;
+                }
+            }
+        };
+        static_cast<void>(parallelOrdered(threads, run_, work, [](std::size_t) { return true; }));
+        return audits;
+    }
+
+    void decodeAndJudge(const BatchHeader& header)
+    {
+        RecordAudit audit(header);
+        const DecodeOutcome decoded = decode(decoder_, header, audit);
+        // Readers do not look for records where the header counts none.
+        const bool hidesRecords = !header.isLegacy() && header.count == 0 && header.size > kMinBatchBytesV2;
+        Places* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
+        if (isWrapper(header)) {
+            if (judgeWrapper(header, decoded, audit)) {
+                places = nullptr; // what is wrong with it is told
+            }
+        } else if (decoded.state == DecodeOutcome::State::Whole) {
+            judge(header, audit);
+        }
+        if (places != nullptr) {
+            if (places->list.empty()) {
+                places->first = decoded;
+                places->header = header;
+            }
+            places->list.add({static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset});
+        }
+        pages_->reached(header.end());
+    }
 
     void judge(const BatchHeader& header, const RecordAudit& audit)
     {
@@ -276,6 +331,8 @@ private:
     }
 
     CheckContext& context_;
+    const RunContext& run_;
+    std::vector<BatchDecoder> threadDecoders_;
     const Segment* segment_ = nullptr;
     std::optional<FileContent> log_;
     std::optional<PagesBehind> pages_;
@@ -291,9 +348,9 @@ private:
 
 } // namespace
 
-std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context)
+std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run)
 {
-    return std::make_unique<RecordsCheck>(context);
+    return std::make_unique<RecordsCheck>(context, run);
 }
 
 } // namespace core
