@@ -5,6 +5,7 @@
 #include "core/format/batch.h"
 #include "core/report/dump/dump_decoded.h"
 #include "core/report/dump/dump_files.h"
+#include "core/report/dump/field_line.h"
 #include "core/report/text/append.h"
 #include "core/report/text/control_text.h"
 #include "core/report/text/java_utf8.h"
@@ -16,7 +17,7 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kChunkBytes = std::uint64_t{512} << 10;
+constexpr std::uint64_t kChunkBytes = std::uint64_t{128} << 10;
 constexpr std::size_t kWindowChunks = 64;
 constexpr std::uint64_t kInnerOverhead = 12; // offset and size of an entry; the message follows
 constexpr std::uint64_t kLeastMessageBytes = 14;
@@ -35,37 +36,40 @@ void appendFlag(std::string& out, std::string_view label, bool value)
 
 void appendBatch(std::string& out, const BatchHeader& header, bool crcValid)
 {
+    FieldLine::Buffer buffer;
+    FieldLine line(buffer);
     if (header.isLegacy()) {
-        appendField(out, "offset: ", header.lastOffset.value);
+        line.number("offset: ", header.lastOffset.value);
     } else {
-        appendField(out, "baseOffset: ", header.baseOffset.value);
-        appendField(out, " lastOffset: ", header.lastOffset.value);
-        appendField(out, " count: ", header.count);
-        appendField(out, " baseSequence: ", header.baseSequence);
-        appendField(out, " lastSequence: ", header.lastSequence());
-        appendField(out, " producerId: ", header.producerId);
-        appendField(out, " producerEpoch: ", header.producerEpoch);
-        appendField(out, " partitionLeaderEpoch: ", header.partitionLeaderEpoch);
-        appendFlag(out, " isTransactional: ", header.isTransactional());
-        appendFlag(out, " isControl: ", header.isControl());
-        out += " deleteHorizonMs: OptionalLong";
+        line.number("baseOffset: ", header.baseOffset.value);
+        line.number(" lastOffset: ", header.lastOffset.value);
+        line.number(" count: ", header.count);
+        line.number(" baseSequence: ", header.baseSequence);
+        line.number(" lastSequence: ", header.lastSequence());
+        line.number(" producerId: ", header.producerId);
+        line.number(" producerEpoch: ", header.producerEpoch);
+        line.number(" partitionLeaderEpoch: ", header.partitionLeaderEpoch);
+        line.flag(" isTransactional: ", header.isTransactional());
+        line.flag(" isControl: ", header.isControl());
+        line.text(" deleteHorizonMs: OptionalLong");
         if (header.hasDeleteHorizon()) {
-            appendField(out, "[", header.baseTimestamp.value);
-            out += ']';
+            line.number("[", header.baseTimestamp.value);
+            line.text("]");
         } else {
-            out += ".empty";
+            line.text(".empty");
         }
     }
-    appendField(out, " position: ", header.pos.value);
-    out += ' ';
-    out += timestampLabel(header);
-    appendField(out, ": ", header.maxTimestamp.value);
-    appendField(out, " size: ", static_cast<std::int64_t>(header.size));
-    appendField(out, " magic: ", header.magic);
-    out += " compresscodec: ";
-    out += codecName(header.codec());
-    appendField(out, " crc: ", header.crc);
-    appendFlag(out, " isvalid: ", crcValid);
+    line.number(" position: ", header.pos.value);
+    line.text(" ");
+    line.text(timestampLabel(header));
+    line.number(": ", header.maxTimestamp.value);
+    line.number(" size: ", static_cast<std::int64_t>(header.size));
+    line.number(" magic: ", header.magic);
+    line.text(" compresscodec: ");
+    line.text(codecName(header.codec()));
+    line.number(" crc: ", header.crc);
+    line.flag(" isvalid: ", crcValid);
+    out += line.view();
 }
 
 std::int64_t sizeOf(const std::optional<Bytes>& bytes)
@@ -75,7 +79,6 @@ std::int64_t sizeOf(const std::optional<Bytes>& bytes)
 
 void appendHeaderKeys(std::string& out, const Record& record)
 {
-    out += " headerKeys: [";
     bool first = true;
     for (const RecordHeader& header : record.headers) {
         if (!first) {
@@ -101,17 +104,22 @@ void appendMessageCrc(std::string& out, Bytes entry)
 /// False: the record's control text cannot be read.
 bool appendRecordMetadata(std::string& out, const BatchHeader& header, const Record& record, Bytes stream)
 {
-    appendField(out, "| offset: ", record.offset.value);
-    out += ' ';
-    out += timestampLabel(header);
-    appendField(out, ": ", record.timestamp.value);
-    appendField(out, " keySize: ", sizeOf(record.key));
-    appendField(out, " valueSize: ", sizeOf(record.value));
+    FieldLine::Buffer buffer;
+    FieldLine line(buffer);
+    line.number("| offset: ", record.offset.value);
+    line.text(" ");
+    line.text(timestampLabel(header));
+    line.number(": ", record.timestamp.value);
+    line.number(" keySize: ", sizeOf(record.key));
+    line.number(" valueSize: ", sizeOf(record.value));
     if (header.isLegacy()) {
+        out += line.view();
         appendMessageCrc(out, stream.subspan(record.pos, record.length));
         return true;
     }
-    appendField(out, " sequence: ", record.sequence);
+    line.number(" sequence: ", record.sequence);
+    line.text(" headerKeys: [");
+    out += line.view();
     appendHeaderKeys(out, record);
     return !header.isControl() || appendControlText(out, record);
 }
@@ -211,7 +219,7 @@ private:
     void appendRecords(TextOut& out, const BatchHeader& header)
     {
         bool readable = true;
-        const DecodeOutcome outcome = decoder_.decode(log_, header, [&](const Record& record) {
+        const DecodeOutcome outcome = decoder_.decodeInline(log_, header, [&](const Record& record) {
             std::string& text = out.text();
             if (!options_.skipRecordMetadata) {
                 readable = appendRecordMetadata(text, header, record, decoder_.stream()) && readable;

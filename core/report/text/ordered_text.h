@@ -3,6 +3,7 @@
 // however long the text of one piece gets.
 
 #include <functional>
+#include <mutex>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -74,6 +75,8 @@ Status orderedText(std::size_t count, const RunContext& context, Make make,
         T result = {};
         bool tooLong = false;
     };
+    std::mutex mutex;
+    std::vector<std::string> spare; // fresh memory costs a page fault for every 4 KiB of text
     return parallelOrdered<Made>(
         count, context,
         [&](std::size_t i) {
@@ -82,6 +85,10 @@ Status orderedText(std::size_t count, const RunContext& context, Make make,
                 made.tooLong = true;
                 return false;
             });
+            if (const std::scoped_lock lock(mutex); !spare.empty()) {
+                out.text() = std::move(spare.back());
+                spare.pop_back();
+            }
             made.result = make(i, out);
             if (!made.tooLong) {
                 made.text = std::move(out.text());
@@ -94,6 +101,9 @@ Status orderedText(std::size_t count, const RunContext& context, Make make,
                 made.result = streamText<T>([&](TextOut& out) { return make(i, out); }, write, goOn);
             } else {
                 goOn = made.text.empty() || write(made.text);
+                made.text.clear();
+                const std::scoped_lock lock(mutex);
+                spare.push_back(std::move(made.text));
             }
             return consume(i, std::move(made.result)) && goOn;
         });

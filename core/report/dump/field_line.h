@@ -1,0 +1,82 @@
+#pragma once
+// The labels and numbers of one line, gathered on the stack: appending each piece to a string costs more than
+// formatting it.
+
+#include <array>
+#include <cassert>
+#include <cstdint>
+#include <cstring>
+#include <string_view>
+
+namespace core {
+
+/// Only for text of a fixed maximum length, never for bytes from a file.
+class FieldLine {
+public:
+    using Buffer = std::array<char, 768>;
+
+    explicit FieldLine(Buffer& buffer)
+        : begin_(buffer.data())
+        , end_(begin_)
+    {
+    }
+
+    std::string_view view() const { return {begin_, end_}; }
+
+    [[gnu::always_inline]] void text(std::string_view piece)
+    {
+        assert(view().size() + piece.size() + kNumberRoom <= sizeof(Buffer));
+        std::memcpy(end_, piece.data(), piece.size());
+        end_ += piece.size();
+    }
+
+    [[gnu::always_inline]] void flag(std::string_view label, bool value)
+    {
+        text(label);
+        value ? text("true") : text("false");
+    }
+
+    [[gnu::always_inline]] void number(std::string_view label, std::int64_t value)
+    {
+        text(label);
+        auto magnitude = static_cast<std::uint64_t>(value);
+        if (value < 0) {
+            *end_++ = '-';
+            magnitude = 0 - magnitude;
+        }
+        end_ = magnitude < kGroup ? writeLeading(end_, magnitude) : writeLarge(end_, magnitude);
+    }
+
+private:
+    static constexpr std::size_t kNumberRoom = 24;
+    static constexpr std::uint64_t kGroup = 10'000;
+    /// "0000" to "9999"
+    static constexpr auto kDigits = [] {
+        std::array<char, 4 * kGroup> digits = {};
+        for (std::size_t n = 0; n < kGroup; ++n) {
+            for (std::size_t place = 4, rest = n; place > 0; rest /= 10) {
+                digits[4 * n + --place] = static_cast<char>('0' + rest % 10);
+            }
+        }
+        return digits;
+    }();
+
+    [[gnu::always_inline]] static char* writeLeading(char* at, std::uint64_t group)
+    {
+        const std::size_t zeros = group < 10 ? 3 : group < 100 ? 2 : group < 1000 ? 1 : 0;
+        std::memcpy(at, &kDigits[4 * group + zeros], 4);
+        return at + 4 - zeros;
+    }
+
+    static char* writeLarge(char* at, std::uint64_t value)
+    {
+        at = value / kGroup < kGroup ? writeLeading(at, value / kGroup) : writeLarge(at, value / kGroup);
+        std::memcpy(at, &kDigits[4 * (value % kGroup)], 4);
+        return at + 4;
+    }
+
+    char* begin_;
+    char* end_;
+};
+
+} // namespace core
