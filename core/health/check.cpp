@@ -21,6 +21,40 @@ namespace core {
 
 namespace {
 
+std::optional<PlainRun> asPlainRun(std::span<const SequencedBatch> batches)
+{
+    constexpr int kPlainAttributes = 0x3f;
+    if (batches.size() < 8) {
+        return std::nullopt;
+    }
+    PlainRun plain{batches, batches.front().batch, batches.front().batch};
+    const std::int32_t epoch = plain.first().header.partitionLeaderEpoch;
+    Offset next = plain.first().header.baseOffset;
+    TimestampMs oldest = plain.first().header.maxTimestamp;
+    TimestampMs newest = oldest;
+    std::int64_t producers = -1; // stays negative if all are
+    BatchHeader flags;
+    for (const auto& [batch, inSequence] : batches) { // in sequence implies a valid checksum
+        const BatchHeader& header = batch->header;
+        if (!inSequence || header.magic != 2 || header.baseOffset != next || header.partitionLeaderEpoch != epoch ||
+            header.count != std::int64_t{header.lastOffsetDelta} + 1) {
+            return std::nullopt;
+        }
+        next = header.nextOffset();
+        producers &= header.producerId;
+        flags.attributes |= header.attributes;
+        if (header.maxTimestamp > newest) {
+            newest = header.maxTimestamp;
+            plain.newest = batch;
+        } else if (header.maxTimestamp < oldest) {
+            oldest = header.maxTimestamp;
+            plain.oldest = batch;
+        }
+    }
+    plain.anyProducer = producers >= 0 || flags.isTransactional() || flags.isControl();
+    return oldest.value >= 0 && (flags.attributes & ~kPlainAttributes) == 0 ? std::optional(plain) : std::nullopt;
+}
+
 /// Feeds all checks that read the log from one walk.
 class CheckWalk {
 public:
@@ -145,6 +179,21 @@ private:
     void handOn()
     {
         std::vector<SequencedBatch>& run = sequence_.judged();
+        context_.startRun();
+        const std::optional<PlainRun> plain = asPlainRun(run);
+        if (plain && plain->newest->header.maxTimestamp <= context_.latestPossibleTime()) {
+            context_.sawRecordTimestamp(plain->newest->header.maxTimestamp);
+        } else {
+            noteBatches(run);
+        }
+        for (const auto& check : checks_) {
+            plain ? check->plainRun(*plain) : check->run(run);
+        }
+        run.clear();
+    }
+
+    void noteBatches(std::span<const SequencedBatch> run)
+    {
         for (const SequencedBatch& each : run) {
             const BatchHeader& header = each.batch->header;
             if (each.batch->crcValid()) {
@@ -156,11 +205,6 @@ private:
                 }
             }
         }
-        context_.startRun();
-        for (const auto& check : checks_) {
-            check->run(run);
-        }
-        run.clear();
     }
 
     CheckContext& context_;

@@ -269,6 +269,8 @@ public:
         endsInDamage_ = false;
         uncheckedEnd_.reset();
     }
+    void plainRun(const PlainRun& plain) override { batch(plain.last(), true); }
+
     void batch(const WalkedBatch& batch, bool /*inSequence*/)
     {
         endsInDamage_ = !batch.crcValid();

@@ -183,6 +183,8 @@ public:
         segment_ = &segment;
         legacy_ = false;
     }
+    void plainRun(const PlainRun& /*plain*/) override {}
+
     void batch(const WalkedBatch& batch, bool) { legacy_ = legacy_ || batch.header.isLegacy(); }
     void endSegment(const WalkSummary& summary) override
     {

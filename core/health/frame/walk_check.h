@@ -11,6 +11,18 @@
 
 namespace core {
 
+/// Nearly all runs of a healthy log: at least eight batches of magic 2 with valid checksums, consecutive offsets, one
+/// leader epoch, timestamps, and no sign of compaction or unknown attributes.
+struct PlainRun {
+    std::span<const SequencedBatch> batches;
+    const WalkedBatch* oldest = nullptr; // the first with the smallest and largest maximum timestamp
+    const WalkedBatch* newest = nullptr;
+    bool anyProducer = false; // a producer ID, a transactional flag or a control batch
+
+    const WalkedBatch& first() const { return *batches.front().batch; }
+    const WalkedBatch& last() const { return *batches.back().batch; }
+};
+
 /// Lives for one run over a partition and hears of one segment after the other.
 class WalkCheck {
 public:
@@ -18,6 +30,8 @@ public:
     virtual void startSegment(const Segment&) {}
     /// Batches and ranges interleave by position. Each check gets a whole run of batches before the next check does.
     virtual void run(std::span<const SequencedBatch>) {}
+    /// Must have the effect of run(). Overriding it lets a check skip the batches that cannot matter to it.
+    virtual void plainRun(const PlainRun& plain) { run(plain.batches); }
     virtual void damage(const DamagedRange&) {}
     virtual void endSegment(const WalkSummary&) {}
     virtual void unreadable(const Segment&) {} // instead of endSegment()

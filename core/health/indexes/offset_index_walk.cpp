@@ -69,6 +69,7 @@ public:
 
     void startSegment(const Segment& segment) override;
     void batch(const WalkedBatch& batch, bool inSequence);
+    void plainRun(const PlainRun& plain) override;
     void damage(const DamagedRange& range) override;
     void endSegment(const WalkSummary& summary) override;
     void unreadable(const Segment& segment) override;
@@ -138,6 +139,29 @@ void OffsetIndexCheck::startSegment(const Segment& segment)
         at_.view, at_.faults->entries(), [this](const Slot& slot) { return at_.faults->isUsable(slot); },
         [](const Slot&, const OffsetEntry&, const OffsetEntry&) {}); // the glance tells of order
     takeNext();
+}
+
+void OffsetIndexCheck::plainRun(const PlainRun& plain)
+{
+    for (auto each = plain.batches.begin(), end = plain.batches.end(); each != end; ++each) {
+        batch(*each->batch, true);
+        if (at_.unconfirmed || !at_.pending.empty()) {
+            continue;
+        }
+        // Nothing happens before the next entry, or the position where one is due.
+        const std::uint64_t until =
+            std::min({at_.next ? static_cast<std::uint64_t>(at_.next->entry.position) : UINT64_MAX,
+                      at_.due ? UINT64_MAX : at_.indexedPos + interval_ + 1, at_.needed.indexedPos + interval_ + 1});
+        TimestampMs largest = at_.needed.maxTimestamp;
+        while (each + 1 != end && each->batch->header.end() < until) {
+            largest = std::max(largest, (++each)->batch->header.maxTimestamp);
+        }
+        const BatchHeader& skipped = each->batch->header;
+        at_.needed.maxTimestamp = at_.needed.ended ? at_.needed.maxTimestamp : largest;
+        at_.batchPos = static_cast<std::uint64_t>(skipped.pos.value);
+        at_.end = skipped.end();
+        at_.lastOffset = skipped.lastOffset;
+    }
 }
 
 void OffsetIndexCheck::batch(const WalkedBatch& batch, bool inSequence)

@@ -39,6 +39,7 @@ public:
 
     void startSegment(const Segment& segment) override;
     void batch(const WalkedBatch& batch, bool inSequence);
+    void plainRun(const PlainRun& plain) override;
     void damage(const DamagedRange& range) override;
     void endSegment(const WalkSummary& summary) override;
     void endPartition() override;
@@ -160,6 +161,21 @@ void TimeIndexCheck::judgeInside(const WalkedBatch& batch)
             at_.lastUncertain = true;
         }
         takeNext();
+    }
+}
+
+void TimeIndexCheck::plainRun(const PlainRun& plain)
+{
+    for (auto each = plain.batches.begin(), end = plain.batches.end(); each != end; ++each) {
+        batch(*each->batch, true);
+        const Offset until = at_.next ? at_.next->entry.offset : Offset{INT64_MAX};
+        TimestampMs largest = at_.largest;
+        while (each + 1 != end && each[1].batch->header.lastOffset < until) {
+            largest = std::max(largest, (++each)->batch->header.maxTimestamp);
+        }
+        at_.largest = largest;
+        at_.largestPossible = std::max(at_.largestPossible, largest);
+        at_.lastOffset = each->batch->header.lastOffset;
     }
 }
 

@@ -29,6 +29,8 @@ public:
         horizons_ = {};
     }
 
+    void plainRun(const PlainRun& /*plain*/) override {}
+
     void batch(const WalkedBatch& batch, bool /*inSequence*/)
     {
         const BatchHeader& header = batch.header;

@@ -23,6 +23,11 @@ public:
     explicit LeaderEpochCheck(CheckContext& context);
 
     void startSegment(const Segment& segment) override { segment_ = &segment; }
+    void plainRun(const PlainRun& plain) override
+    {
+        run(goesOn(plain.first().header) && goesOn(plain.last().header) ? plain.batches.last(1) : plain.batches);
+    }
+
     void batch(const WalkedBatch& batch, bool inSequence);
     void endSegment(const WalkSummary& summary) override;
     void endPartition() override;

@@ -67,6 +67,12 @@ public:
         at_ = {};
         at_.segment = &segment;
     }
+    void plainRun(const PlainRun& plain) override
+    {
+        batch(plain.first(), true);
+        batch(plain.last(), true);
+    }
+
     void batch(const WalkedBatch& batch, bool inSequence);
     void damage(const DamagedRange& range) override;
     void endSegment(const WalkSummary& summary) override;

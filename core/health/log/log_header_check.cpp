@@ -54,6 +54,12 @@ public:
 
     void startSegment(const Segment& segment) override;
     void run(std::span<const SequencedBatch> batches) override;
+    void plainRun(const PlainRun& plain) override
+    {
+        run(plain.batches.first(3)); // an epoch is judged by both its neighbours
+        run(plain.batches.last(2));
+    }
+
     void damage(const DamagedRange& range) override;
     void endSegment(const WalkSummary& summary) override;
     void endPartition() override;

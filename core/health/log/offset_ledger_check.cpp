@@ -22,6 +22,17 @@ public:
         at_ = {};
         at_.segment = &segment;
     }
+    void plainRun(const PlainRun& plain) override
+    {
+        WalkedBatch merged = plain.last();
+        merged.header.baseOffset = plain.first().header.baseOffset;
+        if (!at_.odd && !context_.anyDamagedHeader() && goesOn(plain.first().header) && goesOn(merged.header)) {
+            batch(merged, true);
+        } else {
+            run(plain.batches);
+        }
+    }
+
     void batch(const WalkedBatch& batch, bool inSequence);
     void damage(const DamagedRange& /*range*/) override
     {

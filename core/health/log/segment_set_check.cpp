@@ -24,6 +24,13 @@ public:
         endsInDamage_ = false;
     }
 
+    void plainRun(const PlainRun& plain) override
+    {
+        const bool holdsStart =
+            logStart_ > plain.first().header.baseOffset && logStart_ <= plain.last().header.lastOffset;
+        run(holdsStart ? plain.batches : plain.batches.last(1));
+    }
+
     void batch(const WalkedBatch& batch, bool inSequence)
     {
         endsInDamage_ = !batch.crcValid() || !inSequence;

@@ -28,6 +28,12 @@ public:
         at_.segment = &segment;
     }
 
+    void plainRun(const PlainRun& plain) override
+    {
+        batch(*plain.newest, true);
+        batch(*plain.oldest, true);
+    }
+
     void batch(const WalkedBatch& batch, bool /*inSequence*/)
     {
         if (!batch.crcValid()) {

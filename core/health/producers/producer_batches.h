@@ -21,6 +21,7 @@ public:
         noteIdentical(header);
         noteOverLimit(header);
     }
+    void noteIdentical(const BatchHeader& header);
     /// Before the replay takes the batch, which has a producer.
     void before(const BatchHeader& header);
     /// What it was.
@@ -67,7 +68,6 @@ private:
     void add(Kind kind, const BatchHeader& header, std::int64_t was = -1, bool graver = false);
     FindingDraft draft(const char* id, Severity severity, Fault& fault);
     void failIfRecovered(FindingDraft& finding) const;
-    void noteIdentical(const BatchHeader& header);
     FindingDraft draftGap(Fault& fault);
     void reportProducers();
     void reportTransactions();

@@ -37,6 +37,21 @@ public:
         txnIndex_.start(segment);
     }
 
+    void plainRun(const PlainRun& plain) override
+    {
+        const Offset last = plain.last().header.lastOffset;
+        if (plain.anyProducer || snapshots_.isDue(last) || txnIndex_.isDue(last)) {
+            run(plain.batches);
+            return;
+        }
+        batch(plain.first(), true);
+        for (const SequencedBatch& each : plain.batches.subspan(1, plain.batches.size() - 2)) {
+            batches_.noteIdentical(each.batch->header);
+        }
+        expected_ = plain.last().header.baseOffset;
+        batch(plain.last(), true);
+    }
+
     void batch(const WalkedBatch& batch, bool inSequence)
     {
         const BatchHeader& header = batch.header;

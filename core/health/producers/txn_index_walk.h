@@ -20,11 +20,11 @@ public:
     {
         at_.lastOffset = header.lastOffset;
         at_.damagedAtEnd = false;
-        const bool toCompare = at_.next && at_.next->entry.lastOffset <= header.lastOffset;
-        if (at_.segment != nullptr && (toCompare || step.opened || step.aborted)) {
+        if (at_.segment != nullptr && (isDue(header.lastOffset) || step.opened || step.aborted)) {
             compareBatch(header, step, wasExact);
         }
     }
+    bool isDue(Offset last) const { return at_.next && at_.next->entry.lastOffset <= last; }
     /// Bytes are lost: what entries say of them cannot be compared.
     void damage();
     void end();
