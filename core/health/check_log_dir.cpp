@@ -5,6 +5,7 @@
 #include <new>
 
 #include "core/health/check_cache.h"
+#include "core/health/cached_reads.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
@@ -258,7 +259,7 @@ private:
     void checkDir(std::size_t logDir, const std::string& dir)
     {
         const LogDirFacts& facts = logDirs_[logDir];
-        const Result<PartitionDir> partition = glancePartition(facts.directory, dir, facts.root);
+        Result<PartitionDir> partition = glancePartition(facts.directory, dir, facts.root);
         if (!partition) {
             if (!skipsRemoved(facts, dir)) {
                 keep(dir, partition.error());
@@ -277,6 +278,7 @@ private:
         } else if (partition.value().name) {
             own.settings = withDescribedTopic(own.settings, partition.value().name->topic);
         }
+        std::optional<CachedReads> cached(partition.value());
         const Result<CheckScanned> scanned = checkPartition(partition.value(), own, context_, [&](Finding finding) {
             if (finding.id == "pmeta-missing" || finding.id == "pmeta-empty") {
                 propose(partition.value(), finding);
@@ -302,6 +304,7 @@ private:
             summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
         one.coverage.depth = own.depth;
         node_.addPartition(partition.value(), own.settings, findings, one.outlook);
+        cached.reset();
         for (Finding& finding : findings) {
             tell(logDir, std::move(finding));
         }
