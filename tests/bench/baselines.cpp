@@ -11,6 +11,7 @@
 #include <zstd.h>
 
 #include "core/base/checksum.h"
+#include "core/io/syscalls.h"
 
 namespace bench {
 namespace {
@@ -103,6 +104,25 @@ std::uint64_t checksumBatches(const std::vector<std::string>& logs)
         }
     }
     return right;
+}
+
+void readSequentially(const std::vector<std::string>& files)
+{
+    std::vector<char> buffer(kRoom);
+    for (const std::string& path : files) {
+        const core::OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+        while (::read(file.fd(), buffer.data(), buffer.size()) > 0) {
+        }
+    }
+}
+
+void evictFromCache(const std::vector<std::string>& files)
+{
+    for (const std::string& path : files) {
+        const core::OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+        ::fdatasync(file.fd()); // dirty pages would stay
+        ::posix_fadvise(file.fd(), 0, 0, POSIX_FADV_DONTNEED);
+    }
 }
 
 struct BareDecoder::Contexts {

@@ -42,4 +42,7 @@ private:
     std::vector<std::byte> buffer_;
 };
 
+void readSequentially(const std::vector<std::string>& files);
+void evictFromCache(const std::vector<std::string>& files);
+
 } // namespace bench

@@ -4,6 +4,7 @@
 #include <exception>
 #include <filesystem>
 #include <fmt/format.h>
+#include <set>
 #include <unistd.h>
 
 #include "tests/bench/sections.h"
@@ -31,22 +32,27 @@ private:
     std::string path_;
 };
 
-void run(const bench::Options& options, const std::string& parent)
+void run(const bench::Options& options, const std::string& parent, const std::set<std::string>& only)
 {
     const WorkingDir dir(parent);
     const std::string logs = dir.path() + "/logs"; // a log dir, so nothing else is in it
     fmt::print("Writing {} MiB to {}\n", options.bytes >> 20U, dir.path());
     const std::vector<bench::Workload> workloads = bench::writeWorkloads(logs, options.bytes);
-    bench::measureMemory(options, workloads); // first, while this process is small: see runChild()
-    bench::measureLogDir(options, dir.path());
-    bench::measureLessons(options);
-    bench::measureMerge(options, dir.path());
-    bench::measureStatic(options, workloads);
-    bench::measureWalk(options, workloads);
-    bench::measureDecode(options, workloads);
-    bench::measureCheck(options, workloads);
-    bench::measureRecovery(options, logs, workloads);
-    bench::measureKafka(options, dir.path());
+    const auto section = [&](const char* name, auto measure, const auto&... inputs) {
+        if (only.empty() || only.contains(name)) {
+            measure(options, inputs...);
+        }
+    };
+    section("memory", bench::measureMemory, workloads); // first, while this process is small: see runChild()
+    section("scale", bench::measureScale, dir.path());
+    section("lessons", bench::measureLessons);
+    section("merge", bench::measureMerge, dir.path());
+    section("static", bench::measureStatic, workloads);
+    section("walk", bench::measureWalk, workloads);
+    section("decode", bench::measureDecode, workloads);
+    section("check", bench::measureCheck, workloads);
+    section("recovery", bench::measureRecovery, logs, workloads);
+    section("kafka", bench::measureKafka, dir.path());
 }
 
 } // namespace
@@ -70,11 +76,15 @@ int main(int argc, char** argv)
     app.add_option("--kafka", options.kafkaLibs,
                    "Directory with the jars of Kafka 4.x, for comparing with kafka-dump-log and a broker");
     app.add_option("--kafka-size", kafkaSize, "MiB of log for that")->capture_default_str()->check(CLI::Range(1, 4096));
+    std::set<std::string> only;
+    app.add_option("--only", only, "Sections to run")
+        ->check(CLI::IsMember(
+            {"memory", "scale", "lessons", "merge", "static", "walk", "decode", "check", "recovery", "kafka"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;
     try {
-        run(options, parent);
+        run(options, parent, only);
     } catch (const std::exception& failure) {
         fmt::print(stderr, "seglens_bench: {}\n", failure.what());
         return 1;

@@ -34,7 +34,9 @@ Times inTurns(const Comparison& comparison, int repeats)
     Times times;
     for (int i = 0; i < repeats; ++i) {
         const bool oursFirst = i % 2 == 0;
+        comparison.prepare();
         const double first = secondsOf(oursFirst ? comparison.ours : comparison.theirs);
+        comparison.prepare();
         const double second = secondsOf(oursFirst ? comparison.theirs : comparison.ours);
         times.ours.push_back(oursFirst ? first : second);
         times.theirs.push_back(oursFirst ? second : first);

@@ -14,6 +14,7 @@ struct Comparison {
     std::uint64_t bytes = 0; // read by each side
     std::function<void()> ours;
     std::function<void()> theirs;
+    std::function<void()> prepare = [] {}; // before each run of either; not timed
 };
 
 /// Runs both once to warm up, then `repeats` times in turns. Prints the median of ours over theirs, and both medians.

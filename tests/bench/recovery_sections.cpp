@@ -9,6 +9,7 @@
 #include "core/segment/open.h"
 #include "core/start/rebuild.h"
 #include "core/start/start.h"
+#include "tests/bench/baselines.h"
 #include "tests/bench/broker.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
@@ -19,18 +20,12 @@ namespace {
 
 using StartKind = core::StartOptions::Kind;
 
-/// `most` for the default size, less for smaller ones.
-std::uint64_t scaled(const Options& options, std::uint64_t most)
-{
-    return std::clamp<std::uint64_t>(most * (options.bytes >> 20U) / 512, 4, most);
-}
-
-void check(const Workload& workload, unsigned threads)
+void check(const Workload& workload, unsigned threads, core::Depth depth = core::Depth::Walk)
 {
     const core::PartitionDir partition = opened(workload);
     std::uint64_t damage = 0;
-    const core::CheckScanned scanned =
-        value(core::checkPartition(partition, {}, {.threads = threads}, [&](const core::Finding& finding) {
+    const core::CheckScanned scanned = value(
+        core::checkPartition(partition, {.depth = depth}, {.threads = threads}, [&](const core::Finding& finding) {
             damage += finding.severity == core::Severity::Fatal ? 1U : 0U;
         }));
     expect(scanned.batches == workload.batches && damage == 0, "the check of " + workload.name + " found damage");
@@ -68,11 +63,23 @@ void measureCheck(const Options& options, const std::vector<Workload>& workloads
     for (const Workload& workload : workloads) {
         if (workload.codec == core::CodecId::None) {
             for (const unsigned threads : {1U, 2U}) {
-                compare({fmt::format("{}, {} thread{}", workload.name, threads, threads == 1 ? "" : "s"), 1.3,
+                compare({fmt::format("{}, {} thread{}", workload.name, threads, threads == 1 ? "" : "s"), 1.15,
                          workload.bytes, [&] { check(workload, threads); }, [&] { walk(workload, threads); }},
                         options.repeats);
             }
         }
+    }
+    printHeading("Check with records, two threads over one");
+    for (const Workload& workload : workloads) {
+        compare({workload.name, 0.55, workload.bytes, [&] { check(workload, 2, core::Depth::Decode); },
+                 [&] { check(workload, 1, core::Depth::Decode); }},
+                options.repeats);
+    }
+    printHeading("Cold cache: check without records, over a sequential read");
+    for (const Workload& workload : std::span(workloads).first(2)) {
+        compare({workload.name, 1.1, workload.bytes, [&] { check(workload, 0); },
+                 [&] { readSequentially(workload.logs); }, [&] { evictFromCache(workload.logs); }},
+                options.repeats);
     }
 }
 
@@ -85,7 +92,7 @@ void measureRecovery(const Options& options, const std::string& root, const std:
                          [](const Workload& workload) { return workload.codec == core::CodecId::None; });
     printHeading("Rebuild of the index files, over the walk by one thread");
     for (const Workload& workload : all) {
-        compare({fmt::format("{} ({})", workload.name, mib(workload.bytes)), 1.3, workload.bytes,
+        compare({fmt::format("{} ({})", workload.name, mib(workload.bytes)), 1.05, workload.bytes,
                  [&] { rebuild(workload); }, [&] { walk(workload, 1); }},
                 options.repeats);
     }
@@ -103,39 +110,6 @@ void measureRecovery(const Options& options, const std::string& root, const std:
         const double broker = brokerRecoverySeconds(options.kafkaLibs, root + "-broker", segment);
         const double ours = secondsOf([&] { preview(segment, StartKind::Unclean); });
         printSpeed(fmt::format("{} ({})", segment.name, mib(segment.bytes)), 5, ours, broker);
-    }
-}
-
-void measureLogDir(const Options& options, const std::string& root)
-{
-    if (options.seglens.empty()) {
-        return;
-    }
-    const std::uint64_t count = scaled(options, 500);
-    for (const std::uint64_t factor : {1U, 10U}) {
-        writeLogDir(fmt::format("{}/partitions{}", root, factor), count * factor);
-        writeSegments(fmt::format("{}/segments{}", root, factor), "orders", count * factor);
-    }
-    printHeading("Monitoring");
-    printTime(fmt::format("monitor, {} partitions", count * 10), 1, options.repeats, [&] {
-        runChild({options.seglens, "monitor", "--format", "prometheus", root + "/partitions10"});
-    });
-    for (const char* const kind : {"segments", "partitions"}) {
-        printHeading(fmt::format("{} {} over {}; mapped pages count as memory", count * 10, kind, count));
-        for (const std::string command : {"check", "preview", "repair", "info", "retention", "stats", "producers"}) {
-            const auto run = [&](int factor) {
-                std::vector<std::string> line = {options.seglens, command, "--json",
-                                                 fmt::format("{}/{}{}", root, kind, factor)};
-                if (command == "repair") {
-                    line.emplace_back("--dry-run");
-                }
-                return runChild(line);
-            };
-            const ChildRun few = run(1);
-            const ChildRun many = run(10);
-            printPeak(fmt::format("{:<10} {:4.1f}x, goal 10x", command, many.seconds / few.seconds), many,
-                      std::uint64_t{150} << 20);
-        }
     }
 }
 

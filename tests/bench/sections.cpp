@@ -38,6 +38,25 @@ std::uint64_t decodeAll(core::Bytes log, const std::vector<core::BatchHeader>& h
     return sum;
 }
 
+void compareWithDumpLog(const Options& options, const Workload& workload)
+{
+    printHeading(fmt::format("Whole runs against kafka-dump-log: {}, records per batch: {}", mib(workload.bytes),
+                             workload.records / workload.batches));
+    const auto run = [&](const std::string& script) {
+        const ChildRun done = runChild({"bash", "-o", "pipefail", "-c", script, options.seglens, workload.logs.front(),
+                                        options.kafkaLibs + "/*", workload.dir});
+        expect(done.exitCode == 0, fmt::format("{} ended with {}", script, done.exitCode));
+    };
+    const auto against = [&](const char* name, const std::string& ours, const std::string& kafka) {
+        compareSpeed({name, 50, workload.bytes, [&] { run(R"("$0" )" + ours); },
+                      [&] { run(R"(java -cp "$2" org.apache.kafka.tools.DumpLogSegments --files "$1" )" + kafka); }},
+                     std::min(options.repeats, 3));
+    };
+    against("dump --deep-iteration", R"(dump --deep-iteration "$1")", "--deep-iteration");
+    against("text search, with grep", fmt::format(R"(find "$3" --filter 'value contains {}')", kRareText),
+            fmt::format("--print-data-log | grep -i {} | cat", kRareText));
+}
+
 } // namespace
 
 void measureMemory(const Options& options, const std::vector<Workload>& workloads)
@@ -66,7 +85,10 @@ void measureWalk(const Options& options, const std::vector<Workload>& workloads)
         const auto bare = [&] { expect(checksumBatches(workload.logs) == workload.batches, "a checksum is wrong"); };
         compare({workload.name + ", 1 thread", 1.15, workload.bytes, [&] { walk(workload, 1); }, bare},
                 options.repeats);
-        compare({workload.name + ", 2 threads", 0.65, workload.bytes, [&] { walk(workload, 2); }, bare},
+    }
+    printHeading("Open and walk, two threads over one");
+    for (const Workload& workload : workloads) {
+        compare({workload.name, 0.55, workload.bytes, [&] { walk(workload, 2); }, [&] { walk(workload, 1); }},
                 options.repeats);
     }
 }
@@ -80,8 +102,8 @@ void measureDecode(const Options& options, const std::vector<Workload>& workload
         const std::vector<core::BatchHeader> headers = headersOf(log);
         BareDecoder bare;
         expect(decodeAll(log.bytes(), headers) == bare.decode(log.bytes(), headers), "the decoders disagree");
-        compare({workload.name, 1.3, log.size(), [&] { decodeAll(log.bytes(), headers); },
-                 [&] { bare.decode(log.bytes(), headers); }},
+        compare({workload.name, workload.records < 10 * workload.batches ? 1.2 : 1.1, log.size(),
+                 [&] { decodeAll(log.bytes(), headers); }, [&] { bare.decode(log.bytes(), headers); }},
                 options.repeats);
     }
 }
@@ -106,28 +128,9 @@ void measureKafka(const Options& options, const std::string& root)
     if (options.kafkaLibs.empty() || options.seglens.empty()) {
         return;
     }
-    const Workload workload = writeSmallBatches(root, "kafka", options.kafkaBytes);
-    const std::string& log = workload.logs.front();
-    const std::string timeIndex = log.substr(0, log.size() - 4) + ".timeindex";
-    printHeading(
-        fmt::format("Whole runs over those of kafka-dump-log, {} in batches of one record", mib(workload.bytes)));
-    const auto against = [&](const char* name, double goal, const std::vector<std::string>& ours,
-                             const std::vector<std::string>& kafka) {
-        std::vector<std::string> tool = {"java", "-cp", options.kafkaLibs + "/*",
-                                         "org.apache.kafka.tools.DumpLogSegments"};
-        tool.insert(tool.end(), kafka.begin(), kafka.end());
-        const auto run = [](const std::vector<std::string>& command) {
-            const ChildRun done = runChild(command);
-            expect(done.exitCode <= 1, fmt::format("{} ended with {}", command.front(), done.exitCode));
-        };
-        compareSpeed({name, goal, workload.bytes, [&] { run(ours); }, [&] { run(tool); }},
-                     options.repeats < 3 ? options.repeats : 3);
-    };
-    against("walk: batches", 15, {options.seglens, "batches", "--jsonl", log}, {"--files", log});
-    against("walk: the same dump", 15, {options.seglens, "dump", log}, {"--files", log});
-    against("decode: the same dump", 25, {options.seglens, "dump", "--print-data-log", log},
-            {"--print-data-log", "--files", log});
-    against("time index, checked", 300, {options.seglens, "check", workload.dir}, {"--files", timeIndex});
+    for (const int records : {560, 1}) {
+        compareWithDumpLog(options, writeBatchesOf(records, root, fmt::format("kafka{}", records), options.kafkaBytes));
+    }
 }
 
 } // namespace bench

@@ -1,6 +1,7 @@
 #pragma once
 // The parts of a run. Each prints its lines.
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -17,9 +18,15 @@ struct Options {
     std::uint64_t kafkaBytes = std::uint64_t{64} << 20;
 };
 
+/// `most` for the default size, less for smaller ones.
+inline std::uint64_t scaled(const Options& options, std::uint64_t most)
+{
+    return std::clamp<std::uint64_t>(most * (options.bytes >> 20U) / 512, 4, most);
+}
+
 /// Peak memory of the command line.
 void measureMemory(const Options& options, const std::vector<Workload>& workloads);
-/// Walk against mapping and checksum alone, with one thread and with two.
+/// Walk against mapping and checksum alone, and two threads against one.
 void measureWalk(const Options& options, const std::vector<Workload>& workloads);
 /// Decoding against the bare codec and a walk of varints.
 void measureDecode(const Options& options, const std::vector<Workload>& workloads);
@@ -28,8 +35,8 @@ void measureCheck(const Options& options, const std::vector<Workload>& workloads
 /// Rebuilding and the predicted start against the walk, and the latter against a broker. Writes into `root`, the log
 /// dir of the workloads.
 void measureRecovery(const Options& options, const std::string& root, const std::vector<Workload>& workloads);
-/// Commands on ten times the segments, and on ten times the partitions.
-void measureLogDir(const Options& options, const std::string& root);
+/// Commands on ten times the segments, partitions, producers and findings, and on very large directories.
+void measureScale(const Options& options, const std::string& root);
 /// Each built-in lesson from start to end.
 void measureLessons(const Options& options);
 /// `report --from` on the results of a large cluster.

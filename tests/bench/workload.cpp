@@ -8,8 +8,10 @@
 #include <stdexcept>
 
 #include "core/base/checksum.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
+#include "core/format/text_files.h"
 #include "tests/support/batch_builder.h"
 
 namespace bench {
@@ -24,6 +26,8 @@ constexpr std::size_t kBaseTimestampPos = 27;
 constexpr std::size_t kMaxTimestampPos = 35;
 constexpr std::size_t kCrcPos = 17;
 constexpr std::size_t kCrcCoveredPos = 21;
+constexpr std::ptrdiff_t kInFirstValue = 100;
+constexpr std::size_t kProducerIdPos = 43;
 constexpr std::size_t kBaseSequencePos = 53;
 constexpr std::int64_t kProducerId = 4000;
 
@@ -31,7 +35,8 @@ struct Shape {
     const char* name;
     core::CodecId codec;
     int recordsPerBatch;
-    bool producer = false; // batches have a producer, and sequence numbers that go on
+    bool producer = false;      // batches have a producer, and sequence numbers that go on
+    bool manyProducers = false; // each batch has its own
 };
 
 class OutFile {
@@ -93,7 +98,9 @@ void place(test::ByteVector& batch, std::int64_t baseOffset, std::int64_t baseTi
     core::storeBe<std::int64_t>(batch.data(), baseOffset);
     core::storeBe<std::int64_t>(batch.data() + kBaseTimestampPos, baseTimestamp);
     core::storeBe<std::int64_t>(batch.data() + kMaxTimestampPos, baseTimestamp + shape.recordsPerBatch - 1);
-    if (shape.producer) {
+    if (shape.manyProducers) {
+        core::storeBe<std::int64_t>(batch.data() + kProducerIdPos, baseOffset);
+    } else if (shape.producer) {
         core::storeBe<std::int32_t>(batch.data() + kBaseSequencePos, static_cast<std::int32_t>(baseOffset & INT32_MAX));
     }
     core::storeBe<std::uint32_t>(batch.data() + kCrcPos, core::crc32c(core::Bytes(batch).subspan(kCrcCoveredPos)));
@@ -146,7 +153,10 @@ private:
         std::uint64_t pos = 0;
         std::uint64_t sinceEntry = 0;
         while (pos < bytes) {
-            test::ByteVector& batch = batches_[workload_.batches % batches_.size()];
+            test::ByteVector batch = batches_[workload_.batches % batches_.size()];
+            if (workload_.batches == 0 && shape_.codec == core::CodecId::None) {
+                std::ranges::copy(std::as_bytes(std::span(kRareText)), batch.begin() + kInFirstValue);
+            }
             const std::int64_t timestamp = kFirstTimestamp + offset_;
             place(batch, offset_, timestamp, shape_);
             const std::int64_t last = offset_ + shape_.recordsPerBatch - 1;
@@ -163,6 +173,11 @@ private:
             sinceEntry += batch.size();
             offset_ = last + 1;
             ++workload_.batches;
+        }
+        if (sinceEntry > workload_.largestBatch || timeIndex.empty()) { // as on closing a segment
+            appendEntry(timeIndex,
+                        core::TimeEntry{core::TimestampMs{kFirstTimestamp + offset_ - 1}, core::Offset{offset_ - 1},
+                                        static_cast<std::int32_t>(offset_ - 1 - base.value)});
         }
         OutFile(path(base, ".index")).write(offsetIndex);
         OutFile(path(base, ".timeindex")).write(timeIndex);
@@ -200,9 +215,9 @@ std::vector<Workload> writeWorkloads(const std::string& root, std::uint64_t byte
     return out;
 }
 
-Workload writeSmallBatches(const std::string& root, const std::string& name, std::uint64_t bytes)
+Workload writeBatchesOf(int records, const std::string& root, const std::string& name, std::uint64_t bytes)
 {
-    return Writer(root, Shape{name.c_str(), core::CodecId::None, 1}).write(bytes);
+    return Writer(root, Shape{name.c_str(), core::CodecId::None, records}).write(bytes);
 }
 
 Workload writeSegment(const std::string& root, const std::string& name, std::uint64_t bytes)
@@ -210,10 +225,15 @@ Workload writeSegment(const std::string& root, const std::string& name, std::uin
     return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, bytes).write(bytes);
 }
 
-Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count)
+Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count, std::uint64_t bytesEach)
 {
-    constexpr std::uint64_t kEach = std::uint64_t{64} << 10;
-    return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, kEach).writeSegments(count);
+    return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, bytesEach).writeSegments(count);
+}
+
+void writeProducers(const std::string& root, std::uint64_t producers)
+{
+    const Shape shape{"orders", core::CodecId::None, 1, true, true};
+    Writer(root, shape).write(producers * templates(shape).front().size());
 }
 
 void writeLogDir(const std::string& root, std::uint64_t partitions)
@@ -221,6 +241,14 @@ void writeLogDir(const std::string& root, std::uint64_t partitions)
     const Workload first = Writer(root, Shape{"orders", core::CodecId::None, 6, true}).write(std::uint64_t{16} << 10);
     for (std::uint64_t i = 1; i < partitions; ++i) {
         std::filesystem::copy(first.dir, fmt::format("{}/orders-{}", root, i));
+    }
+    std::vector<core::PartitionOffset> ends;
+    for (std::uint64_t i = 0; i < partitions; ++i) {
+        ends.push_back(
+            {"orders", static_cast<std::int32_t>(i), core::Offset{static_cast<std::int64_t>(first.records)}});
+    }
+    for (const char* const file : {core::kRecoveryPointFile, core::kHighWatermarkFile}) {
+        OutFile(root + "/" + file).write(core::writeOffsetCheckpoint(ends));
     }
 }
 

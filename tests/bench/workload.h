@@ -9,6 +9,9 @@
 
 namespace bench {
 
+/// In the first value of each uncompressed partition, and nowhere else.
+inline constexpr std::string_view kRareText = "cancelled";
+
 struct Workload {
     std::string name; // "big", "small", "gzip" ...
     core::CodecId codec = core::CodecId::None;
@@ -24,14 +27,18 @@ struct Workload {
 /// batches of one record, an eighth in those of six with a producer, the rest compressed by each codec.
 std::vector<Workload> writeWorkloads(const std::string& root, std::uint64_t bytes);
 
-/// One more partition of about `bytes` in batches of one record, for a reader that takes its time.
-Workload writeSmallBatches(const std::string& root, const std::string& name, std::uint64_t bytes);
+/// One more partition of about `bytes` in batches of `records`, for a reader that takes its time.
+Workload writeBatchesOf(int records, const std::string& root, const std::string& name, std::uint64_t bytes);
 
 /// A partition of one segment of about `bytes`, in batches of six records of one producer.
 Workload writeSegment(const std::string& root, const std::string& name, std::uint64_t bytes);
 
 /// A partition of `count` small segments.
-Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count);
+Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count,
+                       std::uint64_t bytesEach = 64 << 10);
+
+/// A partition with about this many producer IDs.
+void writeProducers(const std::string& root, std::uint64_t producers);
 
 /// Partitions of one small segment each, in the log dir `root`.
 void writeLogDir(const std::string& root, std::uint64_t partitions);

@@ -1,0 +1,109 @@
+// How time and memory of the command line grow with its input.
+
+#include <filesystem>
+#include <fmt/format.h>
+#include <map>
+
+#include "tests/bench/measure.h"
+#include "tests/bench/reading.h"
+#include "tests/bench/sections.h"
+
+namespace bench {
+namespace {
+
+constexpr std::uint64_t kMemoryGoal = std::uint64_t{150} << 20;
+constexpr std::uint64_t kSegmentBytes = 5000; // enough for one index entry
+
+/// `command` names the log dir as DIR.
+ChildRun runCommand(const Options& options, std::string command, const std::string& dir)
+{
+    for (std::size_t at = command.find("DIR"); at != std::string::npos; at = command.find("DIR")) {
+        command.replace(at, 3, R"("$1")");
+    }
+    const ChildRun run = runChild({"sh", "-c", R"("$0" )" + command, options.seglens, dir});
+    expect(run.exitCode != 2 && run.exitCode < 128, fmt::format("{} ended with {}", command, run.exitCode));
+    return run;
+}
+
+void writeScaled(const std::string& dir, std::uint64_t count)
+{
+    writeSegments(dir + "/segments", "orders", count, kSegmentBytes);
+    writeLogDir(dir + "/partitions", count);
+    writeProducers(dir + "/producers", count * 20);
+    for (std::filesystem::path log : writeSegments(dir + "/findings", "orders", count, kSegmentBytes).logs) {
+        std::filesystem::resize_file(log, kSegmentBytes * 2);
+        std::filesystem::remove(log.replace_extension(".index"));
+    }
+}
+
+void measureGrowth(const Options& options, const std::string& root)
+{
+    const std::uint64_t count = scaled(options, 200);
+    writeScaled(root + "/1", count);
+    writeScaled(root + "/10", count * 10);
+    const std::map<std::string, std::uint64_t> kinds = {
+        {"segments", count}, {"partitions", count}, {"producers", count * 20}, {"findings", count * 2}};
+    for (const auto& [kind, few] : kinds) {
+        printHeading(fmt::format("{} {} over {}; goal 10x", few * 10, kind, few));
+        for (const std::string command : {"info DIR",
+                                          "batches DIR",
+                                          "records DIR",
+                                          "find DIR --key x",
+                                          "stats DIR",
+                                          "producers DIR",
+                                          "txns DIR",
+                                          "retention DIR",
+                                          "compare DIR/orders-0 DIR/orders-0",
+                                          "check DIR",
+                                          "preview DIR",
+                                          "report DIR -o DIR.html",
+                                          "monitor DIR",
+                                          "advise DIR",
+                                          "rebuild DIR/orders-0 --dry-run",
+                                          "recover DIR --dry-run",
+                                          "repair DIR --dry-run",
+                                          "salvage DIR --output DIR.copy --dry-run",
+                                          "truncate DIR/orders-0 --to-offset 6 --dry-run",
+                                          "clean DIR --dry-run"}) {
+            const ChildRun one = runCommand(options, command, fmt::format("{}/1/{}", root, kind));
+            const ChildRun ten = runCommand(options, command, fmt::format("{}/10/{}", root, kind));
+            printPeak(fmt::format("{:<10} {:4.1f}x of {:.3f} s", command.substr(0, command.find(' ')),
+                                  ten.seconds / one.seconds, one.seconds),
+                      ten, kMemoryGoal);
+        }
+    }
+}
+
+void measureLargest(const Options& options, const std::string& root)
+{
+    const std::uint64_t count = scaled(options, 20'000);
+    const std::uint64_t sparseLogs = scaled(options, 512);
+    writeSegments(root + "/segments", "orders", count, kSegmentBytes);
+    writeLogDir(root + "/partitions", count);
+    for (const std::string& log : writeSegments(root + "/sparse", "orders", sparseLogs, kSegmentBytes).logs) {
+        std::filesystem::resize_file(log, INT32_MAX);
+    }
+    printHeading(
+        fmt::format("{0} segments (goal: checked in 2 s), {0} partitions, {1} GiB sparse", count, sparseLogs * 2));
+    for (const std::string kind : {"segments", "partitions", "sparse"}) {
+        const std::string dir = fmt::format("{}/{}", root, kind);
+        printTime("first line of info, " + kind, 0.3, options.repeats,
+                  [&] { runCommand(options, "info DIR | head -1", dir); });
+        for (const char* const command : {"check", "preview", "monitor"}) {
+            printPeak(fmt::format("{}, {}", command, kind), runCommand(options, fmt::format("{} DIR", command), dir),
+                      kMemoryGoal);
+        }
+    }
+}
+
+} // namespace
+
+void measureScale(const Options& options, const std::string& root)
+{
+    if (!options.seglens.empty()) {
+        measureGrowth(options, root);
+        measureLargest(options, root);
+    }
+}
+
+} // namespace bench
