@@ -1,8 +1,9 @@
 #include "core/health/cached_reads.h"
 
 #include <algorithm>
+#include <deque>
 #include <mutex>
-#include <unordered_map>
+#include <utility>
 
 #include "core/io/disk_file.h"
 
@@ -10,11 +11,29 @@ namespace core {
 
 namespace {
 
+/// Drops the oldest files when they take too much memory.
+class KeptFiles {
+public:
+    void add(FileContent& file)
+    {
+        files_.push_back(&file);
+        for (bytes_ += file.size(); bytes_ > kMaxBytes; files_.pop_front()) {
+            bytes_ -= std::exchange(*files_.front(), {}).size();
+        }
+    }
+
+private:
+    static constexpr std::uint64_t kMaxBytes = 4 << 20;
+    std::deque<FileContent*> files_;
+    std::uint64_t bytes_ = 0;
+};
+
 class CachingDirectory : public Directory {
 public:
     explicit CachingDirectory(const PartitionDir& partition)
         : partition_(partition)
         , whole_(partition.directory)
+        , files_(partition.files.size())
     {
     }
 
@@ -30,17 +49,26 @@ public:
 
     Result<FileContent> open(const std::string& path) const override
     {
-        constexpr std::uint64_t kEntryBytes = 250;
-        std::unique_lock lock(mutex_);
-        if (const auto known = files_.find(path); known != files_.end()) {
-            return known->second;
+        const std::size_t slash = path.rfind('/');
+        const std::string_view name = std::string_view(path).substr(slash + 1);
+        const auto listed = std::ranges::lower_bound(
+            partition_.files, name, {}, [](const NamedFile& file) { return std::string_view(file.entry.name); });
+        if (slash != partition_.dir.size() || !path.starts_with(partition_.dir) || listed == partition_.files.end() ||
+            listed->entry.name != name) {
+            return whole_->open(path);
         }
-        lock.unlock();
+        if (listed->entry.size == 0 && listed->entry.readable) {
+            return FileContent();
+        }
+        FileContent& kept = files_[static_cast<std::size_t>(listed - partition_.files.begin())];
+        if (const std::scoped_lock lock(mutex_); kept.size() > 0) {
+            return kept;
+        }
         Result<FileContent> file = whole_->open(path);
-        lock.lock();
-        if (file && file.value().size() < kSmallestMapped && file.value().size() + kEntryBytes <= room_) {
-            room_ -= file.value().size() + kEntryBytes;
-            files_.emplace(path, file.value());
+        if (const std::scoped_lock lock(mutex_); file && kept.size() == 0 && file.value().size() < kSmallestMapped) {
+            kept = file.value();
+            // Separate queues, because logs would otherwise push out the indexes, which are opened more often.
+            (listed->name.kind == FileKind::Log ? logs_ : others_).add(kept);
         }
         return file;
     }
@@ -54,8 +82,9 @@ private:
     const PartitionDir& partition_;
     std::shared_ptr<const Directory> whole_;
     mutable std::mutex mutex_;
-    mutable std::unordered_map<std::string, FileContent> files_;
-    mutable std::uint64_t room_ = 16 << 20;
+    mutable std::vector<FileContent> files_; // in the order of PartitionDir::files
+    mutable KeptFiles logs_;
+    mutable KeptFiles others_;
 };
 
 } // namespace

@@ -6,7 +6,7 @@
 
 namespace core {
 
-/// While it lives, `partition.directory` answers from the partition's own listing and keeps up to 16 MiB of small
+/// While it lives, `partition.directory` answers from the partition's own listing and keeps up to 8 MiB of small
 /// files. No copy of that directory may outlive it.
 class CachedReads {
 public:

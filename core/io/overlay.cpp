@@ -212,7 +212,7 @@ Result<FileContent> Overlay::contentOf(const Node& node) const
     FileContent whole;
     if (node.content) {
         whole = *node.content;
-    } else if (node.origin.basePath) {
+    } else if (node.origin.basePath && (node.origin.kept > 0 || !node.entry.readable)) {
         auto opened = base_->open(*node.origin.basePath);
         if (!opened) {
             return opened.error();

@@ -150,7 +150,9 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     if (to.value().opened.what == What::PartitionDir) {
         RepairOutcome outcome{std::make_shared<Overlay>(to.value().opened.directory)};
         const std::map<std::string, Offset> changed = {{name, first.value().value_or(Offset{})}};
-        if (Status done = handOver(*outcome.after, changed, outcome.notes, outcome.omissions); !done) {
+        const RepairStage stage(outcome.after);
+        outcome.after = stage.overlay();
+        if (Status done = handOver(stage, changed, outcome.notes, outcome.omissions); !done) {
             return done.error();
         }
         Result<RepairPlan> handedOver = planChanges(outcome, "place", command, context);

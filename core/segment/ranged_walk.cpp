@@ -91,7 +91,7 @@ std::uint64_t RangedWalk::nominalStart(std::size_t range) const
 void RangedWalk::walk(std::size_t range, WalkedRange& out) const
 {
     const std::uint64_t nominal = nominalStart(range);
-    const std::uint64_t to = nominalStart(range + 1);
+    const std::uint64_t to = std::min(nominalStart(range + 1), nominal + 3 * kRangeBytes); // join() walks any rest
     if (ranges_ == 1 && threadCount(context_) < 2) {
         return; // joining walks it without a detour over buffers
     }

@@ -13,6 +13,8 @@ namespace core {
 
 namespace {
 
+/// A file with this little data is not split for threads: most ranges would lie in holes.
+constexpr std::uint64_t kSparseRatio = 256;
 const Error kWalkStopped{Errc::Cancelled, "the scan was cancelled"};
 
 // One segment of a partition on its way: opened when its first range is walked, closed when its last is joined.
@@ -76,7 +78,8 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
 {
     const std::uint64_t to = std::min(options.to.value_or(log.size()), log.size());
     const std::uint64_t bytes = to - std::min(options.from, to);
-    const std::size_t ranges = RangedWalk::rangesOf(bytes, context);
+    const std::uint64_t head = bytes / kSparseRatio;
+    const std::size_t ranges = RangedWalk::rangesOf(log.skipHole(to - bytes + head) >= to ? 0 : bytes, context);
     RangedWalk walk(log, options, ranges, context, [&](std::uint64_t done) { context.report(done, bytes); });
     RangedWalk::Joined joined = RangedWalk::Joined::GoOn;
     if (ranges == 1) {
@@ -115,7 +118,8 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
     std::vector<std::size_t> firstItem; // number of the first range of each segment, and of all ranges
     std::size_t items = 0;
     for (const Segment& segment : segments) {
-        const std::size_t ranges = RangedWalk::rangesOf(segment.log.size, context);
+        const bool sparse = segment.log.allocated < segment.log.size / kSparseRatio && partition.directory->diskPath();
+        const std::size_t ranges = RangedWalk::rangesOf(sparse ? 0 : segment.log.size, context);
         walks.push_back(std::make_unique<SegmentWalk>(partition, segment, ranges, context, [&](std::uint64_t done) {
             context.report(std::min(total, ended + done), total);
         }));

@@ -38,16 +38,18 @@ public:
     {
         for (const DirEntry& entry : orThrow(base().list(dirBefore_))) {
             if (entry.kind == EntryKind::File) {
-                before_[entry.name] = entry.size;
+                before_.emplace_hint(before_.end(), entry.name, entry.size);
             }
         }
         for (const DirEntry& entry : model.files()) {
-            after_[entry.name] = entry.size;
+            after_.emplace_hint(after_.end(), entry.name, entry.size);
             if (const std::optional<Offset> segment = baseOf(entry.name, ".log")) {
                 segments_.push_back(*segment);
             }
         }
         std::ranges::sort(segments_); // negative bases come last by name
+        std::set_difference(before_.begin(), before_.end(), after_.begin(), after_.end(),
+                            std::inserter(gone_, gone_.end()), before_.value_comp());
     }
 
     std::vector<StartAction> take()
@@ -68,7 +70,6 @@ public:
 
 private:
     const Directory& base() const { return model_.overlay().base(); }
-    bool isGone(const std::string& name) const { return before_.contains(name) && !after_.contains(name); }
     bool isNew(const std::string& name) const { return !before_.contains(name) && after_.contains(name); }
     std::optional<Offset> last() const { return segments_.empty() ? std::nullopt : std::optional(segments_.back()); }
     bool isSplitInto(Offset segment) const
@@ -105,8 +106,8 @@ private:
 
     void temporaryFiles()
     {
-        for (const auto& [name, size] : before_) {
-            if (!isGone(name) || !isTemporary(name)) {
+        for (const auto& [name, size] : gone_) {
+            if (!isTemporary(name)) {
                 continue;
             }
             const std::string final = name.ends_with(".swap") ? name.substr(0, name.size() - 5) : std::string();
@@ -143,10 +144,10 @@ private:
 
     void goneFiles()
     {
-        for (const auto& [name, size] : before_) {
-            if (isGone(name) && !isTemporary(name) && !after_.contains(name + ".deleted")) {
+        for (const auto& [name, size] : gone_) {
+            if (!isTemporary(name) && !after_.contains(name + ".deleted")) {
                 add(name.ends_with(".snapshot") ? StartOp::SnapshotUnlink : StartOp::Unlink, name);
-            } else if (isGone(name) && name.ends_with(".checkpoint")) {
+            } else if (name.ends_with(".checkpoint")) {
                 add(StartOp::Rename, name).to = name + ".deleted";
             }
         }
@@ -179,9 +180,9 @@ private:
     void truncations()
     {
         for (const auto& [name, size] : before_) {
-            const auto now = after_.find(name);
-            const std::optional<Offset> segment = name.ends_with(".log") ? baseOf(name, ".log") : std::nullopt;
-            if (!name.ends_with(".log") || now == after_.end() || now->second >= size || isMoved(name) ||
+            const auto now = name.ends_with(".log") ? after_.find(name) : after_.end();
+            const std::optional<Offset> segment = baseOf(name, ".log");
+            if (now == after_.end() || now->second >= size || isMoved(name) ||
                 (segment && model_.splits().contains(*segment))) {
                 continue;
             }
@@ -211,9 +212,9 @@ private:
     void deletedSegments()
     {
         std::map<Offset, std::string> deleted;
-        for (const auto& [name, size] : before_) {
+        for (const auto& [name, size] : gone_) {
             const FileName parsed = parseFileName(name);
-            if (isGone(name) && after_.contains(name + ".deleted") && parsed.base && name.find('.') == kBaseDigits) {
+            if (after_.contains(name + ".deleted") && parsed.base && name.find('.') == kBaseDigits) {
                 deleted.try_emplace(*parsed.base, name);
             }
         }
@@ -227,7 +228,7 @@ private:
     void newLogs()
     {
         for (const auto& [name, size] : after_) {
-            if (!isNew(name) || !name.ends_with(".log")) {
+            if (!name.ends_with(".log") || !isNew(name)) {
                 continue;
             }
             const std::optional<Offset> segment = baseOf(name, ".log");
@@ -241,7 +242,7 @@ private:
         }
     }
 
-    bool isMoved(const std::string& name) const { return std::ranges::count(moved_, name) > 0; }
+    bool isMoved(const std::string& name) const { return std::ranges::binary_search(moved_, name); }
 
     void indexes()
     {
@@ -250,7 +251,7 @@ private:
             for (const char* kind : {".index", ".timeindex", ".txnindex"}) {
                 segment = segment ? segment : baseOf(name, kind);
             }
-            if (!segment || isMoved(name) || (before_.contains(name) && isSame(name))) {
+            if (!segment || isMoved(name)) {
                 continue;
             }
             const bool rebuilt =
@@ -258,6 +259,9 @@ private:
             const bool active = segment == last();
             if (rebuilt && !(active && !name.ends_with(".txnindex"))) {
                 continue; // told by the rebuild
+            }
+            if (before_.contains(name) && isSame(name)) {
+                continue;
             }
             if (!before_.contains(name)) {
                 add(StartOp::Create, name).toBytes = size;
@@ -291,6 +295,7 @@ private:
     std::string dirBefore_;
     std::map<std::string, std::uint64_t> before_; // name -> size
     std::map<std::string, std::uint64_t> after_;
+    std::map<std::string, std::uint64_t> gone_;
     std::vector<Offset> segments_; // after
     std::vector<std::string> moved_;
     std::vector<StartAction> actions_;
@@ -313,8 +318,11 @@ void Difference::leaderEpochs()
         add(StartOp::EpochWrite, kLeaderEpochFile).epochs = now;
         return;
     }
-    const auto without = [](std::vector<EpochEntry> entries, const std::vector<EpochEntry>& others) {
-        std::erase_if(entries, [&](const EpochEntry& entry) { return std::ranges::count(others, entry) > 0; });
+    const auto without = [](std::vector<EpochEntry> entries, std::vector<EpochEntry> others) {
+        const auto key = [](const EpochEntry& entry) { return std::pair(entry.epoch, entry.startOffset); };
+        std::ranges::sort(others, {}, key);
+        std::erase_if(entries,
+                      [&](const EpochEntry& entry) { return std::ranges::binary_search(others, key(entry), {}, key); });
         return entries;
     };
     std::vector<EpochEntry> dropped = without(was.entries, now);

@@ -85,8 +85,8 @@ void StartModel::requireWritable(const std::string& file) const
         requireDirWritable();
         return;
     }
-    const auto origin = orThrow(overlay().origin(path(file)));
-    if (origin && origin->basePath && !may(*entry, Access::Write)) { // what the broker itself has made it may write
+    // what the broker itself has made it may write
+    if (!may(*entry, Access::Write) && orThrow(overlay().origin(path(file)))->basePath) {
         throw BrokerIo{
             {{CORE_TEXT("core", "The broker has no permission to write %1.")}, {arg::name(escapeName(file))}},
             "2.6",
@@ -129,7 +129,7 @@ void StartModel::write(const std::string& file, std::vector<std::byte> content, 
 void StartModel::write(const std::string& file, FileContent content, const Note& note)
 {
     requireWritable(file);
-    if (!exists(file)) {
+    if (context_.freeBytes && !exists(file)) {
         takeRoom(file, content.size());
     }
     put(file, std::move(content), note);

@@ -87,8 +87,9 @@ void measureLargest(const Options& options, const std::string& root)
         fmt::format("{0} segments (goal: checked in 2 s), {0} partitions, {1} GiB sparse", count, sparseLogs * 2));
     for (const std::string kind : {"segments", "partitions", "sparse"}) {
         const std::string dir = fmt::format("{}/{}", root, kind);
-        printTime("first line of info, " + kind, 0.3, options.repeats,
-                  [&] { runCommand(options, "info DIR | head -1", dir); });
+        printTime("first line of info, " + kind, 0.3, options.repeats, [&] {
+            runChild({"bash", "-c", R"(read < <(exec "$0" info "$1"); kill -9 $!)", options.seglens, dir});
+        });
         for (const char* const command : {"check", "preview", "monitor"}) {
             printPeak(fmt::format("{}, {}", command, kind), runCommand(options, fmt::format("{} DIR", command), dir),
                       kMemoryGoal);

@@ -53,8 +53,8 @@ void compareWithDumpLog(const Options& options, const Workload& workload)
                      std::min(options.repeats, 3));
     };
     against("dump --deep-iteration", R"(dump --deep-iteration "$1")", "--deep-iteration");
-    against("text search, with grep", fmt::format(R"(find "$3" --filter 'value contains {}')", kRareText),
-            fmt::format("--print-data-log | grep -i {} | cat", kRareText));
+    against("text search, with grep", fmt::format(R"(find "$3" --limit 1000 --filter 'value contains {}')", kRareText),
+            fmt::format("--print-data-log | grep {}", kRareText));
 }
 
 } // namespace

@@ -239,9 +239,14 @@ void writeProducers(const std::string& root, std::uint64_t producers)
 void writeLogDir(const std::string& root, std::uint64_t partitions)
 {
     const Workload first = Writer(root, Shape{"orders", core::CodecId::None, 6, true}).write(std::uint64_t{16} << 10);
+    constexpr std::string_view kTopicId = "version: 0\ntopic_id: 3kF0bWx1T9mZr2cVd8sHqA";
+    OutFile(first.dir + "/" + core::kPartitionMetadataFile).write(std::as_bytes(std::span(kTopicId)));
+    OutFile(first.dir + "/" + core::kLeaderEpochFile).write(core::writeLeaderEpochCheckpoint({{0, core::Offset{0}}}));
     for (std::uint64_t i = 1; i < partitions; ++i) {
         std::filesystem::copy(first.dir, fmt::format("{}/orders-{}", root, i));
     }
+    constexpr std::string_view kMeta = "version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\n";
+    OutFile(root + "/" + core::kMetaPropertiesFile).write(std::as_bytes(std::span(kMeta)));
     std::vector<core::PartitionOffset> ends;
     for (std::uint64_t i = 0; i < partitions; ++i) {
         ends.push_back(

@@ -105,6 +105,7 @@ private:
             document_.line("not a partition directory: " + core::escapeName(dir), core::Tone::Warning);
         }
         document_.line();
+        document_.flush(); // the table can take seconds
         HeldTable table(session_, core::partitionColumns());
         for (const std::string& dir : listing.value().partitionDirs) {
             if (session_.mustEnd()) {

@@ -93,7 +93,8 @@ void ProducerBatches::noteIdentical(const BatchHeader& header)
             }
         }
     }
-    fingerprints_[fingerprinted_++ % fingerprints_.size()] = {header.crc, header.maxTimestamp, header.baseOffset};
+    fingerprints_[fingerprinted_] = {header.crc, header.maxTimestamp, header.baseOffset};
+    fingerprinted_ = fingerprinted_ + 1 == fingerprints_.size() ? 0 : fingerprinted_ + 1;
 }
 
 void ProducerBatches::after(const BatchHeader& header, const ReplayStep& step, bool wasExact)

@@ -44,7 +44,7 @@ public:
             *end_++ = '-';
             magnitude = 0 - magnitude;
         }
-        end_ = magnitude < kGroup ? writeLeading(end_, magnitude) : writeLarge(end_, magnitude);
+        end_ = write<5>(end_, magnitude);
     }
 
 private:
@@ -68,11 +68,22 @@ private:
         return at + 4 - zeros;
     }
 
-    static char* writeLarge(char* at, std::uint64_t value)
+    [[gnu::always_inline]] static char* writeGroup(char* at, std::uint64_t group)
     {
-        at = value / kGroup < kGroup ? writeLeading(at, value / kGroup) : writeLarge(at, value / kGroup);
-        std::memcpy(at, &kDigits[4 * (value % kGroup)], 4);
+        std::memcpy(at, &kDigits[4 * group], 4);
         return at + 4;
+    }
+
+    /// Up to `kGroups` groups of four digits.
+    template <int kGroups>
+    [[gnu::always_inline]] static char* write(char* at, std::uint64_t value)
+    {
+        if constexpr (kGroups > 1) {
+            if (value >= kGroup) {
+                return writeGroup(write<kGroups - 1>(at, value / kGroup), value % kGroup);
+            }
+        }
+        return writeLeading(at, value);
     }
 
     char* begin_;
