@@ -56,7 +56,8 @@ std::string readNumber(std::string& text)
 
 class Parser {
 public:
-    Parser()
+    /// Declaring all options takes longer than a small command runs, so a known `command` is declared alone.
+    explicit Parser(std::string_view command)
         : app_(kAbout, "seglens")
     {
         app_.set_help_flag("-h,--help", "Print this help and exit");
@@ -66,8 +67,11 @@ public:
         app_.get_formatter()->column_width(kHelpColumn);
         app_.get_formatter()->label("SUBCOMMAND", "COMMAND");
         app_.get_formatter()->label("REQUIRED", "");
+        const bool known = std::ranges::count(commandSpecs(), command, &CommandSpec::name) > 0;
         for (const CommandSpec& spec : commandSpecs()) {
-            addCommand(spec);
+            if (!known || spec.name == command) {
+                addCommand(spec);
+            }
         }
     }
 
@@ -200,7 +204,7 @@ private:
 
 ParsedArguments parseArguments(const std::vector<std::string>& args)
 {
-    return Parser().parse(args);
+    return Parser(args.empty() ? std::string() : args.front()).parse(args);
 }
 
 } // namespace app
