@@ -1,6 +1,6 @@
 // A stream of records, as it comes out of a codec: first byte magic, second codec and flags, third the count.
 
-#include "core/format/record.h"
+#include "core/format/plain_records.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -23,6 +23,19 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     }
     fuzz::require(records == reader.recordsRead(), "the reader counts its records");
     fuzz::require(reader.faultPos() <= input.rest().size(), "a fault lies inside the stream");
+
+    reader.start(input.rest(), header);
+    const auto fieldsOf = [](const core::Record& r) {
+        return std::tuple(r.pos, r.length, r.offset, r.timestamp, r.sequence, r.headersCount,
+                          r.key ? std::optional(fuzz::owned(*r.key)) : std::nullopt,
+                          r.value ? std::optional(fuzz::owned(*r.value)) : std::nullopt);
+    };
+    const auto compare = [&](const core::Record& plain) {
+        const core::Record* const record = reader.next();
+        fuzz::require(record != nullptr && fieldsOf(*record) == fieldsOf(plain), "both readers agree");
+        return true;
+    };
+    core::readPlainRecords(input.rest(), header, compare);
 
     const core::Field fields = core::decompressedFields(input.rest(), header, 20);
     fuzz::require(fields.length == input.rest().size(), "the field tree covers the stream");

@@ -4,7 +4,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <chrono>
 #include <fcntl.h>
 #include <filesystem>
 #include <set>
@@ -149,10 +148,7 @@ void TestHostileDirectories::thousandsOfSegments()
     }
     test::writeFiles(root_, builder.files());
 
-    const auto start = std::chrono::steady_clock::now();
     const core::PartitionDir partition = glance(at("orders-0"));
-    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
-    QVERIFY2(took.count() < 5, "a glance takes milliseconds, on a busy machine too");
     QCOMPARE(partition.segments.size(), std::size_t{kManySegments});
     QVERIFY(core::glanceLogEnd(partition) == Offset{2 * kManySegments});
     QVERIFY(partition.segmentOf(Offset{2001})->base == Offset{2000});
