@@ -93,7 +93,9 @@ CachedReads::CachedReads(PartitionDir& partition)
     : partition_(partition)
     , original_(partition.directory)
 {
-    partition.directory = std::make_shared<CachingDirectory>(partition);
+    if (partition.frozen == nullptr) { // which has its own way of opening files
+        partition.directory = std::make_shared<CachingDirectory>(partition);
+    }
 }
 
 } // namespace core

@@ -292,7 +292,8 @@ private:
     {
         // A running broker's partition must not be frozen long before it is read.
         const Directory& base = overlay_->base();
-        const auto logDir = hasRunningBroker(base) ? diskDirectory(*base.diskPath(), true) : overlay_;
+        const auto logDir =
+            dirs.size() > 1 && hasRunningBroker(base) ? diskDirectory(*base.diskPath(), true) : overlay_;
         std::uint64_t bytes = 0;
         for (const std::string& dir : dirs) {
             const PartitionDirName name = loadedName(dir);

@@ -128,6 +128,9 @@ void run(std::string_view command, const std::map<std::string, std::string>& pla
     std::istringstream words{std::string(command) + (json ? " --json" : "")};
     for (std::string word; words >> word;) {
         args.push_back(placeholders.contains(word) ? placeholders.at(word) : word);
+        if (word == "RELEASE") {
+            args.emplace_back("--config=segment.index.bytes=600"); // preallocating 10 MiB would take most of the time
+        }
     }
     std::string out;
     std::string err;
