@@ -25,8 +25,8 @@ public:
         root_.push_back(entryOf(partition));
         std::ranges::sort(root_, {}, &DirEntry::name);
         const RootState& root = *partition.root;
-        shorten(kRecoveryPointFile, root.recoveryPoints, partition);
-        shorten(kLogStartFile, root.logStarts, partition);
+        shorten(kRecoveryPointFile, root.recoveryPoints, partition.recoveryPoint, partition);
+        shorten(kLogStartFile, root.logStarts, partition.logStartCheckpoint, partition);
     }
 
     Result<std::vector<DirEntry>> list(const std::string& dir) const override
@@ -52,7 +52,8 @@ private:
                    : DirEntry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
     }
 
-    void shorten(const std::string& file, const OffsetCheckpoint& content, const PartitionDir& partition)
+    void shorten(const std::string& file, const OffsetCheckpoint& content, std::optional<Offset> current,
+                 const PartitionDir& partition)
     {
         const auto entry = std::ranges::find(root_, file, &DirEntry::name);
         const bool mayBeReplaced = partition.root->lock == LockState::Held;
@@ -61,7 +62,8 @@ private:
             return;
         }
         std::vector<PartitionOffset> own;
-        if (const std::optional<Offset> offset = content.find(partition.name->topic, partition.name->partition)) {
+        if (const std::optional<Offset> offset =
+                mayBeReplaced ? current : content.find(partition.name->topic, partition.name->partition)) {
             own.push_back({partition.name->topic, partition.name->partition, *offset});
         }
         shortened_[file] = writeOffsetCheckpoint(own);
@@ -191,11 +193,12 @@ Result<StartHandle> StartCache::ofPartition(const PartitionDir& partition, const
     if (clean == partition.root->cleanMarker) {
         start.kind = StartOptions::Kind::Auto;
     }
-    Result<StartPrediction> made = predictStart(std::make_shared<OneDirOf>(partition), start, context);
+    const auto before = std::make_shared<OneDirOf>(partition);
+    Result<StartPrediction> made = predictStart(before, start, context);
     if (!made) {
         return made.error();
     }
-    const Result<StartLoss> loss = countLoss(*partition.directory, &made.value(), context);
+    const Result<StartLoss> loss = countLoss(*before, &made.value(), context);
     const Result<StartLoss> nextLoss = countLoss(*made.value().after, made.value().next.get(), context);
     if (!loss || !nextLoss) {
         return loss ? nextLoss.error() : loss.error();

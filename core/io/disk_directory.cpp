@@ -29,9 +29,10 @@ bool mayRead(int dir, const char* name, const DirEntry& entry)
 {
     switch (entry.kind) {
     case EntryKind::File:
-        return (entry.mode & 0444U) == 0444U || ::faccessat(dir, name, R_OK, AT_EACCESS) == 0;
+        // Segment files are too many to ask for each; if an ACL denies one, opening it reports that.
+        return (name[0] == '0' && (entry.mode & 0444U) == 0444U) || ::faccessat(dir, name, R_OK, AT_EACCESS) == 0;
     case EntryKind::Directory:
-        return (entry.mode & 0555U) == 0555U || ::faccessat(dir, name, R_OK | X_OK, AT_EACCESS) == 0;
+        return ::faccessat(dir, name, R_OK | X_OK, AT_EACCESS) == 0;
     default:
         return false;
     }

@@ -11,6 +11,7 @@
 #include "core/health/check_log_dir.h"
 #include "core/io/disk_place.h"
 #include "core/io/path.h"
+#include "core/io/read_failures.h"
 #include "core/payload/cluster_settings.h"
 #include "core/repair/place.h"
 #include "core/repair/plan_changes.h"
@@ -305,9 +306,12 @@ private:
             notify(events_.partitionRead, partition);
             return true;
         };
+        const ReadFailures failures;
         const LogDirsChecked result = checkLogDirs(std::span(&logDir, 1), options, context_, events);
         if (result.error && (result.error->code == Errc::Cancelled || checked_.empty())) {
             fail(*result.error, {}, true);
+        } else if (const auto unread = failures.affecting(root_); !unread.empty()) {
+            fail(unread.front().error, {}, true); // the findings are incomplete, and the disk may be failing
         }
         return findings;
     }

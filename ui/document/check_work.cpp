@@ -5,6 +5,7 @@
 
 #include "core/health/broker_agreement.h"
 #include "core/health/check_log_dir.h"
+#include "core/health/unread_data.h"
 
 namespace ui {
 
@@ -77,10 +78,14 @@ core::Result<CheckedOnce> checkRecords(const std::shared_ptr<const core::Partiti
     core::CheckOptions own = options;
     own.depth = core::Depth::Decode;
     own.recordsOnly = true;
+    const core::ReadFailures failures;
     const auto scanned = core::checkPartition(*partition, own, context, [&](core::Finding finding) {
-        early(finding);
-        files.records->push_back(std::move(finding));
+        if (!core::restsOnUnreadData(finding, *partition->directory, failures)) {
+            early(finding);
+            files.records->push_back(std::move(finding));
+        }
     });
+    core::addReadFailures(files.coverage, failures.affecting(partition->directory->displayPath(partition->dir)));
     if (scanned) {
         files.scanned = scanned.value();
     } else if (scanned.error().code == core::Errc::Cancelled) {

@@ -34,7 +34,8 @@ void checkOffsetsElsewhere(const TopicContext& source, const GroupPositions& pos
         });
         const std::optional<PartitionDir> target =
             stored.empty() || source.run.stopRequested() ? std::nullopt : source.replicas.open(key);
-        if (target && !target->segments.empty() && target->directory == source.partition.directory &&
+        if (target && !target->segments.empty() &&
+            target->directory->displayPath("") == source.partition.directory->displayPath("") &&
             std::ranges::count(checkedDirs, target->dir) == 0) {
             CheckContext context(*target, options, source.run.clock(), here);
             checkGroupOffsets({context,
