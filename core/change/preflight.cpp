@@ -180,6 +180,29 @@ bool awaitsResumeOrUndo(const ChangeRecord& change)
            !isRefused(objectionToResume(journal.value(), change.journal, {}));
 }
 
+/// Rebuilding a log dir asks this for each partition, and adds a journal each time. So a journal that was found
+/// finished is parsed again only when its file has changed.
+bool hasInterruptedChange(const std::string& backupRoot)
+{
+    thread_local std::map<std::string, FileStamp> finished;
+    const auto entries = diskDirectory(backupRoot, false)->names("");
+    return entries && std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
+               const std::string file = journalPathIn(joinPath(backupRoot, entry.name));
+               const FileStamp stamp = stampOf(file);
+               if (finished[file] == stamp) {
+                   return false;
+               }
+               const Result<Journal> journal = loadJournal(file);
+               if (!journal) {
+                   return false;
+               }
+               const ChangeRecord::State state = recordOf(file, journal.value()).state;
+               const bool ended = state == ChangeRecord::State::Done || state == ChangeRecord::State::Undone;
+               finished[file] = ended ? stamp : FileStamp();
+               return !ended;
+           });
+}
+
 } // namespace
 
 PreflightLine checkLock(const std::string& logDirPath)
@@ -357,6 +380,9 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
 
 PreflightLine checkInterrupted(const RepairPlan& plan, const std::string& backupRoot)
 {
+    if (!hasInterruptedChange(backupRoot)) {
+        return {true, {kFinished}};
+    }
     for (const std::string& path : {plan.partitionPath, plan.logDirPath}) {
         for (const ChangeRecord& change : path.empty() ? std::vector<ChangeRecord>() : changesOf(path, backupRoot)) {
             if (awaitsResumeOrUndo(change)) {

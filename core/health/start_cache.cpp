@@ -5,76 +5,12 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
-#include "core/input/frozen_dir.h"
+#include "core/health/partition_view.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
 
 namespace {
-
-/// A log dir of which one partition dir is seen, with that partition's lines alone in the checkpoints: what it costs
-/// does not grow with the number of partitions.
-class OneDirOf : public Directory {
-public:
-    explicit OneDirOf(const PartitionDir& partition)
-        : whole_(partition.root->lock == LockState::Held ? frozenIfRunning(partition.directory) : partition.directory)
-    {
-        for (const NamedFile& file : partition.root->files) {
-            root_.push_back(file.entry);
-        }
-        root_.push_back(entryOf(partition));
-        std::ranges::sort(root_, {}, &DirEntry::name);
-        const RootState& root = *partition.root;
-        shorten(kRecoveryPointFile, root.recoveryPoints, partition.recoveryPoint, partition);
-        shorten(kLogStartFile, root.logStarts, partition.logStartCheckpoint, partition);
-    }
-
-    Result<std::vector<DirEntry>> list(const std::string& dir) const override
-    {
-        return dir.empty() ? Result<std::vector<DirEntry>>(root_) : whole_->list(dir);
-    }
-    Result<FileContent> open(const std::string& path) const override
-    {
-        const auto shortened = shortened_.find(path);
-        return shortened == shortened_.end() ? whole_->open(path)
-                                             : Result<FileContent>(FileContent::ofMemory(shortened->second));
-    }
-    std::string displayPath(const std::string& path) const override { return whole_->displayPath(path); }
-    std::optional<std::string> diskPath() const override { return whole_->diskPath(); }
-    bool hasRootFiles() const override { return whole_->hasRootFiles(); }
-
-private:
-    static DirEntry entryOf(const PartitionDir& partition)
-    {
-        const auto entry = partition.directory->find(partition.dir);
-        return entry && entry.value() && entry.value()->name == partition.dir
-                   ? *entry.value()
-                   : DirEntry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
-    }
-
-    void shorten(const std::string& file, const OffsetCheckpoint& content, std::optional<Offset> current,
-                 const PartitionDir& partition)
-    {
-        const auto entry = std::ranges::find(root_, file, &DirEntry::name);
-        const bool mayBeReplaced = partition.root->lock == LockState::Held;
-        if (!partition.name || entry == root_.end() || content.fault ||
-            (content.entries.size() < 2 && !mayBeReplaced)) {
-            return;
-        }
-        std::vector<PartitionOffset> own;
-        if (const std::optional<Offset> offset =
-                mayBeReplaced ? current : content.find(partition.name->topic, partition.name->partition)) {
-            own.push_back({partition.name->topic, partition.name->partition, *offset});
-        }
-        shortened_[file] = writeOffsetCheckpoint(own);
-        entry->size = shortened_[file].size();
-        entry->allocated = entry->size;
-    }
-
-    std::shared_ptr<const Directory> whole_;
-    std::vector<DirEntry> root_;
-    std::map<std::string, std::vector<std::byte>> shortened_;
-};
 
 const PartitionStart* firstPartition(const StartPrediction* prediction)
 {
@@ -193,7 +129,7 @@ Result<StartHandle> StartCache::ofPartition(const PartitionDir& partition, const
     if (clean == partition.root->cleanMarker) {
         start.kind = StartOptions::Kind::Auto;
     }
-    const auto before = std::make_shared<OneDirOf>(partition);
+    const auto before = partitionView(partition);
     Result<StartPrediction> made = predictStart(before, start, context);
     if (!made) {
         return made.error();

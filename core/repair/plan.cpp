@@ -1,8 +1,9 @@
 #include "core/change/plan.h"
 
-#include <algorithm>
+#include <map>
 
 #include "core/base/escape.h"
+#include "core/health/partition_view.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_request.h"
 #include "core/repair/repair_verbs.h"
@@ -17,11 +18,11 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
                          {arg::path(partition.dir)});
     }
     const std::string path = joinPath(*disk, partition.dir);
-    std::vector<std::pair<std::string, FileStamp>> logs; // as they were before they were read
+    std::map<std::string, FileStamp> logs; // as they were before they were read
     for (const Segment& segment : partition.segments) {
-        logs.emplace_back(joinPath(partition.dir, segment.log.name), stampOf(joinPath(path, segment.log.name)));
+        logs.emplace(joinPath(partition.dir, segment.log.name), stampOf(joinPath(path, segment.log.name)));
     }
-    const Result<RepairOutcome> outcome = rebuildFiles(partition.directory, partition.dir, request, context);
+    const Result<RepairOutcome> outcome = rebuildFiles(partitionView(partition), partition.dir, request, context);
     if (!outcome) {
         return outcome.error();
     }
@@ -33,7 +34,7 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
     if (plan) {
         plan.value().partitionPath = path;
         for (auto& [file, stamp] : plan.value().watched) {
-            const auto read = std::ranges::find(logs, file, &std::pair<std::string, FileStamp>::first);
+            const auto read = logs.find(file);
             stamp = read != logs.end() ? read->second : stamp;
         }
     }

@@ -59,7 +59,7 @@ void measureGrowth(const Options& options, const std::string& root)
                                           "report DIR -o DIR.html",
                                           "monitor DIR",
                                           "advise DIR",
-                                          "rebuild DIR/orders-0 --dry-run",
+                                          "rebuild DIR --dry-run",
                                           "recover DIR --dry-run",
                                           "repair DIR --dry-run",
                                           "salvage DIR --output DIR.copy --dry-run",

@@ -175,7 +175,8 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
         } else {
             run(command, placeholders, (flags & 2U) != 0);
         }
-        if (command.ends_with("BACKUP")) {
+        // Rebuilding a log dir makes one change per partition.
+        for (std::size_t i = 0; command.ends_with("BACKUP") && i < before.size() && readFiles(root) != before; ++i) {
             const bool ofRoot = command.find("ROOT") != std::string_view::npos;
             run(ofRoot ? "undo ROOT --yes BACKUP" : "undo DIR --yes BACKUP", placeholders, false);
         }
