@@ -10,6 +10,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
+#include "core/format/java_text.h"
 #include "core/format/record.h"
 #include "core/io/disk_file.h"
 #include "core/io/lock.h"

@@ -29,7 +29,8 @@ test::FileMap filesWith(int activeTransactions, bool rolled = false)
     for (const int transactions : {4, 4, activeTransactions}) {
         test::SegmentBuilder& segment = builder.segment().timestamps(1'700'000'000'000 + producer * 10, 1);
         for (int i = 0; i < transactions; ++i) {
-            segment.producer(++producer, 0, true).records(3, 1500).marker(0, producer, 0);
+            ++producer;
+            segment.producer(producer, 0, true).records(3, 1500).marker(0, producer, 0);
         }
     }
     if (rolled) {
