@@ -102,8 +102,8 @@ private:
     {
         const auto last = static_cast<double>(partition_.logEnd.value_or(files_.segments.back().base).value);
         const auto first = static_cast<double>(files_.segments.front().base.value);
-        const auto at = offset ? static_cast<double>(offset->value) : first - 1;
-        return at >= first && at - last <= (last - first) / 10 + 1;
+        const auto at = static_cast<double>(offset.value_or(Offset{}).value);
+        return offset && at >= first && at - last <= (last - first) / 10 + 1;
     }
 
     double x(std::int64_t offset) const
