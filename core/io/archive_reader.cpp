@@ -387,7 +387,7 @@ private:
     bool continuesAfter(std::uint64_t end) const
     {
         const Bytes all = source_.bytes();
-        constexpr std::uint64_t kMaxPaddingBytes = std::uint64_t{64} << 20;
+        constexpr std::uint64_t kMaxPaddingBytes = std::uint64_t{4} << 20; // more suggests an unfinished download
         if (all.size() > end + kMaxPaddingBytes) {
             return true;
         }
