@@ -85,12 +85,16 @@ Badge transactionBadge(const Document& document)
 const char* contentTitle(const Document& document)
 {
     using Topic = core::InternalTopic;
-    const auto topic = document.partition() != nullptr ? core::replayedTopicOf(*document.partition()) : std::nullopt;
+    const char* const plain = QT_TRANSLATE_NOOP("ui::View", "Content");
+    if (document.partition() == nullptr) {
+        return plain;
+    }
+    const auto topic = core::replayedTopicOf(*document.partition());
     return topic == Topic::Groups            ? QT_TRANSLATE_NOOP("ui::View", "Groups")
            : topic == Topic::Transactions    ? QT_TRANSLATE_NOOP("ui::View", "Transaction state")
            : topic == Topic::ShareStates     ? QT_TRANSLATE_NOOP("ui::View", "Share groups")
            : topic == Topic::ClusterMetadata ? QT_TRANSLATE_NOOP("ui::View", "Cluster")
-                                             : QT_TRANSLATE_NOOP("ui::View", "Content");
+                                             : plain;
 }
 
 std::vector<ViewSpec> makeViews()
