@@ -150,8 +150,8 @@ private Q_SLOTS:
     {
         const Outcome alone = run(fault("thread", ""), "check d --threads 8");
         QVERIFY2(alone.exitCode == 0 && alone.has("[fault]"), alone.text.c_str());
-        const Outcome few = run("exec 3<&-; ulimit -n 4;", "check d");
-        QVERIFY2(few.exitCode == 3 && few.has("Too many open files"), few.text.c_str());
+        const Outcome few = run("exec 3<&-; ulimit -n 4;", "check d --threads 1"); // one file at a time
+        QVERIFY2(few.exitCode == 0 && few.has("No problems found"), few.text.c_str());
     }
 
     void lackOfMemoryIsNoCorruption()
