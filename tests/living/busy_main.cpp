@@ -43,7 +43,7 @@ replica.high.watermark.checkpoint.interval.ms=100
 constexpr std::array kBrokerWork = {"Rolled new log segment", "Swapping in cleaned segment",
                                     "due to log retention time", "Deleted log for partition"};
 constexpr std::array kPartitions = {"/expiring-0", "/compacted-0", "/transactions-0", "/kept-0"};
-constexpr std::array kViews = {"overview", "health", "log", "indexes", "timeline", "startup"};
+constexpr std::array kViews = {"overview", "health", "log", "indexes", "retention", "startup"};
 
 std::size_t occurrences(const std::string& text, const char* part)
 {

@@ -1,13 +1,13 @@
 #include "tests/support/fixtures.h"
 
 #include <QCryptographicHash>
-#include <QProcess>
 #include <QString>
 #include <QStringList>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
 #include <map>
@@ -15,6 +15,7 @@
 #include <stdexcept>
 #include <unistd.h>
 
+#include "core/base/shell_word.h"
 #include "tests/support/bytes.h"
 #include "tests/support/paths.h"
 
@@ -47,10 +48,13 @@ fs::path archiveOf(std::string_view name)
 
 void run(const char* program, const QStringList& arguments)
 {
-    const int code = QProcess::execute(QString::fromLatin1(program), arguments);
+    std::string command = program;
+    for (const QString& argument : arguments) {
+        command += ' ' + core::shellWord(argument.toStdString());
+    }
+    const int code = std::system(command.c_str()); // the way QProcess clones breaks the thread sanitizer
     if (code != 0) {
-        throw std::runtime_error(
-            fmt::format("{} {} ended with {}", program, arguments.join(QChar(u' ')).toStdString(), code));
+        throw std::runtime_error(fmt::format("{} ended with {}", command, code));
     }
 }
 

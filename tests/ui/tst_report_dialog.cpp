@@ -302,8 +302,8 @@ void TestReportDialog::theVerdictBarOffersIt()
     QTest::mouseClick(first, Qt::LeftButton);
     QCOMPARE(again.count(), 1);
     // On one line there is no room.
-    bench_->workspace().showPage(u"log"_s);
-    QVERIFY(!bench_->window().verdictBar()->primaryButton()->isVisible());
+    bench_->window().resize(1000, 640);
+    QTRY_VERIFY(!bench_->window().verdictBar()->primaryButton()->isVisible());
 }
 
 void TestReportDialog::theSummaryGoesToTheClipboard()
