@@ -223,6 +223,8 @@ Result<FrozenDir::Reading> FrozenDir::read()
 bool FrozenDir::hasIncompleteSegments() const
 {
     const auto lacks = [this](Offset base, const char* suffix) { return !find(segmentFileName(base, suffix)); };
+    // A roll creates the segment first, and its producer snapshot before the next append.
+    const bool awaitsSnapshot = active_ && endPos_ == 0 && lacks(*active_, ".snapshot");
     const auto isIncomplete = [&](const DirEntry& entry) {
         const FileName name = parseFileName(entry.name);
         if (name.state != FileState::Live || !name.base) {
@@ -236,7 +238,7 @@ bool FrozenDir::hasIncompleteSegments() const
         case FileKind::TxnIndex:
             return lacks(*name.base, ".log");
         default:
-            return name.kind == FileKind::ProducerSnapshot && entry.size % kWriteStepBytes == 0;
+            return name.kind == FileKind::ProducerSnapshot && (entry.size % kWriteStepBytes == 0 || awaitsSnapshot);
         }
     };
     return !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile)) ||

@@ -71,7 +71,8 @@ void checkMissing(CheckContext& context, const std::vector<SnapshotFile>& files,
     if (files.empty() || !context.rule(&ReleaseRules::straySnapshotsPruned) || context.isMarkedDelete()) {
         return;
     }
-    const auto has = [&](Offset base) { return std::ranges::find(files, base, &SnapshotFile::offset) != files.end(); };
+    std::set<Offset> present;
+    std::ranges::transform(files, std::inserter(present, present.end()), &SnapshotFile::offset);
     const Segment* first = nullptr; // without one, behind a segment that has one
     std::int64_t removed = 0;
     const Segment* firstOld = nullptr; // without one, before all that have one
@@ -81,7 +82,7 @@ void checkMissing(CheckContext& context, const std::vector<SnapshotFile>& files,
         if (segment.base <= logStart) {
             continue;
         }
-        if (has(segment.base)) {
+        if (present.contains(segment.base)) {
             earlier = true;
             continue;
         }
