@@ -9,6 +9,7 @@
 #include "app/cli/frame/cli_arguments.h"
 #include "app/cli/frame/cli_session.h"
 #include "app/cli/operate/operate_commands.h"
+#include "core/base/stop_scope.h"
 
 namespace app {
 
@@ -42,6 +43,7 @@ int runCli(const std::vector<std::string>& args, const CliStreams& streams)
         return problem == 0 || problem == EPIPE ? parsed.exitCode : kExitIo;
     }
     const auto* const command = std::ranges::find(kCommands, parsed.arguments->command, &Command::name);
+    const core::StopScope scope(streams.stop);
     Session session(streams, *parsed.arguments);
     session.document().begin();
     try {

@@ -7,6 +7,8 @@
 #include <system_error>
 #include <thread>
 
+#include "core/base/stop_scope.h"
+
 namespace core {
 
 namespace {
@@ -26,6 +28,7 @@ public:
 
     void runOnThisThread()
     {
+        const StopScope scope(context_.stop);
         std::unique_lock lock(mutex_);
         for (;;) {
             turn_.wait(lock, [&] { return over() || taken_ < consumed_ + window_; });

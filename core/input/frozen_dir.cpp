@@ -5,12 +5,15 @@
 #include <ctime>
 #include <filesystem>
 #include <mutex>
+#include <set>
 
 #include "core/base/clock.h"
 #include "core/base/kafka_names.h"
+#include "core/base/stop_scope.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
 #include "core/format/java_text.h"
+#include "core/format/last_indexed.h"
 #include "core/format/record.h"
 #include "core/io/disk_file.h"
 #include "core/io/lock.h"
@@ -22,6 +25,7 @@ namespace core {
 namespace {
 
 constexpr std::int64_t kOperationMs = 2000;
+constexpr std::int64_t kPauseMs = 15'000;       // of a garbage collection or a slow fsync
 constexpr std::int64_t kFileClockMs = 12;       // file times advance with the kernel's tick, at least every 10 ms
 constexpr std::int64_t kInUseMs = 120'000;      // twice the default of file.delete.delay.ms
 constexpr std::uint64_t kWriteStepBytes = 4096; // a write becomes visible page by page
@@ -29,9 +33,9 @@ constexpr timespec kRetryPause = {0, 5'000'000};
 constexpr std::uint64_t kMostFrozenBytes = std::uint64_t{64} << 20; // of a text file, or after the last index entry
 
 /// File times come from the real clock, whatever reference time a check uses.
-bool isWithin(std::int64_t ms, std::int64_t fileTimeMs)
+bool isWithin(std::int64_t ms, std::int64_t fileTimeMs, TimestampMs now = systemTime())
 {
-    return std::abs(systemTime().value - fileTimeMs) < ms;
+    return std::abs(now.value - fileTimeMs) < ms;
 }
 
 Error changedByBroker(const std::string& path)
@@ -39,22 +43,6 @@ Error changedByBroker(const std::string& path)
     return makeError(Errc::Io,
                      CORE_TEXT("core", "the running broker changed or removed %1 before it was read; try again"),
                      {arg::path(path)});
-}
-
-/// A binary search, because the preallocated rest of the index is large.
-std::uint64_t lastIndexedBelow(const OffsetIndexView& index, std::uint64_t logBytes)
-{
-    std::uint64_t found = 0;
-    for (std::size_t low = 0, high = index.slots(); low < high;) {
-        const std::size_t middle = (low + high) / 2;
-        if (const auto pos = static_cast<std::uint64_t>(index.at(middle).position); pos > 0 && pos < logBytes) {
-            found = pos;
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return found;
 }
 
 bool isUnwrittenAt(const FileContent& log, std::uint64_t pos, std::uint64_t length = kLogOverhead)
@@ -160,9 +148,10 @@ private:
 Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logDir, const std::string& dir)
 {
     const TimestampMs start = systemTime();
+    TimestampMs lastSteady = start;
+    std::set<TimestampMs> appends;
     for (;; ::nanosleep(&kRetryPause, nullptr)) {
-        const bool mayWait = isWithin(kOperationMs, start.value);
-        const bool mayRetry = isWithin(2 * kOperationMs, start.value);
+        const TimestampMs now = systemTime();
         const auto frozen = std::make_shared<FrozenDir>();
         frozen->path_ = joinPath(logDir, dir);
         frozen->isRoot_ = dir.empty();
@@ -170,10 +159,19 @@ Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logD
         if (!reading) {
             return reading.error();
         }
+        if (reading.value() == Reading::Incomplete) {
+            lastSteady = now;
+            appends.insert(frozen->appended_);
+        }
+        // An operation holds the partition's lock, so what stays incomplete over several appends is damage.
+        const bool mayWait = isWithin(appends.size() > 3 ? kOperationMs : kPauseMs, start.value, now);
         if (reading.value() == Reading::Settled || (reading.value() == Reading::Incomplete && !mayWait)) {
             return std::shared_ptr<const FrozenDir>(frozen);
         }
-        if (!mayRetry) {
+        if (StopScope::stopRequested()) {
+            return Error{Errc::Cancelled, "stopped"};
+        }
+        if (!isWithin(2 * kOperationMs, lastSteady.value, now)) {
             return changedByBroker(frozen->path_);
         }
     }
@@ -184,6 +182,7 @@ Result<FrozenDir::Reading> FrozenDir::read()
     const auto lastChange = [this](const std::string& file = {}) {
         return statusOf(joinPath(path_, file)).value_or(PathStatus{}).changedMs;
     };
+    const TimestampMs now = systemTime();
     changed_ = {lastChange()};
     if (!isRoot_ && isWithin(kFileClockMs, changed_.value)) {
         return Reading::Changed; // another change could get the same time
@@ -210,25 +209,60 @@ Result<FrozenDir::Reading> FrozenDir::read()
     if (isRoot_) {
         return Reading::Settled;
     }
-    const bool appending = active_ && !(readLogEnd() && readTxnIndexEnd()) &&
-                           isWithin(kOperationMs, lastChange(segmentFileName(*active_, ".log")));
+    const bool endsInBatch = !active_ || readLogEnd();
+    const bool awaitsIndex =
+        active_ && endsInBatch &&
+        (!readTxnIndexEnd() || (hasOneBatch_ && (lacks(*active_, ".index") || lacks(*active_, ".timeindex"))));
+    appended_ = {active_ ? lastChange(segmentFileName(*active_, ".log")) : 0};
     if (lastChange() != changed_.value) {
         return Reading::Changed;
     }
-    return appending || (isWithin(kOperationMs, changed_.value) && hasIncompleteSegments()) ? Reading::Incomplete
-                                                                                            : Reading::Settled;
+    // This process can be paused too, so a change counts as recent from the start of the reading to its end.
+    const auto isRecent = [&](TimestampMs change, std::int64_t ms) {
+        return change.value > now.value - ms && change.value < systemTime().value + ms;
+    };
+    const bool incomplete = (!endsInBatch && isRecent(appended_, kOperationMs)) ||
+                            (awaitsIndex && isRecent(appended_, kPauseMs)) ||
+                            (isRecent(changed_, kOperationMs) && hasIncompleteSegments()) ||
+                            (isRecent(changed_, kPauseMs) && isBetweenSteps());
+    return incomplete ? Reading::Incomplete : Reading::Settled;
 }
 
-/// Creating, rolling, replacing and deleting segments each take several file operations.
+bool FrozenDir::lacks(Offset base, const char* suffix) const
+{
+    return find(segmentFileName(base, suffix)) == nullptr;
+}
+
+/// Creating, rolling, replacing and deleting segments each take several file operations. Damage rarely looks like the
+/// states between them, so these are worth a long wait.
+bool FrozenDir::isBetweenSteps() const
+{
+    const auto isStep = [&](const DirEntry& entry) {
+        const FileName name = parseFileName(entry.name);
+        if (name.state == FileState::Swap || name.state == FileState::Temporary) {
+            return true;
+        }
+        if (name.state != FileState::Live || !name.base) {
+            return false;
+        }
+        if (name.kind == FileKind::ProducerSnapshot) { // a roll writes it before the next append
+            return (end_ == active_ && lacks(*active_, ".snapshot")) || (name.base == end_ && entry.size == 0);
+        }
+        const auto isDeleted = [&](const std::string& suffix) {
+            return lacks(*name.base, suffix.c_str()) && !lacks(*name.base, (suffix + ".deleted").c_str());
+        };
+        return name.kind != FileKind::KraftSnapshot && (isDeleted(".log") || isDeleted(".index"));
+    };
+    return !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile)) || std::ranges::any_of(entries_, isStep);
+}
+
+/// Usually damage, but the order of the broker's file operations differs between Kafka versions.
 bool FrozenDir::hasIncompleteSegments() const
 {
-    const auto lacks = [this](Offset base, const char* suffix) { return !find(segmentFileName(base, suffix)); };
-    // A roll creates the segment first, and its producer snapshot before the next append.
-    const bool awaitsSnapshot = active_ && endPos_ == 0 && lacks(*active_, ".snapshot");
     const auto isIncomplete = [&](const DirEntry& entry) {
         const FileName name = parseFileName(entry.name);
         if (name.state != FileState::Live || !name.base) {
-            return name.state == FileState::Swap || name.state == FileState::Temporary;
+            return false;
         }
         switch (name.kind) {
         case FileKind::Log:
@@ -238,11 +272,10 @@ bool FrozenDir::hasIncompleteSegments() const
         case FileKind::TxnIndex:
             return lacks(*name.base, ".log");
         default:
-            return name.kind == FileKind::ProducerSnapshot && (entry.size % kWriteStepBytes == 0 || awaitsSnapshot);
+            return name.kind == FileKind::ProducerSnapshot && entry.size % kWriteStepBytes == 0;
         }
     };
-    return !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile)) ||
-           std::ranges::any_of(entries_, isIncomplete);
+    return std::ranges::any_of(entries_, isIncomplete);
 }
 
 /// False if the active segment does not end in a valid batch.
@@ -255,7 +288,7 @@ bool FrozenDir::readLogEnd()
         return true; // reported when it is opened again
     }
     const FileContent& log = opened.value();
-    const std::uint64_t from = index ? lastIndexedBelow({index.value().bytes(), *active_}, log.size()) : 0;
+    const std::uint64_t from = index ? lastIndexedPosition({index.value().bytes(), *active_}, log.bytes()) : 0;
     std::optional<BatchHeader> last;
     for (endPos_ = from; endPos_ < log.size() && endPos_ - from < kMostFrozenBytes; endPos_ = last->end()) {
         const std::optional<BatchHeader> batch = frameAt(log.bytes(), endPos_).state == Frame::State::Whole
@@ -274,6 +307,7 @@ bool FrozenDir::readLogEnd()
     }
     resize(name, endPos_);
     end_ = last ? last->nextOffset() : *active_;
+    hasOneBatch_ = last && last->size == endPos_;
     endsInAbort_ = last && isAbortMarker(log.bytes(), *last);
     return true;
 }
@@ -394,7 +428,7 @@ bool isRemovedByBroker(const Directory& logDir, const std::string& dir)
     }
     const std::string path = joinPath(*logDir.diskPath(), dir);
     if (const std::optional<PathStatus> status = statusOf(path)) {
-        return dir.ends_with("-delete") && isWithin(kOperationMs, status->changedMs);
+        return dir.ends_with("-delete") && isWithin(kPauseMs, status->changedMs);
     }
     std::error_code error;
     return !std::filesystem::exists(path, error) && !error;

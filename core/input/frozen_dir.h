@@ -12,8 +12,8 @@ namespace core {
 
 class FrozenDir {
 public:
-    /// `dir` is a partition directory, or empty for the root files. Waits up to two seconds for an operation that is
-    /// in progress; what is still incomplete then is shown as it is.
+    /// `dir` is a partition directory, or empty for the root files. Waits up to 15 seconds for an operation that is
+    /// in progress; what is still incomplete then is shown as it is. Cancelled if the thread's StopScope ends the wait.
     static Result<std::shared_ptr<const FrozenDir>> take(const std::string& logDir, const std::string& dir);
 
     const std::vector<DirEntry>& entries() const { return entries_; }
@@ -29,6 +29,8 @@ private:
 
     Result<Reading> read();
     bool hasIncompleteSegments() const;
+    bool isBetweenSteps() const;
+    bool lacks(Offset base, const char* suffix) const;
     bool readLogEnd();
     bool readTxnIndexEnd();
     const DirEntry* find(const std::string& file) const;
@@ -44,9 +46,11 @@ private:
     std::map<std::string, std::uint64_t> inodes_;  // of files named after an offset
     std::map<std::string, FileContent> textFiles_; // the broker replaces these as a whole
     TimestampMs changed_ = {};
+    TimestampMs appended_ = {};
     std::optional<Offset> active_;
     std::optional<Offset> end_; // unknown if the end of the active segment is corrupt
     std::uint64_t endPos_ = 0;
+    bool hasOneBatch_ = false;
     bool endsInAbort_ = false;
 };
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/format/last_indexed.h"
 #include "core/input/frozen_dir.h"
 #include "core/segment/nested_data.h"
 
@@ -11,14 +12,12 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kMostTextBytes = std::uint64_t{64} << 20; // a checkpoint of a million partitions has as much
 constexpr std::uint64_t kMostHopBytes = std::uint64_t{64} << 20;
-constexpr std::size_t kMostEntriesTried = 64;
 constexpr const char* kIndexCacheDir = "remote-log-index-cache"; // tiered storage; the broker skips it
 
 std::optional<FileContent> openText(const Directory& directory, const DirEntry& entry)
 {
-    if (!entry.readable || entry.size > kMostTextBytes) {
+    if (!entry.readable) {
         return std::nullopt;
     }
     Result<FileContent> content = directory.open(entry.name);
@@ -104,32 +103,6 @@ std::optional<FileContent> openCompanion(const PartitionDir& partition, const st
     }
     Result<FileContent> content = openFile(partition, entry->name);
     return content ? std::optional(std::move(content).value()) : std::nullopt;
-}
-
-// Where to begin looking for the end: at the last index entry that fits the batch at its position, else at the start.
-std::uint64_t lastIndexedPosition(const PartitionDir& partition, const Segment& segment, Bytes log)
-{
-    const std::optional<FileContent> content = openCompanion(partition, segment.index);
-    if (!content) {
-        return 0;
-    }
-    const OffsetIndexView index(content->bytes(), segment.base);
-    const std::size_t entries = index.entries();
-    for (std::size_t tried = 0; tried < std::min(entries, kMostEntriesTried); ++tried) {
-        const OffsetEntry entry = index.at(entries - 1 - tried);
-        if (entry.position <= 0 || entry.relative < 0) {
-            continue;
-        }
-        const auto pos = static_cast<std::uint64_t>(entry.position);
-        if (frameAt(log, pos).state != Frame::State::Whole) {
-            continue;
-        }
-        const std::optional<BatchHeader> header = readBatchHeader(log, pos);
-        if (header && header->baseOffset >= segment.base && header->baseOffset <= entry.offset) {
-            return pos;
-        }
-    }
-    return 0;
 }
 
 Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
@@ -270,7 +243,7 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         }
         partition.files.push_back({entry, parseFileName(entry.name)});
         const FileName& name = partition.files.back().name;
-        if (name.state != FileState::Live || entry.size > kMostTextBytes) {
+        if (name.state != FileState::Live) {
             continue;
         }
         if (name.kind == FileKind::LeaderEpochCheckpoint) {
@@ -341,7 +314,8 @@ std::optional<Offset> glanceLogEnd(const PartitionDir& partition)
     if (!log) {
         return std::nullopt;
     }
-    const std::uint64_t from = lastIndexedPosition(partition, last, log->bytes());
+    const std::optional<FileContent> index = openCompanion(partition, last.index);
+    const std::uint64_t from = index ? lastIndexedPosition({index->bytes(), last.base}, log->bytes()) : 0;
     Offset end = last.base;
     for (std::uint64_t pos = from; frameAt(log->bytes(), pos).state == Frame::State::Whole;) {
         const std::optional<BatchHeader> header = readBatchHeader(log->bytes(), pos);

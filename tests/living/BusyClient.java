@@ -21,8 +21,11 @@ public class BusyClient {
     }
 
     static NewTopic topic(String name, String policy, boolean kept) {
+        // Retention by time would delete the start of a transaction that is stalled, and that is a real finding.
+        boolean bySize = name.equals("transactions");
         return new NewTopic(name, 1, (short) 1).configs(Map.of("cleanup.policy", policy, "segment.bytes", "1048576",
-            "segment.ms", kept ? "2500" : "700", "retention.ms", kept ? "-1" : "3000", "preallocate", "" + kept));
+            "segment.ms", kept ? "2500" : "700", "retention.ms", kept || bySize ? "-1" : "3000",
+            "retention.bytes", bySize ? "50000" : "-1", "preallocate", "" + kept));
     }
 
     static long send(Producer<String, String> producer, String topic) throws Exception {

@@ -18,7 +18,6 @@
 
 #include "tests/living/living_broker.h"
 #include "tests/support/bytes.h"
-#include "tests/support/sample.h"
 
 namespace {
 
@@ -79,9 +78,7 @@ public:
         judgeFollower(follower);
         findRealDamage();
         fmt::print("{} runs: {} wrong, {} overtaken by the broker\nfindings: {}\n", runs_, wrong_, overtaken_, seen_);
-        // A broker that the machine stalls in the middle of an operation leaves the same files as a crashed one.
-        const int tolerated = test::isFullRun() ? 0 : 2 + runs_ / 50;
-        return !failed_ && wrong_ <= tolerated && overtaken_ <= runs_ / 2;
+        return !failed_ && wrong_ == 0 && overtaken_ <= runs_ / 2;
     }
 
 private:

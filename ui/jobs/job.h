@@ -15,6 +15,7 @@
 
 #include "core/base/result.h"
 #include "core/base/run_context.h"
+#include "core/base/stop_scope.h"
 
 namespace ui {
 
@@ -82,6 +83,7 @@ public:
 private:
     static Outcome attempt(const Work& work, const core::RunContext& context)
     {
+        const core::StopScope scope(context.stop);
         try {
             return work(context);
         } catch (const std::exception& failure) {

@@ -5,8 +5,11 @@
 
 #include <filesystem>
 #include <fstream>
+#include <future>
+#include <stop_token>
 #include <thread>
 
+#include "core/base/parallel.h"
 #include "core/health/check_log_dir.h"
 #include "core/input/frozen_dir.h"
 #include "core/payload/cluster_state.h"
@@ -79,6 +82,22 @@ std::string problemsOf(const core::PartitionDir& partition)
 {
     const test::Checked checked = test::checked(partition);
     return checked.serious() + checked.rootSerious();
+}
+
+/// The broker pauses for longer than an operation normally takes before it creates `file`. Returns that name if the
+/// listing did not wait for it.
+std::string missedAfterPause(const test::FileMap& files, const std::string& file)
+{
+    const QDeadlineTimer patience(14'000);
+    const LockedLogDir live(files);
+    fs::rename(live.root + '/' + file, live.root + "/later");
+    const std::jthread broker([&] {
+        std::this_thread::sleep_for(std::chrono::milliseconds(2300));
+        fs::rename(live.root + "/later", live.root + '/' + file);
+    });
+    const core::PartitionDir partition = live.glance();
+    const auto isFile = [&](const core::NamedFile& each) { return file.ends_with(each.entry.name); };
+    return std::ranges::any_of(partition.files, isFile) || patience.hasExpired() ? "" : file;
 }
 
 } // namespace
@@ -182,6 +201,45 @@ private Q_SLOTS:
             QVERIFY2(stalled || (problemsOf(partition).empty() && test::checked(partition).scanned.batches == 20),
                      suffix);
         }
+    }
+
+    void aPausedBrokerIsAwaited()
+    {
+        test::PartitionBuilder created;
+        created.cleanMarker(false).segment();
+        test::PartitionBuilder firstAppend;
+        firstAppend.cleanMarker(false).segment().records(1);
+        test::FileMap rolled = filesWith(0);
+        rolled[nameOf(32, ".snapshot")] = filesWith(2).at(nameOf(32, ".snapshot"));
+        std::vector<std::future<std::string>> missed;
+        for (const auto& [files, last] :
+             {std::pair(rolled, nameOf(32, ".snapshot")), std::pair(filesWith(1), nameOf(32, ".txnindex")),
+              std::pair(firstAppend.files(), nameOf(0, ".timeindex")),
+              std::pair(created.files(), std::string("orders-0/partition.metadata"))}) {
+            missed.push_back(std::async(std::launch::async, missedAfterPause, files, last));
+        }
+        std::string all;
+        for (std::future<std::string>& each : missed) {
+            all += each.get();
+        }
+        QCOMPARE(all.c_str(), "");
+    }
+
+    void stopEndsTheWait()
+    {
+        const QDeadlineTimer patience(14'000);
+        const LockedLogDir live;
+        live.renameSegment(16, "", ".swap");
+        std::stop_source stop;
+        bool cancelled = false;
+        const auto list = [&](std::size_t) {
+            stop.request_stop();
+            const auto listed = core::frozenIfRunning(live.directory())->list("orders-0");
+            cancelled = !listed && listed.error().code == core::Errc::Cancelled;
+        };
+        const bool stalled = patience.hasExpired(); // then the swap is too old to be awaited
+        QVERIFY(!core::parallelOrdered(1, {.stop = stop.get_token()}, list, [](std::size_t) { return true; }));
+        QVERIFY(cancelled || stalled);
     }
 
     void realDamageIsStillReported()
