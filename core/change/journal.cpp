@@ -68,7 +68,9 @@ Result<Journal> loadJournal(const std::string& path)
     if (!content) {
         return content.error();
     }
-    std::optional<Journal> journal = parseJournal(content.value().bytes());
+    // The parser would keep any amount of leading white space in memory.
+    const bool isObject = std::ranges::count(content.value().bytes(0, 64), std::byte{'{'}) > 0;
+    std::optional<Journal> journal = isObject ? parseJournal(content.value().bytes()) : std::nullopt;
     if (!journal) {
         return makeError(Errc::Malformed, CORE_TEXT("core", "%1 is not a valid journal"), {arg::path(path)});
     }

@@ -24,6 +24,14 @@ bool isSharedByPartitions(const std::string& path, const std::string& root)
            (parentPath(path) == root && isRootFile(parseFileName(path.substr(path.rfind('/') + 1)).kind));
 }
 
+/// An archive can hold several brokers, which are compared with each other.
+bool isConsultedFor(const std::string& member, const std::string& partitionDir)
+{
+    const std::string dir = parentPath(member);
+    return partitionDir.empty() || dir.ends_with('/' + partitionDir) || isSharedByPartitions(member, dir) ||
+           isSharedByPartitions(member, parentPath(dir));
+}
+
 } // namespace
 
 bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const ReadFailures& failures)
@@ -39,7 +47,11 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
     const bool selfContained = std::ranges::count(kSelfContainedFindings, finding.id) > 0;
     return failed.size() >= ReadFailures::kMaxKept || std::ranges::any_of(failed, [&](const ReadFailure& failure) {
                if (selfContained) {
-                   return isAtOrBelow(file, failure.truncatedMember.value_or(failure.path));
+                   return isAtOrBelow(file, failure.member.value_or(failure.path));
+               }
+               if (failure.member && failure.othersPresent) {
+                   return isAtOrBelow(file, *failure.member) || isAtOrBelow(*failure.member, partition) ||
+                          isConsultedFor(*failure.member, dir);
                }
                return isAtOrBelow(file, failure.path) || isAtOrBelow(failure.path, partition) ||
                       isSharedByPartitions(failure.path, root);

@@ -7,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/content_kind.h"
 #include "core/format/text_files.h"
+#include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -151,7 +152,7 @@ Result<FileContent> LoneFile::open(const std::string& path) const
     if (saved == savedNames_.end()) {
         return ioError("open", displayPath(path), ENOENT);
     }
-    return folder_->open(saved->second);
+    return unlessOversizedText(folder_->open(saved->second), path, displayPath(path));
 }
 
 std::string LoneFile::displayPath(const std::string& path) const

@@ -4,6 +4,7 @@
 #include <archive.h>
 #include <archive_entry.h>
 #include <cerrno>
+#include <cstring>
 #include <fmt/format.h>
 #include <optional>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "core/base/escape.h"
 #include "core/io/archive_source.h"
 #include "core/io/decompressed_stream.h"
+#include "core/io/overlay.h"
 #include "core/io/spool.h"
 #include "core/io/syscalls.h"
 
@@ -39,13 +41,32 @@ std::string textOf(const char* words)
     return words == nullptr ? std::string() : std::string(words);
 }
 
+std::string_view charsOf(Bytes bytes)
+{
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+bool hasZipEndRecord(Bytes zip)
+{
+    constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
+    return charsOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).rfind("PK\x05\x06") != std::string_view::npos;
+}
+
+bool holdsOnlyZeros(Bytes bytes)
+{
+    return bytes.empty() ||
+           (bytes[0] == std::byte{0} && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
+}
+
 class ArchiveReading {
 public:
-    ArchiveReading(ArchiveSource& source, ArchiveTree& tree, std::size_t ownSource, const RunContext& context)
+    ArchiveReading(ArchiveSource& source, ArchiveTree& tree, const FileContent& content, const RunContext& context)
         : source_(source)
         , tree_(tree)
         , context_(context)
-        , ownSource_(ownSource)
+        , content_(content)
+        , isWholeZip_(source.kind() == ArchiveKind::Zip && hasZipEndRecord(content.bytes()))
+        , ownSource_(tree.addSource(content))
         , spoolSource_(tree.addSource({}))
     {
     }
@@ -122,7 +143,7 @@ private:
             const int code = archive_read_next_header(reader_.get(), &entry);
             if (code == ARCHIVE_EOF) {
                 lookForEndMark();
-                return Done{};
+                return context_.stopRequested() ? Status(cancelled()) : Status(Done{});
             }
             if (code == ARCHIVE_RETRY && stuckAt != place()) { // a header that is none: the next one may be good
                 stuckAt = place();
@@ -134,6 +155,9 @@ private:
                     return cancelled();
                 }
                 noteDamage({});
+                if (resumeZip()) {
+                    continue;
+                }
                 return Done{};
             }
             fatal_ = false;
@@ -141,6 +165,24 @@ private:
                 return done;
             }
         }
+    }
+
+    /// libarchive gives up at a corrupt header or central directory, so a new reader starts at the next local header.
+    bool resumeZip()
+    {
+        constexpr int kMostResumptions = 100;
+        if (!isWholeZip_ || ++resumptions_ > kMostResumptions) {
+            return false;
+        }
+        const std::uint64_t from = resumptions_ == 1 && tree_.isEmpty() ? 0 : std::max(place(), resumedAt_ + 1);
+        const std::size_t next = charsOf(content_.bytes()).find("PK\x03\x04", from);
+        if (next == std::string_view::npos) {
+            return false;
+        }
+        resumedAt_ = next;
+        reader_ = newArchiveHandle();
+        archive_read_support_format_zip_streamable(reader_.get());
+        return rest_.emplace(partOf(content_, next, content_.size() - next)).openIn(reader_.get()) == ARCHIVE_OK;
     }
 
     Status take(archive_entry* entry)
@@ -264,7 +306,7 @@ private:
             const auto at = static_cast<std::uint64_t>(offset);
             if ((code != ARCHIVE_OK && code != ARCHIVE_WARN) || offset < 0 || at < data.end) {
                 noteDamage(path);
-                fatal_ = code == ARCHIVE_FATAL;
+                fatal_ = code == ARCHIVE_FATAL && !isWholeZip_;
                 return false;
             }
             if (code == ARCHIVE_WARN) {
@@ -370,27 +412,48 @@ private:
                     makeError(Errc::Io, CORE_TEXT("core", "%1 has no tar end-of-archive marker and may be incomplete"),
                               {arg::path(tree_.name())}, place()),
                     "");
-            } else if (source_.kind() == ArchiveKind::Tar && continuesAfter(place())) {
-                noteDamage({}, "it continues after an end-of-archive marker");
+            } else if (source_.kind() == ArchiveKind::Tar) {
+                checkPadding(place());
             }
-        } else if (source_.kind() == ArchiveKind::Zip && !source_.bytes().empty()) {
-            constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
-            const Bytes tail = source_.bytes().last(std::min(source_.bytes().size(), kMaxEndRecordBytes));
-            if (std::string_view(reinterpret_cast<const char*>(tail.data()), tail.size()).rfind("PK\x05\x06") ==
-                std::string_view::npos) {
-                noteDamage({}, "truncated");
-            }
+        } else if (source_.kind() == ArchiveKind::Zip && !source_.bytes().empty() && !isWholeZip_) {
+            noteDamage({}, "truncated");
         }
     }
 
+    /// A large blocking factor and an unfinished, preallocated download both end in many zeros. Those of a download
+    /// begin inside a member, and its size is hardly ever a whole number of MiB.
+    void checkPadding(std::uint64_t end)
+    {
+        constexpr std::uint64_t kMib = std::uint64_t{1} << 20;
+        const std::uint64_t size = content_.size();
+        const bool isLong = size > end + 4 * kMib;
+        const bool lastMemberIsWhole = !holdsOnlyZeros(content_.bytes(end - 3 * kTarBlock, kTarBlock));
+        if (isLong ? hasDataIn(end, std::min(size, end + kMaxPaddingBytes)) : hasHeaderAfter(end)) {
+            noteDamage({}, "it continues after an end-of-archive marker");
+        } else if (isLong && (size > end + kMaxPaddingBytes || size % (lastMemberIsWhole ? kTarBlock : kMib) != 0)) {
+            tree_.setDamage(makeError(
+                Errc::Io, CORE_TEXT("core", "%1 has more zeros than its padding explains and may be incomplete"),
+                {arg::path(tree_.name())}, end));
+        }
+    }
+
+    bool hasDataIn(std::uint64_t from, std::uint64_t to) const
+    {
+        for (std::uint64_t pos = from; pos < to; pos = content_.skipHole(pos)) {
+            const Bytes block = content_.bytes(pos, kCopyBlock);
+            if (context_.stopRequested() || !holdsOnlyZeros(block)) {
+                return true;
+            }
+            content_.giveBack(pos, pos + block.size());
+            pos += block.size();
+        }
+        return false;
+    }
+
     /// Zeros in place of a header read as the end marker, but a real one is only followed by padding.
-    bool continuesAfter(std::uint64_t end) const
+    bool hasHeaderAfter(std::uint64_t end) const
     {
         const Bytes all = source_.bytes();
-        constexpr std::uint64_t kMaxPaddingBytes = std::uint64_t{4} << 20; // more suggests an unfinished download
-        if (all.size() > end + kMaxPaddingBytes) {
-            return true;
-        }
         for (std::uint64_t pos = end; pos + kTarBlock <= all.size(); pos += kTarBlock) {
             if (archiveKind(all.subspan(pos, kTarBlock)) == ArchiveKind::Tar) {
                 return true;
@@ -403,7 +466,7 @@ private:
     {
         const la_int64_t pos =
             decompressed_ ? decompressed_->compressedPosition() : archive_filter_bytes(reader_.get(), -1);
-        return static_cast<std::uint64_t>(std::max<la_int64_t>(0, pos));
+        return resumedAt_ + static_cast<std::uint64_t>(std::max<la_int64_t>(0, pos));
     }
 
     void report() const { context_.report(place(), source_.totalBytes()); }
@@ -422,36 +485,45 @@ private:
             tree_.setDamage(ioError("read", tree_.name(), said == kStreamReadFailed ? EIO : ENOMEM));
             return;
         }
-        std::optional<std::string> truncatedMember;
+        const bool truncated = !isWholeZip_ && (mentions("runcated") || mentions("No progress is possible"));
+        std::optional<std::string> member;
+        if (truncated || source_.kind() == ArchiveKind::Zip) { // a zip has a checksum for each member
+            member = path.empty() ? path : joinPath(tree_.name(), path);
+        }
         const char* pattern = path.empty() || decompressed_ ? CORE_TEXT("core", "%1 is corrupt: %3")
                                                             : CORE_TEXT("core", "%1: %2 cannot be extracted: %3");
-        if (mentions("runcated") || mentions("No progress is possible")) {
-            truncatedMember = path.empty() ? path : joinPath(tree_.name(), path);
+        if (truncated) {
             pattern = path.empty() ? CORE_TEXT("core", "%1 ends unexpectedly")
                                    : CORE_TEXT("core", "%1 ends in the middle of %2");
         }
         const TextArg reason = said.empty() ? arg::text(sentence(CORE_TEXT("core", "invalid data"))) : arg::path(said);
         tree_.setDamage(makeError(Errc::Io, pattern, {arg::path(tree_.name()), arg::path(path), reason}, place()),
-                        truncatedMember);
+                        member, isWholeZip_ && !path.empty());
     }
 
     Error cancelled() const { return {Errc::Cancelled, "reading of " + escapeName(tree_.name()) + " was cancelled"}; }
 
     static constexpr std::uint64_t kCopyBlock = std::uint64_t{16} << 20;
+    static constexpr std::uint64_t kMaxPaddingBytes = std::uint64_t{1} << 30;
     static constexpr std::size_t kTarBlock = 512;
 
     ArchiveSource& source_;
     ArchiveTree& tree_;
     const RunContext& context_;
+    const FileContent& content_; // empty for a pipe
+    bool isWholeZip_;
     std::size_t ownSource_;
     std::size_t spoolSource_;
     std::optional<Spool> spool_ = {};
     std::optional<DecompressedStream> decompressed_ = {};
+    std::optional<ContentSource> rest_ = {};
     ArchiveHandle reader_ = newArchiveHandle();
+    std::uint64_t resumedAt_ = 0; // where the input of `reader_` begins
+    int resumptions_ = 0;
     bool fatal_ = false; // nothing can be read behind this member
 };
 
-Result<ArchiveTree> readFrom(ArchiveSource& source, FileContent content, const std::string& name,
+Result<ArchiveTree> readFrom(ArchiveSource& source, const FileContent& content, const std::string& name,
                              const RunContext& context, const ArchiveLimits& limits)
 {
     if (source.kind() == ArchiveKind::None) {
@@ -462,8 +534,7 @@ Result<ArchiveTree> readFrom(ArchiveSource& source, FileContent content, const s
             {arg::path(name)});
     }
     ArchiveTree tree(name, limits);
-    const std::size_t own = tree.addSource(std::move(content));
-    if (Status done = ArchiveReading(source, tree, own, context).run(); !done) {
+    if (Status done = ArchiveReading(source, tree, content, context).run(); !done) {
         return done.error();
     }
     if (tree.damage() && tree.isEmpty()) {
@@ -528,7 +599,7 @@ Result<std::size_t> openInnerArchives(ArchiveTree& tree, const RunContext& conte
             return inner.error();
         }
         if (!inner) {
-            tree.setDamage(inner.error());
+            tree.setDamage(inner.error(), joinPath(tree.name(), path));
             continue;
         }
         if (Status grafted = tree.graft(path, std::move(inner).value()); !grafted) {

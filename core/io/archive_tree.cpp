@@ -88,21 +88,21 @@ std::size_t ArchiveTree::addSource(FileContent content)
     return sources_.size() - 1;
 }
 
-void ArchiveTree::setDamage(Error damage, const std::optional<std::string>& truncatedMember)
+void ArchiveTree::setDamage(const Error& damage, std::optional<std::string> brokenMember, bool othersPresent)
 {
-    if (!damage_) {
-        damage_ = std::move(damage);
-        truncatedMember_ = truncatedMember;
-    } else if (truncatedMember != std::string()) {
-        truncatedMember_.reset();
+    constexpr std::size_t kMostBrokenMembers = 100;
+    damage_ = damage_.value_or(damage);
+    if (failures_.size() < kMostBrokenMembers) {
+        const bool isSeparate = brokenMember && !brokenMember->empty(); // other errors mostly follow from the first
+        failures_.push_back({name_, isSeparate ? damage : *damage_, std::move(brokenMember), othersPresent});
+    } else {
+        failures_.back() = {name_, *damage_};
     }
 }
 
 void ArchiveTree::recordDamage()
 {
-    if (damage_) {
-        recorded_ = std::make_shared<const ReadFailure>(ReadFailure{name_, *damage_, truncatedMember_});
-    }
+    recorded_ = std::make_shared<const std::vector<ReadFailure>>(failures_);
     ReadFailures::recordArchive(name_, recorded_);
 }
 
@@ -337,6 +337,12 @@ Result<FileContent> ArchiveTree::open(const std::string& path) const
     if (known == nullptr || known->entry.kind != EntryKind::File) {
         return notRegularFile("open", shown);
     }
+    for (const ReadFailure& failure : failures_) {
+        if (failure.member && isAtOrBelow(joinPath(name_, *target), *failure.member) &&
+            (*target != path || !known->entry.readable)) { // the failure does not know the paths of links
+            return ReadFailures::record(shown, failure.error);
+        }
+    }
     if (!known->entry.readable) {
         return makeError(Errc::Io,
                          CORE_TEXT("core", "cannot open %1: it is encrypted or uses an unsupported compression method"),
@@ -345,7 +351,7 @@ Result<FileContent> ArchiveTree::open(const std::string& path) const
     if (known->entry.size == 0) {
         return FileContent();
     }
-    return partOf(sources_[known->source], known->pos, known->entry.size);
+    return unlessOversizedText(partOf(sources_[known->source], known->pos, known->entry.size), path, shown);
 }
 
 Status ArchiveTree::graft(const std::string& path, ArchiveTree&& inner)
@@ -376,8 +382,8 @@ Status ArchiveTree::graft(const std::string& path, ArchiveTree&& inner)
         firstLeftOut_ = inner.firstLeftOut_;
     }
     leftOut_ += inner.leftOut_;
-    if (inner.damage_) {
-        setDamage(*inner.damage_, inner.truncatedMember_);
+    for (const ReadFailure& failure : inner.failures_) {
+        setDamage(failure.error, failure.member.value_or(inner.name_), failure.othersPresent);
     }
     limits_.diskBytes = inner.limits_.diskBytes;
     return countUnpacked(inner.unpackedBytes_);

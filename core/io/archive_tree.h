@@ -77,8 +77,8 @@ public:
     Status mayUnpack(std::uint64_t bytes) const;
     Status countUnpacked(std::uint64_t bytes); // the same, and they count
     void setDiskBytesLeft(std::uint64_t bytes) { limits_.diskBytes = bytes; }
-    /// `truncatedMember` as in ReadFailure.
-    void setDamage(Error damage, const std::optional<std::string>& truncatedMember = {});
+    /// `brokenMember` and `othersPresent` as in ReadFailure.
+    void setDamage(const Error& damage, std::optional<std::string> brokenMember = {}, bool othersPresent = false);
     /// Makes damage() known to ReadFailures for as long as this tree lives.
     void recordDamage();
     /// In place of the file at `path`: a directory with all that `inner` holds.
@@ -95,8 +95,8 @@ private:
     std::map<std::string, Member> members_; // by path, without the top
     std::vector<FileContent> sources_;
     std::optional<Error> damage_;
-    std::optional<std::string> truncatedMember_;
-    std::shared_ptr<const ReadFailure> recorded_;
+    std::vector<ReadFailure> failures_;
+    std::shared_ptr<const std::vector<ReadFailure>> recorded_;
     std::uint64_t nameBytes_ = 0;
     std::uint64_t unpackedBytes_ = 0;
     std::uint64_t leftOut_ = 0;

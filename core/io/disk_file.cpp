@@ -297,7 +297,7 @@ Result<FileContent> openDiskFile(const std::string& path)
     if (size < kSmallestMapped) {
         return readFile(file.fd(), size, path);
     }
-    return mapFile(file.fd(), status, path);
+    return unlessOversizedText(mapFile(file.fd(), status, path), path, path);
 }
 
 } // namespace core

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <mutex>
 
+#include "core/base/kafka_names.h"
 #include "core/io/bus_guard.h"
 #include "core/io/syscalls.h"
 
@@ -15,7 +16,7 @@ namespace {
 struct FailureRegistry {
     std::mutex mutex;
     std::vector<ReadFailures*> collectors;
-    std::map<std::string, std::weak_ptr<const ReadFailure>> archives;
+    std::map<std::string, std::weak_ptr<const std::vector<ReadFailure>>> archives;
 };
 
 // Never destroyed, as a mapping may outlive any static object.
@@ -49,8 +50,8 @@ std::vector<ReadFailure> ReadFailures::all() const
         failures.push_back({path, error});
     }
     for (const auto& [path, archive] : failureRegistry().archives) {
-        if (const auto failure = archive.lock()) {
-            failures.push_back(*failure);
+        if (const auto ofArchive = archive.lock()) {
+            failures.insert(failures.end(), ofArchive->begin(), ofArchive->end());
         }
     }
     return failures;
@@ -83,13 +84,16 @@ std::vector<std::string> ReadFailures::shrunkFiles() const
 Error ReadFailures::record(std::string_view doing, const std::string& path, int errorNumber)
 {
     constexpr std::array kAbsentOrForbidden = {ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG, EACCES, EPERM};
-    Error error = ioError(doing, path, errorNumber);
-    if (std::ranges::count(kAbsentOrForbidden, errorNumber) == 0) {
-        const std::lock_guard guard(failureRegistry().mutex);
-        for (ReadFailures* const collector : failureRegistry().collectors) {
-            if (collector->errors_.size() < kMaxKept) {
-                collector->errors_.emplace(path, error);
-            }
+    const Error error = ioError(doing, path, errorNumber);
+    return std::ranges::count(kAbsentOrForbidden, errorNumber) == 0 ? record(path, error) : error;
+}
+
+Error ReadFailures::record(const std::string& path, Error error)
+{
+    const std::lock_guard guard(failureRegistry().mutex);
+    for (ReadFailures* const collector : failureRegistry().collectors) {
+        if (collector->errors_.size() < kMaxKept) {
+            collector->errors_.emplace(path, error);
         }
     }
     return error;
@@ -105,11 +109,43 @@ void ReadFailures::recordShrunk(const std::string& path)
     }
 }
 
-void ReadFailures::recordArchive(const std::string& path, const std::shared_ptr<const ReadFailure>& failure)
+void ReadFailures::recordArchive(const std::string& path,
+                                 const std::shared_ptr<const std::vector<ReadFailure>>& failures)
 {
     const std::lock_guard guard(failureRegistry().mutex);
-    failureRegistry().archives[path] = failure;
+    failureRegistry().archives[path] = failures;
     std::erase_if(failureRegistry().archives, [](const auto& archive) { return archive.second.expired(); });
+}
+
+Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string_view name, const std::string& path)
+{
+    constexpr std::size_t kMaxLines = 250'000;
+    constexpr std::array kCheckpoints = {kRecoveryPointFile, kLogStartFile, kHighWatermarkFile, kCleanerPointFile,
+                                         kLeaderEpochFile};
+    constexpr std::array kOthers = {kMetaPropertiesFile, kPartitionMetadataFile, kCleanShutdownFile, kQuorumStateFile};
+    name.remove_prefix(name.rfind('/') + 1);
+    const bool isCheckpoint = std::ranges::count(kCheckpoints, name) > 0;
+    if (!content || (!isCheckpoint && std::ranges::count(kOthers, name) == 0)) {
+        return content;
+    }
+    const std::int64_t maxMib = isCheckpoint ? 64 : 1;
+    const Bytes bytes = content.value().bytes();
+    if (std::ssize(bytes) <= maxMib << 20 &&
+        !hasMoreLinesThan(kMaxLines, {reinterpret_cast<const char*>(bytes.data()), bytes.size()})) {
+        return content;
+    }
+    return ReadFailures::record(
+        path, makeError(Errc::Io, CORE_TEXT("core", "cannot read %1: it exceeds the limit of %2 MiB or %3 lines"),
+                        {arg::path(path), arg::count(maxMib), arg::count(std::int64_t{kMaxLines})}));
+}
+
+bool hasMoreLinesThan(std::size_t limit, std::string_view text)
+{
+    std::size_t ends = 0;
+    for (std::size_t i = 0; text.size() > limit && i < text.size() && ends <= limit; ++i) {
+        ends += text[i] == '\r' || (text[i] == '\n' && (i == 0 || text[i - 1] != '\r')) ? 1U : 0U;
+    }
+    return ends > limit;
 }
 
 bool isAtOrBelow(const std::string& path, const std::string& dir)

@@ -6,17 +6,20 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/io/file_content.h"
 
 namespace core {
 
 struct ReadFailure {
     std::string path = {}; // of a file, directory or archive, as Directory::displayPath() gives it
     Error error = {};
-    /// Set for an archive that only ends early: the path of its incomplete member, if any. The others are intact.
-    std::optional<std::string> truncatedMember = {};
+    /// Set for an archive whose other members are intact: the path of the member that is not, or empty for none.
+    std::optional<std::string> member = {};
+    bool othersPresent = false; // besides, no member is missing
 };
 
 /// Collects the failures of all threads while it exists, and those of mappings and archives that are still open.
@@ -39,14 +42,21 @@ public:
 
     /// ioError(), recorded unless the file is absent or forbidden: a listing shows that too.
     static Error record(std::string_view doing, const std::string& path, int errorNumber);
+    static Error record(const std::string& path, Error error);
     static void recordShrunk(const std::string& path);
-    /// Counts while `failure` has an owner, or until the archive is opened again. Null for an intact archive.
-    static void recordArchive(const std::string& path, const std::shared_ptr<const ReadFailure>& failure);
+    /// Counts while `failures` has an owner, or until the archive is opened again.
+    static void recordArchive(const std::string& path, const std::shared_ptr<const std::vector<ReadFailure>>& failures);
 
 private:
     std::map<std::string, Error> errors_;
     std::vector<std::string> shrunk_;
 };
+
+/// `content`, or a recorded failure if `name` is that of a Kafka text file and it is too large to parse. The broker has
+/// no such limit, so nothing may be concluded from a part of the file.
+Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string_view name, const std::string& path);
+/// LF, CRLF and CR each end a line.
+bool hasMoreLinesThan(std::size_t limit, std::string_view text);
 
 /// By text alone. Nothing is below the empty path.
 bool isAtOrBelow(const std::string& path, const std::string& dir);

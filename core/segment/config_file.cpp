@@ -6,6 +6,7 @@
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
+#include "core/io/read_failures.h"
 #include "core/segment/settings.h"
 
 namespace core {
@@ -157,9 +158,11 @@ Status setTypedSetting(Settings& settings, std::string_view assignment)
 Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
 {
     constexpr std::size_t kMaxConfigBytes = std::size_t{64} << 20;
-    const std::string text = narrowConfigText(content.substr(0, kMaxConfigBytes));
-    if (content.size() > kMaxConfigBytes || text.find('\0') != std::string::npos) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "expected a text file of at most 64 MiB"));
+    const bool tooLarge = content.size() > kMaxConfigBytes;
+    const std::string text = narrowConfigText(tooLarge ? "" : content);
+    if (tooLarge || text.find('\0') != std::string::npos || hasMoreLinesThan(1'000'000, text)) {
+        return makeError(Errc::Malformed,
+                         CORE_TEXT("core", "expected a text file of at most 64 MiB and 1 million lines"));
     }
     return ConfigFileReader(settings).read(text);
 }

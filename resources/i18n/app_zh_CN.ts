@@ -5702,10 +5702,6 @@
         </translation>
     </message>
     <message>
-        <source>not repaired</source>
-        <translation>不会修复</translation>
-    </message>
-    <message>
         <source>Starts</source>
         <translation>可以启动</translation>
     </message>
@@ -10126,10 +10122,6 @@
         <translation>Kafka 没有主题配置 %1；最接近的是 %2</translation>
     </message>
     <message>
-        <source>expected a text file of at most 64 MiB</source>
-        <translation>应为不超过 64 MiB 的文本文件</translation>
-    </message>
-    <message>
         <source>too many subdirectories to search</source>
         <translation>子目录过多，无法全部搜索</translation>
     </message>
@@ -12506,6 +12498,30 @@
     <message>
         <source>the running broker changed or removed %1 before it was read; try again</source>
         <translation>运行中的 Broker 在读取前更改或删除了 %1，请重试</translation>
+    </message>
+    <message>
+        <source>problem remains</source>
+        <translation>问题仍存在</translation>
+    </message>
+    <message>
+        <source>Starts, but a replica must catch up</source>
+        <translation>可以启动，但有副本需要追赶</translation>
+    </message>
+    <message>
+        <source>must catch up</source>
+        <translation>需要追赶</translation>
+    </message>
+    <message>
+        <source>%1 has more zeros than its padding explains and may be incomplete</source>
+        <translation>%1 中的零字节多于正常的填充，可能不完整</translation>
+    </message>
+    <message>
+        <source>cannot read %1: it exceeds the limit of %2 MiB or %3 lines</source>
+        <translation>无法读取 %1：超出 %2 MiB 或 %3 行的上限</translation>
+    </message>
+    <message>
+        <source>expected a text file of at most 64 MiB and 1 million lines</source>
+        <translation>应为不超过 64 MiB 和 100 万行的文本文件</translation>
     </message>
 </context>
 <context>

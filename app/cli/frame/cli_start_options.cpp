@@ -4,8 +4,10 @@
 
 #include "app/cli/frame/cli_settings.h"
 #include "core/base/escape.h"
+#include "core/format/java_text.h"
 #include "core/io/disk_file.h"
 #include "core/io/disk_place.h"
+#include "core/io/read_failures.h"
 
 namespace app {
 
@@ -19,16 +21,16 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
         session.fail(content.error());
         return std::nullopt;
     }
-    const core::Bytes bytes = content.value().bytes();
-    if (bytes.size() > std::size_t{64} << 20) {
-        session.failUsage("--topic-ids: expected a text file of at most 64 MiB");
+    const std::string_view text = core::textOf(content.value().bytes());
+    if (text.size() > std::size_t{64} << 20 || core::hasMoreLinesThan(1'000'000, text) ||
+        text.find('\0') != std::string_view::npos) {
+        session.failUsage("--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines");
         return std::nullopt;
     }
-    std::istringstream lines(std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size()));
+    core::LineReader lines(text);
     std::set<std::string> ids;
-    std::string line;
-    for (int number = 1; std::getline(lines, line); ++number) {
-        std::istringstream words(line);
+    while (const std::optional<core::TextLine> line = lines.next()) {
+        std::istringstream words(std::string(line->text));
         std::string topic;
         std::string id;
         std::string surplus;
@@ -36,7 +38,7 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
             continue;
         }
         if (!(words >> id) || words >> surplus) {
-            session.failUsage("--topic-ids: line " + std::to_string(number) + " of " + core::escapeName(path) +
+            session.failUsage("--topic-ids: line " + std::to_string(line->number) + " of " + core::escapeName(path) +
                               " is not a topic name followed by a topic id");
             return std::nullopt;
         }

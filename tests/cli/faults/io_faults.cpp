@@ -28,7 +28,7 @@ bool strikes(std::string_view fault, std::string_view path)
         ::write(STDERR_FILENO, kNotice.data(), kNotice.size()) < 0) {
         return false;
     }
-    errno = fault == "map" ? ENOMEM : fault == "read-only" ? EROFS : EIO;
+    errno = fault == "map" ? ENOMEM : fault == "read-only" ? EROFS : fault == "descriptors" ? EMFILE : EIO;
     return true;
 }
 
@@ -54,9 +54,14 @@ int open(const char* path, int flags, ...)
     va_start(rest, flags);
     const mode_t mode = (flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE ? va_arg(rest, mode_t) : 0;
     va_end(rest);
-    return strikes((flags & O_ACCMODE) == O_RDONLY ? "open" : "read-only", path)
+    return strikes((flags & O_ACCMODE) == O_RDONLY ? "open" : "read-only", path) || strikes("descriptors", path)
                ? -1
                : ::openat(AT_FDCWD, path, flags, mode);
+}
+
+DIR* opendir(const char* path)
+{
+    return strikes("descriptors", path) ? nullptr : original(opendir, "opendir")(path);
 }
 
 dirent* readdir(DIR* dir)

@@ -30,6 +30,15 @@ class TestCorruptArchives : public QObject {
         QVERIFY2(!run("preview", archive).json().contains("outcome"), shown.c_str());
     }
 
+    static std::string findingsOf(const test::CliRun& checked)
+    {
+        std::string lines;
+        for (const test::Json& finding : checked.json().value("findings", test::Json())) {
+            lines += fmt::format("{} {}\n", finding.value("id", ""), finding.value("dir", ""));
+        }
+        return lines;
+    }
+
     test::ByteVector tar() const { return test::packed(test::membersOf(files_), "ustar"); }
 
     QTemporaryDir dir_;
@@ -94,6 +103,66 @@ private Q_SLOTS:
         archive.resize(header - 5000);
         archive.resize(5'000'000);
         expectRejected(archive, "preallocated download");
+        archive.resize(5'120'000);
+        expectRejected(archive, "preallocated download of whole records");
+    }
+
+    void aLargeBlockingFactor()
+    {
+        test::ByteVector archive = tar();
+        archive.resize(std::size_t{10'000} * 512);
+        QCOMPARE(run("check", archive).exitCode, 0);
+        files_["zeros"].resize(2000);
+        archive = tar();
+        archive.resize(std::size_t{16'384} * 512);
+        QCOMPARE(run("check", archive).exitCode, 0);
+        archive.back() = std::byte{1};
+        expectRejected(archive, "data after the padding");
+    }
+
+    void theOtherMembersOfAZipAreChecked()
+    {
+        for (const char* const topic : {"apples", "zebras"}) {
+            test::PartitionBuilder other(topic);
+            other.segment().records(20, 100);
+            other.segment().records(20, 100);
+            files_.merge(other.files());
+            files_.at(other.path(0, ".log"))[100] ^= std::byte{1};
+            files_.erase(other.path(0, ".index"));
+        }
+        const std::string member = "orders-0/00000000000000000040.log";
+        for (const char* const format : {"zip", "zip0"}) {
+            const test::ByteVector whole = test::packed(test::membersOf(files_), format);
+            const std::size_t name = test::asText(whole).find(member);
+            const std::size_t data = name + member.size() + std::to_integer<std::size_t>(whole[name - 2]);
+            const std::size_t centralEntry = test::asText(whole).rfind(member) - 46;
+            for (const std::size_t pos : {data, data + 300, name - 30, centralEntry}) {
+                test::ByteVector archive = whole;
+                std::fill_n(&archive[pos], 4, std::byte{0xff});
+                const test::CliRun checked = run("check", archive);
+                const std::string shown = fmt::format("{} {} {}{}", format, pos, checked.err, findingsOf(checked));
+                QVERIFY2(checked.exitCode == 3 && findingsOf(checked).find("orders") == std::string::npos,
+                         shown.c_str());
+                for (const char* const found : {"batch-crc-mismatch apples-0", "batch-crc-mismatch zebras-0"}) {
+                    QVERIFY2(shown.find(found) != std::string::npos, shown.c_str());
+                }
+                QVERIFY(checked.json()["verdict"]["complete"] == false);
+                // With a corrupt header, any file that seems to be missing may be the lost member.
+                QCOMPARE(shown.find("idx-missing zebras-0") != std::string::npos, pos == data || pos == data + 300);
+            }
+        }
+    }
+
+    void aCorruptInnerArchiveDoesNotHideTheOthers()
+    {
+        files_.at("orders-0/00000000000000000000.log")[100] ^= std::byte{1};
+        const test::ByteVector intact = test::packed(test::membersOf(files_), "ustar", "gzip");
+        test::ByteVector corrupt = intact;
+        corrupt[corrupt.size() - 6] ^= std::byte{1};
+        const test::CliRun checked =
+            run("check", test::packed(test::membersOf({{"a.tgz", corrupt}, {"b.tgz", intact}}), "zip"));
+        QCOMPARE(checked.exitCode, 3);
+        QCOMPARE(findingsOf(checked).c_str(), "batch-crc-mismatch b.tgz/orders-0\n");
     }
 
     void gzipMembersAndPadding()

@@ -88,7 +88,10 @@ private Q_SLOTS:
 
     void aReadErrorFailsEveryCommandThatMeetsIt()
     {
-        for (const std::string kind : {"open", "map", "page"}) {
+        for (const auto& [kind, error] :
+             {std::pair("open", ".log: Input/output error"), std::pair("page", ".log: Input/output error"),
+              std::pair("map", ".log: Cannot allocate memory"),
+              std::pair("descriptors", ".log: Too many open files")}) {
             for (const char* const command :
                  {"info d", "batches d", "records d", "find d/orders-0 --offset 9", "find d --key none", "stats d",
                   "producers d", "txns d", "retention d", "compare d/orders-0 intact/orders-0",
@@ -96,9 +99,7 @@ private Q_SLOTS:
                   "scrub d -o out", "rebuild d/orders-0 --yes", "repair d --yes",
                   "truncate d/orders-0 --to-offset 9 --yes", "salvage d/orders-0 --output out --yes"}) {
                 const Outcome outcome = run(fault(kind, "d/" + kFirstSegment + ".log"), command);
-                QVERIFY2(outcome.exitCode == 3 &&
-                             outcome.has(kind == "map" ? ".log: Cannot allocate memory" : ".log: Input/output error"),
-                         outcome.text.c_str());
+                QVERIFY2(outcome.exitCode == 3 && outcome.has(error), outcome.text.c_str());
             }
             QCOMPARE(run("diff -r intact d && test ! -e out &&", "--version").exitCode, 0);
         }
@@ -108,6 +109,9 @@ private Q_SLOTS:
     {
         const std::vector<std::string> faults = {fault("page", kFirstSegment + ".log"),
                                                  fault("list", "orders-0"),
+                                                 fault("descriptors", "orders-0"),
+                                                 fault("descriptors", ".index"),
+                                                 fault("descriptors", "offset-checkpoint"),
                                                  fault("read", ".index"),
                                                  fault("read", ".timeindex"),
                                                  fault("read", ".txnindex"),
@@ -223,7 +227,37 @@ private Q_SLOTS:
             const Outcome outcome = run(limits, command);
             QVERIFY2(outcome.exitCode > 1 && outcome.has("at most"), outcome.text.c_str());
         }
-        QVERIFY(run("mv huge d/meta.properties;" + limits, "check d").has("meta-invalid"));
+        QVERIFY(run(limits, "report --from huge").has("too large"));
+        QVERIFY(run(limits, "explain huge").has("not recognised"));
+        for (const char* const command : {"check d --config-file lines", "preview d --topic-ids lines"}) {
+            const Outcome outcome = run("yes '' | head -1000001 >lines;" + limits, command);
+            QVERIFY2(outcome.exitCode == 2 && outcome.has("at most"), outcome.text.c_str());
+        }
+    }
+
+    void anOversizedTextFileIsNotRead()
+    {
+        std::filesystem::resize_file(at("d/zebra-0/00000000000000000000.log"), 70);
+        const auto expectRefused = [this](const std::string& before, const std::string& path) {
+            const Outcome outcome = run(before + "; ulimit -d 100000 -t 60;", "check --verbose --threads 1 " + path);
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("exceeds the limit") &&
+                         outcome.has("log-torn-tail  zebra-0") && !outcome.has("  orders-0") &&
+                         !outcome.has("will not start") && !outcome.has("will start"),
+                     outcome.text.c_str());
+        };
+        for (const std::string file :
+             {"meta.properties", ".kafka_cleanshutdown", "recovery-point-offset-checkpoint",
+              "replication-offset-checkpoint", "log-start-offset-checkpoint", "cleaner-offset-checkpoint",
+              "orders-0/partition.metadata", "orders-0/leader-epoch-checkpoint"}) {
+            expectRefused("rm -rf out; cp -a d out; truncate -s 2G out/" + file, "out");
+        }
+        expectRefused("(echo 0; echo 250000; yes 0 0 | head -250000) >out/orders-0/leader-epoch-checkpoint", "out");
+        expectRefused("tar -cf out.tar out", "out.tar");
+        for (const char* const command :
+             {"preview out", "repair out --yes", "index out/orders-0/leader-epoch-checkpoint"}) {
+            const Outcome outcome = run("", command);
+            QVERIFY2(outcome.exitCode == 3 && outcome.has("exceeds the limit"), outcome.text.c_str());
+        }
     }
 
     void aReadOnlyDisk()
