@@ -275,9 +275,10 @@ HostResult readHostResult(const FileContent& content, const RunContext& context)
     const std::string_view text(reinterpret_cast<const char*>(content.bytes().data()), content.bytes().size());
     PagesBehind pages(content);
     ResultReader reader;
+    const char lineEnd = text.substr(0, kMaxLineBytes).find('\n') == std::string_view::npos ? '\r' : '\n';
     for (std::size_t pos = 0; pos < text.size() && !context.stopRequested();) {
         const std::string_view window = text.substr(pos, kMaxLineBytes + 1);
-        const std::string_view line = window.substr(0, window.find('\n'));
+        const std::string_view line = window.substr(0, window.find(lineEnd));
         if (!reader.read(line, line.size() < window.size())) {
             break;
         }

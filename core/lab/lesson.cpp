@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/typed_value.h"
+#include "core/format/java_text.h"
 #include "core/io/disk_file.h"
 #include "core/lab/lab.h"
 #include "core/lab/lab_words.h"
@@ -181,13 +182,13 @@ Result<Lesson> parseLesson(const std::string& file, std::string_view text)
     const std::size_t bytes = text.size();
     text = text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0, kMaxLabTextBytes);
     LessonParser parser(file, file.ends_with(".md") || text.starts_with("```") ||
-                                  text.find("\n```") != std::string_view::npos);
+                                  text.find("\n```") != std::string_view::npos ||
+                                  text.find("\r```") != std::string_view::npos);
     try {
         checkLabLimit(bytes, kMaxLabTextBytes, CORE_TEXT("core", "a lesson or script can have at most %1 bytes"));
-        while (!text.empty()) {
-            const std::string_view line = text.substr(0, text.find('\n'));
-            parser.take(line.substr(0, line.find_last_not_of('\r') + 1));
-            text.remove_prefix(std::min(line.size() + 1, text.size()));
+        LineReader lines(text);
+        while (const std::optional<TextLine> line = lines.next()) {
+            parser.take(line->text);
         }
         return parser.finish();
     } catch (const Error& error) {

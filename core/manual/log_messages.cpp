@@ -221,8 +221,20 @@ LogPlace placeOfPath(std::string_view path)
 
 void MessageScanner::feed(std::string_view text)
 {
-    head_ += text.substr(0, kMaxWrappedBytes - head_.size());
-    scan(text);
+    std::string plain(text);
+    std::size_t length = 0;
+    for (const char c : text) {
+        if (c == '\0') {
+            continue; // PowerShell redirects output as UTF-16, and the messages are ASCII
+        }
+        if (c != '\n' || !afterCr_) {
+            plain[length++] = c == '\r' ? '\n' : c;
+        }
+        afterCr_ = c == '\r';
+    }
+    plain.resize(length);
+    head_.append(plain, 0, kMaxWrappedBytes - head_.size());
+    scan(plain);
 }
 
 void MessageScanner::scan(std::string_view text)
@@ -241,7 +253,9 @@ void MessageScanner::scan(std::string_view text)
 void MessageScanner::endLine()
 {
     ++lineNumber_;
-    std::erase(line_, '\0'); // PowerShell redirects output as UTF-16, and the messages are ASCII
+    if (line_.empty() && entry_.empty()) {
+        return;
+    }
     line_ = withPlainSpaces(line_);
     const std::string_view line = withoutBlanks(line_);
     const bool exception = startsWithException(line);
@@ -287,7 +301,6 @@ std::vector<LogMatch> MessageScanner::scanUnwrapped(bool insideWords) const
     std::vector<std::string_view> lines = piecesOf(head_, "\n");
     std::size_t width = kNarrowestWrap;
     for (std::string_view& line : lines) {
-        line.remove_suffix(line.ends_with('\r') ? 1 : 0);
         line.remove_prefix(line.starts_with('>') && !insideWords ? std::min(line.find_first_not_of("> "), line.size())
                                                                  : 0);
         const bool breakable = insideWords || withoutBlanks(line).find(' ') != std::string_view::npos;
@@ -339,7 +352,8 @@ Result<std::vector<LogMatch>> scanLogFile(const std::string& path, const RunCont
     }
     const FileContent& content = opened.value();
     MessageScanner scanner;
-    for (std::uint64_t pos = 0; pos < content.size(); pos += kBlockBytes) {
+    for (std::uint64_t pos = 0; pos < content.size();
+         pos = content.skipHole(std::min(pos + kBlockBytes, content.size()))) {
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "reading was stopped"};
         }

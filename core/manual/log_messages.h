@@ -65,6 +65,7 @@ private:
     std::string head_; // the first bytes of the input
     std::string line_;
     std::string entry_;
+    bool afterCr_ = false;
     bool hasException_ = false;
     std::int64_t lineNumber_ = 0;
     std::int64_t entryLine_ = 0;

@@ -3,15 +3,16 @@
 #include <algorithm>
 #include <string>
 
+#include "core/format/java_text.h"
+
 namespace core {
 
 namespace {
 
-/// End of the line that starts at `from`, behind its line feed.
+/// End of the line that starts at `from`, after its LF, CRLF or CR.
 std::size_t lineEnd(const std::string& text, std::size_t from)
 {
-    const std::size_t feed = text.find('\n', from);
-    return feed == std::string::npos ? text.size() : feed + 1;
+    return from + LineReader(std::string_view(text).substr(from)).next().value_or(TextLine{}).end();
 }
 
 std::string lineOf(const PartitionDirName& name, Offset offset)
