@@ -11,6 +11,18 @@ namespace core {
 
 namespace {
 
+/// C0 and C1 codes other than tabs and line ends, which a terminal would act on.
+bool hasControlCodes(std::string_view utf8)
+{
+    for (std::size_t i = 0; i < utf8.size(); ++i) {
+        const auto c = static_cast<unsigned char>(utf8[i]);
+        if ((c < ' ' && c != '\t' && c != '\n' && c != '\r') || (i > 0 && utf8[i - 1] == '\xc2' && c < 0xa0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Two cells: the content, and how to get the original bytes back from it.
 std::string csvPayload(const std::optional<Bytes>& bytes)
 {
@@ -18,7 +30,7 @@ std::string csvPayload(const std::optional<Bytes>& bytes)
         return ",null";
     }
     const std::string_view text = textOf(*bytes);
-    if (isUtf8(text) && text.find('\0') == std::string_view::npos) {
+    if (isUtf8(text) && !hasControlCodes(text)) {
         return csvText(text) + (looksLikeFormula(text) ? ",escaped" : ",text");
     }
     std::string hex = "0x";

@@ -120,6 +120,16 @@ private Q_SLOTS:
                  "\"\"hi\"\",\nok\",text,\"[]\",-1,,0,0,true\r\n");
     }
 
+    void csvHasNoEscapeCodes()
+    {
+        std::string csv;
+        search(test::encodeBatch({.records = {{"\x1b[2J", "\xc2\x9bJ"}}}), "offset = 0",
+               [&](const core::SearchHit& hit) {
+                   csv += core::exportRecord(core::ExportFormat::Csv, hit, core::InternalDecoder("t"));
+               });
+        QVERIFY2(csv.find(",0x1b5b324a,hex,0xc29b4a,hex,") != std::string::npos, csv.c_str());
+    }
+
     void indentsJsonWithoutChangingIt()
     {
         QCOMPARE(core::formatValue(test::ofText("{\"n\":1.10, \"a\":[ ],\"b\":[\"\\\",{\"]}")).body.c_str(),
