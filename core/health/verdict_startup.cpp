@@ -200,7 +200,11 @@ private:
                 {{CORE_TEXT_N("core", "Starts, but %n problems remain"), "Starts, but %n problem remains"},
                  {},
                  found_.remaining},
-                sentence(CORE_TEXT("core", "not repaired")), {worst->broker, truncation()});
+                sentence(CORE_TEXT("core", "problem remains")), {worst->broker, truncation()});
+            if (worst->id == "replica-behind" && found_.remaining == 1) {
+                out_.headline = sentence(CORE_TEXT("core", "Starts, but a replica must catch up"));
+                out_.brief = sentence(CORE_TEXT("core", "must catch up"));
+            }
         }
         return !out_.headline.empty();
     }
