@@ -41,17 +41,6 @@ std::string textOf(const char* words)
     return words == nullptr ? std::string() : std::string(words);
 }
 
-std::string_view charsOf(Bytes bytes)
-{
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
-
-bool hasZipEndRecord(Bytes zip)
-{
-    constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
-    return charsOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).rfind("PK\x05\x06") != std::string_view::npos;
-}
-
 bool holdsOnlyZeros(Bytes bytes)
 {
     return bytes.empty() ||
@@ -175,8 +164,8 @@ private:
             return false;
         }
         const std::uint64_t from = resumptions_ == 1 && tree_.isEmpty() ? 0 : std::max(place(), resumedAt_ + 1);
-        const std::size_t next = charsOf(content_.bytes()).find("PK\x03\x04", from);
-        if (next == std::string_view::npos) {
+        const std::size_t next = findZipHeader(content_.bytes(), from);
+        if (next == content_.size()) {
             return false;
         }
         resumedAt_ = next;
@@ -428,7 +417,9 @@ private:
         const std::uint64_t size = content_.size();
         const bool isLong = size > end + 4 * kMib;
         const bool lastMemberIsWhole = !holdsOnlyZeros(content_.bytes(end - 3 * kTarBlock, kTarBlock));
-        if (isLong ? hasDataIn(end, std::min(size, end + kMaxPaddingBytes)) : hasHeaderAfter(end)) {
+        // Zeros in place of a header read as the end marker, but a real one is only followed by padding.
+        if (isLong ? hasDataIn(end, std::min(size, end + kMaxPaddingBytes))
+                   : containsTarHeader(content_.bytes(end, size))) {
             noteDamage({}, "it continues after an end-of-archive marker");
         } else if (isLong && (size > end + kMaxPaddingBytes || size % (lastMemberIsWhole ? kTarBlock : kMib) != 0)) {
             tree_.setDamage(makeError(
@@ -446,18 +437,6 @@ private:
             }
             content_.giveBack(pos, pos + block.size());
             pos += block.size();
-        }
-        return false;
-    }
-
-    /// Zeros in place of a header read as the end marker, but a real one is only followed by padding.
-    bool hasHeaderAfter(std::uint64_t end) const
-    {
-        const Bytes all = source_.bytes();
-        for (std::uint64_t pos = end; pos + kTarBlock <= all.size(); pos += kTarBlock) {
-            if (archiveKind(all.subspan(pos, kTarBlock)) == ArchiveKind::Tar) {
-                return true;
-            }
         }
         return false;
     }

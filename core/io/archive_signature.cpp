@@ -47,6 +47,11 @@ bool isTarHeader(std::string_view block)
     return plain == *stored || withSigns == static_cast<int>(*stored);
 }
 
+std::string_view charsOf(Bytes bytes)
+{
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
 } // namespace
 
 ArchiveKind archiveKind(Bytes head)
@@ -67,6 +72,27 @@ ArchiveKind archiveKind(Bytes head)
     }
     return text.size() >= kArchiveHeadBytes && isTarHeader(text.substr(0, kArchiveHeadBytes)) ? ArchiveKind::Tar
                                                                                               : ArchiveKind::None;
+}
+
+bool containsTarHeader(Bytes blocks)
+{
+    for (; blocks.size() >= kArchiveHeadBytes; blocks = blocks.subspan(kArchiveHeadBytes)) {
+        if (archiveKind(blocks.first(kArchiveHeadBytes)) == ArchiveKind::Tar) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool hasZipEndRecord(Bytes zip)
+{
+    constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
+    return charsOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).find("PK\x05\x06") != std::string_view::npos;
+}
+
+std::size_t findZipHeader(Bytes zip, std::size_t from)
+{
+    return std::min(charsOf(zip).find("PK\x03\x04", from), zip.size());
 }
 
 } // namespace core

@@ -21,4 +21,9 @@ enum class ArchiveKind : std::uint8_t {
 
 ArchiveKind archiveKind(Bytes head);
 
+bool containsTarHeader(Bytes blocks);
+bool hasZipEndRecord(Bytes zip);
+/// The position of the next local file header, or the size of `zip`.
+std::size_t findZipHeader(Bytes zip, std::size_t from);
+
 } // namespace core
