@@ -3,6 +3,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/ui/window_bench.h"
 #include "ui/look/banner.h"
+#include "ui/partitions/partitions_model.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
@@ -20,6 +21,12 @@ private Q_SLOTS:
     {
         test::WindowBench bench;
         bench.open(situation("30-partitions-of-a-whole-cluster") + u"/case-4711"_s);
+        const QAbstractItemModel* const rows = bench.window().findChild<ui::PartitionsModel*>();
+        QStringList cells;
+        for (int column = 0; column < rows->columnCount(); ++column) {
+            cells << rows->index(1, column).data().toString();
+        }
+        QVERIFY2(cells.contains(u"must catch up"), qPrintable(cells.join(u'|')));
         bench.document().openPartition(u"broker-2/orders-0"_s);
         bench.settle();
         QVERIFY(bench.document().partition()->highWatermark == core::Offset{26});

@@ -3,20 +3,25 @@
 #include <QAbstractItemView>
 #include <QAction>
 #include <QDialog>
+#include <QFileDialog>
 #include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QRegularExpression>
 #include <QTest>
 #include <QTimer>
 
 #include "tests/support/partition_builder.h"
 #include "tests/ui/window/painted_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/look/item_menu.h"
 #include "ui/sheets/sheet_pages.h"
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-const std::string kMarkup = "<b>ZZ\nYY\x1b[31m";
+const std::string kMarkup = "=<b>ZZ\nYY\x1b[31m\",=";
 
 class TextAudit : public test::WindowBench {
 public:
@@ -59,6 +64,35 @@ public:
         QTRY_VERIFY2(seen, qPrintable(id));
     }
 
+    /// Exports from the current page, with the last entry of its menu if it has one.
+    void inspectExport(const QString& page)
+    {
+        workspace().showPage(page);
+        settle();
+        where_ = page + u" export"_s;
+        QFile file(demo() + page + u".csv"_s);
+        QTimer user; // some dialogs run an event loop of their own
+        user.callOnTimeout([&] {
+            if (auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
+                menu->actions().constLast()->trigger();
+                menu->close();
+            } else if (auto* const dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+                auto* const name = dialog->findChild<QLineEdit*>(u"fileNameEdit"_s);
+                name->setText(file.fileName());
+                QTest::keyClick(name, Qt::Key_Return);
+            }
+        });
+        user.start(10);
+        QTRY_VERIFY2(window().actions().action(u"file.export"_s)->isEnabled(), qPrintable(page));
+        window().actions().action(u"file.export"_s)->trigger();
+        QTRY_VERIFY2(file.exists(), qPrintable(page));
+        settle();
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QString csv = QString::fromUtf8(file.readAll()).remove(QChar::ByteOrderMark);
+        QVERIFY2(csv.contains(u"ZZ"), qPrintable(page + csv));
+        checkCsv(csv);
+    }
+
     QMap<QString, QString> faults; // by text
     int literal = 0;
 
@@ -69,6 +103,19 @@ private:
             faults.insert(text.simplified().left(90), where_);
         }
         literal += text.contains(u"<b>ZZ") ? 1 : 0;
+    }
+
+    /// Each cell is quoted or plain and no formula, and all rows are equally long.
+    void checkCsv(QString csv)
+    {
+        static const QRegularExpression cell(
+            u"(?<![^,\\n])(\"(?! *[-=+@\\t\\r\\n])([^\"]|\"\")*+\"|-\\d+|\\w[-\\w :.]*)(?![^,\\r\\n])"_s);
+        check(csv, false);
+        const QString start = csv.left(200);
+        const QStringList rows = csv.remove(cell).remove(u'\r').trimmed().split(u'\n');
+        if (rows.count(QString(rows.first().size(), u',')) != rows.size()) {
+            faults.insert(start, where_);
+        }
     }
 
     void inspect(QWidget& widget)
@@ -95,6 +142,7 @@ private:
                 check(model.index(row, column, parent).data().toString(), false);
                 check(model.index(row, column, parent).data(Qt::ToolTipRole).toString(), true);
             }
+            checkCsv(ui::ItemMenu::rowText(model.index(row, 0, parent), ui::ItemMenu::Format::Csv));
             if (model.hasChildren(model.index(row, 0, parent))) {
                 inspect(model, model.index(row, 0, parent));
             }
@@ -126,6 +174,7 @@ private Q_SLOTS:
         audit.program().preferences().setBackupFolder(logDir + u"-backups"_s);
         audit.open(logDir);
         audit.inspectPages();
+        audit.inspectExport(u"disk"_s);
         audit.inspectDialog(u"file.scrub"_s);
 
         audit.document().openPartition(name + u"-0"_s);
@@ -139,6 +188,9 @@ private Q_SLOTS:
         audit.inspect(u"record"_s);
         audit.workspace().selection().select({name + u"-0"_s, name + u".deleted"_s});
         audit.inspect(u"file"_s);
+        for (const QString& page : {u"health"_s, u"log"_s, u"find"_s}) {
+            audit.inspectExport(page);
+        }
         audit.workspace().showPage(u"compare"_s);
         audit.window().findChild<ui::CompareView*>()->compareWith(logDir + u"/orders-0"_s);
         audit.workspace().pages().tellWritten(logDir, core::Done{});
