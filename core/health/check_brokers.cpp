@@ -170,7 +170,7 @@ private:
         }
         if (events.summary) {
             events.summary = [this](const PartitionDir& partition, PartitionChecked one) {
-                addReadFailures(one.coverage, failures_.affecting(partition.directory->displayPath(partition.dir)));
+                addReadFailures(one.coverage, failuresOfPartition(*partition.directory, partition.dir, failures_));
                 events_.summary(asInInput(partition), one);
             };
         }

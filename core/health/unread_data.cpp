@@ -58,6 +58,19 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
            });
 }
 
+std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std::string& dir,
+                                             const ReadFailures& failures)
+{
+    const std::string root = logDir.displayPath("");
+    std::vector<ReadFailure> found = failures.affecting(logDir.displayPath(dir));
+    for (const ReadFailure& failure : failures.affecting(root)) {
+        if (isSharedByPartitions(failure.path, root)) {
+            found.push_back(failure);
+        }
+    }
+    return found;
+}
+
 void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures)
 {
     for (const ReadFailure& failure : failures) {

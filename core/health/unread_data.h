@@ -11,6 +11,10 @@ namespace core {
 /// Whether the finding may only result from data that could not be read.
 bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const ReadFailures& failures);
 
+/// The failures that can hide a finding of the partition directory `dir`.
+std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std::string& dir,
+                                             const ReadFailures& failures);
+
 /// Lists each failure once among the gaps of `coverage`.
 void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures);
 

@@ -150,7 +150,7 @@ private:
                 return Done{};
             }
             fatal_ = false;
-            if (Status done = take(entry); !done || fatal_) {
+            if (Status done = take(entry); !done || (fatal_ && !isWholeZip_)) {
                 return done;
             }
         }
@@ -295,7 +295,7 @@ private:
             const auto at = static_cast<std::uint64_t>(offset);
             if ((code != ARCHIVE_OK && code != ARCHIVE_WARN) || offset < 0 || at < data.end) {
                 noteDamage(path);
-                fatal_ = code == ARCHIVE_FATAL && !isWholeZip_;
+                fatal_ = code == ARCHIVE_FATAL;
                 return false;
             }
             if (code == ARCHIVE_WARN) {
@@ -406,6 +406,8 @@ private:
             }
         } else if (source_.kind() == ArchiveKind::Zip && !source_.bytes().empty() && !isWholeZip_) {
             noteDamage({}, "truncated");
+        } else if (isWholeZip_ && hasMismatchedZipName(content_.bytes())) {
+            noteDamage({}, "a member's name differs from the central directory");
         }
     }
 
@@ -499,7 +501,7 @@ private:
     ArchiveHandle reader_ = newArchiveHandle();
     std::uint64_t resumedAt_ = 0; // where the input of `reader_` begins
     int resumptions_ = 0;
-    bool fatal_ = false; // nothing can be read behind this member
+    bool fatal_ = false; // only a zip's central directory leads past this member
 };
 
 Result<ArchiveTree> readFrom(ArchiveSource& source, const FileContent& content, const std::string& name,

@@ -90,6 +90,32 @@ bool hasZipEndRecord(Bytes zip)
     return charsOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).find("PK\x05\x06") != std::string_view::npos;
 }
 
+// From the end record through the central directory to each local header. Offsets that need ZIP64 lead to no header and
+// are skipped.
+bool hasMismatchedZipName(Bytes zip)
+{
+    const auto at = [text = charsOf(zip)](std::size_t pos, std::size_t length) {
+        return text.substr(std::min(pos, text.size()), length);
+    };
+    const auto number = [&](std::size_t pos, std::size_t length) {
+        std::size_t value = 0;
+        const std::string_view bytes = at(pos, length);
+        for (std::size_t i = 0; i < bytes.size(); ++i) {
+            value |= std::size_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
+        }
+        return value;
+    };
+    for (std::size_t entry = number(charsOf(zip).rfind("PK\x05\x06") + 16, 4); at(entry, 4) == "PK\x01\x02";
+         entry += 46 + number(entry + 28, 2) + number(entry + 30, 2) + number(entry + 32, 2)) {
+        const std::size_t local = number(entry + 42, 4);
+        if (at(local, 4) == "PK\x03\x04" &&
+            at(local + 30, number(local + 26, 2)) != at(entry + 46, number(entry + 28, 2))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 std::size_t findZipHeader(Bytes zip, std::size_t from)
 {
     return std::min(charsOf(zip).find("PK\x03\x04", from), zip.size());

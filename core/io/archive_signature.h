@@ -23,6 +23,8 @@ ArchiveKind archiveKind(Bytes head);
 
 bool containsTarHeader(Bytes blocks);
 bool hasZipEndRecord(Bytes zip);
+/// No checksum covers the names, but each is stored twice. libarchive reads only the local one.
+bool hasMismatchedZipName(Bytes zip);
 /// The position of the next local file header, or the size of `zip`.
 std::size_t findZipHeader(Bytes zip, std::size_t from);
 

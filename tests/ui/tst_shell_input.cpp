@@ -35,6 +35,16 @@ private Q_SLOTS:
         QCOMPARE(bench.document().glance().partitionDirs.size(), std::size_t{3});
     }
 
+    void noPartitionIsHealthyWithoutItsCheckpoints()
+    {
+        test::WindowBench bench;
+        QVERIFY(QFile::resize(bench.demo() + u"/replication-offset-checkpoint"_s, 65 << 20));
+        bench.open(bench.demo());
+        const QAbstractItemModel* const rows = bench.window().findChild<ui::PartitionsModel*>();
+        QVERIFY(rows->match(rows->index(0, 2), Qt::DisplayRole, u"No problems"_s).isEmpty());
+        QVERIFY(!rows->match(rows->index(0, 2), Qt::DisplayRole, u"Read error"_s).isEmpty());
+    }
+
     void aDownloadedFileIsJudgedAlone()
     {
         const QTemporaryDir downloads;

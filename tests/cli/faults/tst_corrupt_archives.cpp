@@ -136,7 +136,7 @@ private Q_SLOTS:
             const std::size_t name = test::asText(whole).find(member);
             const std::size_t data = name + member.size() + std::to_integer<std::size_t>(whole[name - 2]);
             const std::size_t centralEntry = test::asText(whole).rfind(member) - 46;
-            for (const std::size_t pos : {data, data + 300, name - 30, centralEntry}) {
+            for (const std::size_t pos : {data, data + 300, name - 30, name + 10, centralEntry}) {
                 test::ByteVector archive = whole;
                 std::fill_n(&archive[pos], 4, std::byte{0xff});
                 const test::CliRun checked = run("check", archive);
@@ -147,6 +147,7 @@ private Q_SLOTS:
                     QVERIFY2(shown.find(found) != std::string::npos, shown.c_str());
                 }
                 QVERIFY(checked.json()["verdict"]["complete"] == false);
+                QVERIFY(checked.out.find("by this user") == std::string::npos);
                 // With a corrupt header, any file that seems to be missing may be the lost member.
                 QCOMPARE(shown.find("idx-missing zebras-0") != std::string::npos, pos == data || pos == data + 300);
             }
