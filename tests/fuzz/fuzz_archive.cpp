@@ -12,8 +12,9 @@ namespace {
 
 std::byte touched{0}; // so that reading a byte is not left out
 
-void touchAll(const core::Directory& directory, const std::string& dir)
+void touchAll(const core::Opened& opened, const std::string& dir)
 {
+    const core::Directory& directory = *opened.directory;
     const auto entries = directory.list(dir);
     fuzz::require(static_cast<bool>(entries), "what is a directory can be listed");
     const std::string* before = nullptr;
@@ -26,7 +27,12 @@ void touchAll(const core::Directory& directory, const std::string& dir)
             fuzz::require(!content, "only files can be opened");
             continue;
         }
-        fuzz::require(content && content.value().size() == entry.size, "a file is as long as it says");
+        if (!content) {
+            fuzz::require(opened.archive->damage || content.error().detail.find("the limit") != std::string::npos,
+                          "only a link to a corrupt member or an oversized text file is refused");
+            continue;
+        }
+        fuzz::require(content.value().size() == entry.size, "a file is as long as it says");
         std::byte sum{0};
         for (const std::byte byte : content.value().bytes(0, 4096)) {
             sum ^= byte;
@@ -59,11 +65,11 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     for (const core::Text& note : opened.value().archive->notes) {
         fuzz::require(!core::english(note).empty(), "a note has a sentence");
     }
-    touchAll(*opened.value().directory, "");
+    touchAll(opened.value(), "");
     const auto listing = core::listLogDir(*opened.value().directory);
     fuzz::require(static_cast<bool>(listing), "a log dir can be listed");
     for (const std::string& dir : listing.value().partitionDirs) {
-        touchAll(*opened.value().directory, dir);
+        touchAll(opened.value(), dir);
     }
     return 0;
 }
