@@ -378,7 +378,8 @@ StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> hig
     }
     // The checkpoint line belongs to the live partition, not to a -delete, -stray or -future dir of the same name.
     const std::optional<PartitionDirName> name = parsePartitionDirName(partition->dir);
-    outlook.belowHighWatermark = name && name->state == PartitionDirState::Live && partition->result &&
+    const bool allIntact = outlook.lostRecords > 0 && outlook.intactRecords == outlook.lostRecords;
+    outlook.belowHighWatermark = name && name->state == PartitionDirState::Live && partition->result && !allIntact &&
                                  !partition->lost.empty() && partition->result->logEnd < highWatermark;
     return outlook;
 }

@@ -29,7 +29,7 @@ struct StartOutlook {
     std::string firstLossDir = {};
     std::uint64_t rebuiltSegments = 0;
     Text stray = {};                 // why a partition is set aside
-    bool belowHighWatermark = false; // acknowledged records are removed from the end of a log
+    bool belowHighWatermark = false; // startup removes acknowledged records, and not all of them are intact
     /// Without root files nothing is known; these are the results of recovering the whole log.
     std::uint64_t recordsAtRisk = 0;
     Text possibleFailure = {};

@@ -129,7 +129,7 @@ struct PartitionStart {
         bool fromSnapshot = false; // a KRaft snapshot replaced the log, so nothing below logStart is lost
     };
     std::optional<Result> result; // nothing when it could not be loaded
-    std::vector<LostRange> lost;
+    std::vector<LostRange> lost;  // sorted
     Offset checkpointedRecoveryPoint = {};
 };
 

@@ -371,8 +371,9 @@ std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, c
     }
     const std::optional<Offset> end = glanceLogEnd(before.value());
     std::vector<LostRange> lost;
-    for (LostRange range : model.lost()) {
-        const Segment* const segment = before.value().segmentOf(range.from);
+    for (auto [base, range] : model.lost()) {
+        // Extra bytes after the last batch of a rolled segment start at the next base offset, but hold no records.
+        const Segment* const segment = before.value().segmentOf(range.from > base ? range.from + -1 : range.from);
         const std::optional<Offset> next = segment != nullptr ? segment->nextBase : std::nullopt;
         range.to = std::max(range.from, next ? *next : end.value_or(range.from));
         lost.push_back(range);
@@ -387,7 +388,7 @@ std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, c
             range.from = std::max(range.from, start.result->logStart);
         }
     }
-    std::ranges::sort(lost, {}, &LostRange::from);
+    std::ranges::sort(lost, {}, [](const LostRange& range) { return std::pair(range.from, range.to); });
     return lost;
 }
 

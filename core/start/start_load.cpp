@@ -201,7 +201,7 @@ void PartitionLoad::recoverUnflushed()
 void PartitionLoad::deleteSegments(SegmentMap::iterator from, const Note& note)
 {
     for (auto at = from; at != segments_.end(); ++at) {
-        model_.noteLost({at->first, at->first, model_.size(at->second.logFile())});
+        model_.noteLost(at->first, at->first, model_.size(at->second.logFile()));
         model_.renameToDeleted(at->first, note);
         if (rules_.snapshotsRenamedWithSegments) {
             forgetRecoverySnapshots();
@@ -226,7 +226,7 @@ void PartitionLoad::dropAllBelowLogStart()
          {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
         "3.5"};
     for (const auto& [base, segment] : segments_) {
-        model_.noteLost({base, base, model_.size(segment.logFile())});
+        model_.noteLost(base, base, model_.size(segment.logFile()));
         model_.renameToDeleted(base, note);
         if (rules_.emptyingRenamesSnapshots) {
             states_.snapshots.renameToDeleted(base, note);

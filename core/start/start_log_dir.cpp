@@ -483,7 +483,7 @@ private:
                 for (const auto& segment : start.result->segments) {
                     bytes += segment.bytes;
                 }
-                start.lost.push_back({start.result->logStart, start.result->logEnd, bytes});
+                start.lost.insert(start.lost.begin(), {start.result->logStart, start.result->logEnd, bytes});
             }
         }
     }

@@ -61,8 +61,9 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
                const std::vector<LostRange>& lost, const RunContext& context)
 {
     part.to = std::max(part.from, log.size());
-    const auto own = std::ranges::find(lost, part.firstOffset, &LostRange::from);
-    const Offset lostEnd = own != lost.end() ? own->to : part.firstOffset;
+    // The tail of a segment and the segment after it can start at the same offset.
+    const auto own = std::ranges::equal_range(lost, part.firstOffset, {}, &LostRange::from);
+    const Offset lostEnd = own.empty() ? part.firstOffset : part.from > 0 ? own.front().to : own.back().to;
     std::uint64_t previousEnd = part.from;
     bool previousValid = true;
     bool corruptTail = false;
@@ -116,6 +117,13 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
     return Done{};
 }
 
+bool isLost(const std::vector<LostRange>& lost, Offset segment)
+{
+    return std::ranges::binary_search(lost, segment, {}, &LostRange::from) ||
+           std::ranges::any_of(lost,
+                               [&](const LostRange& range) { return range.from < segment && segment < range.to; });
+}
+
 std::vector<StartLoss::Part> removedParts(const PartitionStart& start)
 {
     std::vector<StartLoss::Part> parts;
@@ -127,10 +135,7 @@ std::vector<StartLoss::Part> removedParts(const PartitionStart& start)
     }
     // A segment that a .swap file replaces is deleted too, but its records are not lost.
     std::erase_if(parts, [&](const StartLoss::Part& part) {
-        return part.deleted && !(start.result && start.result->fromSnapshot) &&
-               std::ranges::none_of(start.lost, [&](const LostRange& range) {
-                   return range.from == part.segment || (range.from < part.segment && part.segment < range.to);
-               });
+        return part.deleted && !(start.result && start.result->fromSnapshot) && !isLost(start.lost, part.segment);
     });
     const StartAction* const stray = strayAction(start);
     if (stray != nullptr && stray->op == StartOp::Rename && start.result) {

@@ -90,7 +90,7 @@ public:
     void noteRebuild(Offset base, Note why) { rebuilds_.try_emplace(base, std::move(why)); }
     void noteRebuilt(Offset base, std::size_t offsetEntries) { rebuiltEntries_[base] = offsetEntries; }
     void noteSplit(Offset base, const Note& note) { splits_.emplace(base, note); }
-    void noteLost(LostRange lost) { lost_.push_back(lost); }
+    void noteLost(Offset base, Offset from, std::uint64_t bytes) { lost_.push_back({base, {from, from, bytes}}); }
     void noteFile(const std::string& file, const Note& note) { notes_[file] = note; }
 
     const std::map<Offset, Note>& rebuilds() const { return rebuilds_; }
@@ -101,7 +101,8 @@ public:
         return at == rebuiltEntries_.end() ? std::nullopt : std::optional(at->second);
     }
     const std::map<Offset, Note>& splits() const { return splits_; }
-    const std::vector<LostRange>& lost() const { return lost_; }
+    /// What was removed, each with the base offset of its segment. The ranges have no end yet.
+    const std::vector<std::pair<Offset, LostRange>>& lost() const { return lost_; }
     Note noteOf(const std::string& file) const;
 
     /// An entry was taken: tells of progress, stops when asked to, and gives back pages of the log that are behind it.
@@ -126,7 +127,7 @@ private:
     std::map<Offset, Note> rebuilds_;
     std::map<Offset, std::size_t> rebuiltEntries_;
     std::map<Offset, Note> splits_;
-    std::vector<LostRange> lost_;
+    std::vector<std::pair<Offset, LostRange>> lost_;
 };
 
 /// Throws the error of the tool's own work.

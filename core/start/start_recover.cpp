@@ -172,7 +172,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
     }
     if (validBytes < size) {
         model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, batches.lastFrame));
-        model_.noteLost({batches.end, batches.end, size - validBytes});
+        model_.noteLost(base, batches.end, size - validBytes);
     }
     const Note note{
         {{CORE_TEXT("core", "Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},
@@ -241,7 +241,7 @@ std::uint64_t PartitionLoad::emptySegment(StartSegment& segment, Text why)
         return 0;
     }
     model_.resize(segment.logFile(), *start, note);
-    model_.noteLost({segment.base(), segment.base(), size - *start});
+    model_.noteLost(segment.base(), segment.base(), size - *start);
     return size - *start;
 }
 

@@ -53,6 +53,24 @@ private Q_SLOTS:
         QVERIFY(!lines.contains(u"No data is lost."_s));
     }
 
+    void extraBytesAfterARolledSegmentHoldNoRecords()
+    {
+        for (const ByteVector& extra : {ByteVector(5000), ofText("short tail")}) {
+            PartitionBuilder builder;
+            builder.segment().records(7).raw(extra);
+            builder.segment().records(5);
+            const QTemporaryDir dir;
+            const std::string path = dir.path().toStdString();
+            writeFiles(path, builder.cleanMarker(false).recoveryPoint(0).files());
+            const QStringList lines = screenOf({path});
+            QCOMPARE(lines.filter(u"Startup discards 5 records (5 intact on disk)."_s).size(), 1);
+            QCOMPARE(lines.filter(u"Repair before the broker starts"_s).size(), 1);
+            QVERIFY(lines.filter(u"Acknowledged"_s).isEmpty());
+            const Json lost = runCli({"preview", "--json", path}).json()["partitions"][0]["lost"];
+            QVERIFY(lost.size() == 2 && lost[0]["from"] == 7 && lost[0]["to"] == 7 && lost[1]["to"] == 12);
+        }
+    }
+
     void healthyLogDirsAreShort()
     {
         for (const std::string& dir : {situation("27-healthy-transactions-v2"), fixture("partitions/codecs") + "/data",
