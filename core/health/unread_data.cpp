@@ -24,6 +24,14 @@ bool isSharedByPartitions(const std::string& path, const std::string& root)
            (parentPath(path) == root && isRootFile(parseFileName(path.substr(path.rfind('/') + 1)).kind));
 }
 
+/// Indexes are checked against their log. Of the root files, only the recovery point changes what that means.
+bool isIrrelevantTo(const Finding& finding, const std::string& path)
+{
+    const FileKind kind = parseFileName(path.substr(path.rfind('/') + 1)).kind;
+    return isRootFile(kind) && kind != FileKind::RecoveryPointCheckpoint &&
+           (finding.id.starts_with("idx-") || finding.id.starts_with("tidx-") || finding.id.starts_with("xidx-"));
+}
+
 /// An archive can hold several brokers, which are compared with each other.
 bool isConsultedFor(const std::string& member, const std::string& partitionDir)
 {
@@ -49,6 +57,9 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
                if (selfContained) {
                    return isAtOrBelow(file, failure.member.value_or(failure.path));
                }
+               if (isIrrelevantTo(finding, failure.othersPresent ? failure.member.value_or("") : failure.path)) {
+                   return false;
+               }
                if (failure.member && failure.othersPresent) {
                    return isAtOrBelow(file, *failure.member) || isAtOrBelow(*failure.member, partition) ||
                           isConsultedFor(*failure.member, dir);
@@ -62,11 +73,13 @@ std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std:
                                              const ReadFailures& failures)
 {
     const std::string root = logDir.displayPath("");
-    std::vector<ReadFailure> found = failures.affecting(logDir.displayPath(dir));
-    for (const ReadFailure& failure : failures.affecting(root)) {
-        if (isSharedByPartitions(failure.path, root)) {
-            found.push_back(failure);
-        }
+    const std::string partition = logDir.displayPath(dir);
+    std::vector<ReadFailure> found = failures.affecting(root);
+    if (found.size() < ReadFailures::kMaxKept) {
+        std::erase_if(found, [&](const ReadFailure& failure) {
+            return !isAtOrBelow(failure.path, partition) && !isAtOrBelow(partition, failure.path) &&
+                   !isSharedByPartitions(failure.path, root);
+        });
     }
     return found;
 }

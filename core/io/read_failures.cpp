@@ -135,7 +135,9 @@ Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string
         return content;
     }
     return ReadFailures::record(
-        path, makeError(Errc::Io, CORE_TEXT("core", "cannot read %1: it exceeds the limit of %2 MiB or %3 lines"),
+        path, makeError(Errc::Io,
+                        CORE_TEXT("core", "cannot read %1: it exceeds the limit of %2 MiB or %3 lines and is probably "
+                                          "corrupt. Check a copy of the directory without it"),
                         {arg::path(path), arg::count(maxMib), arg::count(std::int64_t{kMaxLines})}));
 }
 

@@ -12516,8 +12516,8 @@
         <translation>%1 中的零字节多于正常的填充，可能不完整</translation>
     </message>
     <message>
-        <source>cannot read %1: it exceeds the limit of %2 MiB or %3 lines</source>
-        <translation>无法读取 %1：超出 %2 MiB 或 %3 行的上限</translation>
+        <source>cannot read %1: it exceeds the limit of %2 MiB or %3 lines and is probably corrupt. Check a copy of the directory without it</source>
+        <translation>无法读取 %1：超出 %2 MiB 或 %3 行的上限，很可能已损坏。请检查不含该文件的目录副本</translation>
     </message>
     <message>
         <source>expected a text file of at most 64 MiB and 1 million lines</source>

@@ -101,6 +101,10 @@ bool Session::write(std::string_view text)
 
 void Session::note(const std::string& sentence)
 {
+    if (sentence == lastNote_) { // one error can be reported by several steps of a command
+        return;
+    }
+    lastNote_ = sentence;
     progress_.clear();
     streams_.err("seglens: " + sentence + "\n");
 }

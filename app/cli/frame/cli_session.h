@@ -66,6 +66,7 @@ private:
     std::map<std::string, core::Opened> openedPaths_;
     core::ReadFailures readFailures_;
     std::set<std::string> toldErrors_;
+    std::string lastNote_;
     std::string failure_; // the first
     int result_ = kExitDone;
     int failed_ = kExitDone;

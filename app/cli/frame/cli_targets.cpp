@@ -112,7 +112,7 @@ void tell(Session& session, const core::OpenedArchive& archive)
     }
     if (archive.damage) {
         core::Error damage = *archive.damage;
-        damage.detail += "; showing the readable part";
+        damage.detail += "; the output can be incomplete";
         session.fail(damage);
     }
 }

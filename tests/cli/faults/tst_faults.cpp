@@ -260,6 +260,18 @@ private Q_SLOTS:
         }
     }
 
+    void anOversizedCheckpointHidesNoIndexFinding()
+    {
+        std::filesystem::remove(at("d/" + kFirstSegment + ".index"));
+        std::filesystem::resize_file(at("d/replication-offset-checkpoint"), std::uint64_t{1} << 30);
+        const Outcome checked = run("", "check d");
+        QVERIFY2(checked.exitCode == 3 && checked.has("idx-missing") && checked.has("without it"),
+                 checked.text.c_str());
+        const Outcome planned = run("", "repair d --dry-run");
+        QCOMPARE(planned.exitCode, 3);
+        QCOMPARE(planned.text.find("exceeds the limit"), planned.text.rfind("exceeds the limit"));
+    }
+
     void aReadOnlyDisk()
     {
         QCOMPARE(run(fault("read-only", ""), "check d").exitCode, 0);
