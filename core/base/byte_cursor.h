@@ -9,12 +9,24 @@
 #include <cstring>
 #include <optional>
 #include <span>
+#include <string_view>
 
 #include "core/base/varint.h"
 
 namespace core {
 
 using Bytes = std::span<const std::byte>;
+
+inline std::string_view textOf(Bytes bytes)
+{
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+inline bool isZero(Bytes bytes)
+{
+    return bytes.empty() ||
+           (bytes[0] == std::byte{0} && textOf(bytes.first(bytes.size() - 1)) == textOf(bytes.subspan(1)));
+}
 
 /// Big-endian integer at `at`; the caller has checked that sizeof(T) bytes are there.
 template <std::integral T>

@@ -61,47 +61,33 @@ std::byte* grow(std::vector<std::byte>& out)
     return out.data() + out.size() - kSize;
 }
 
-// Length of `bytes` without the zeros at its end.
-std::size_t withoutZeroTail(Bytes bytes)
-{
-    std::size_t end = bytes.size();
-    while (end >= sizeof(std::uint64_t) &&
-           load(bytes.data() + end - sizeof(std::uint64_t), Place<std::int64_t>{}) == 0) {
-        end -= sizeof(std::uint64_t);
-    }
-    while (end > 0 && bytes[end - 1] == std::byte{0}) {
-        --end;
-    }
-    return end;
-}
-
 } // namespace
 
 template <class Entry>
 std::size_t IndexView<Entry>::slots() const
 {
-    return bytes_.size() / kEntryBytes<Entry>;
+    return content_.size() / kEntryBytes<Entry>;
 }
 
 template <class Entry>
 Entry IndexView<Entry>::at(std::size_t slot) const
 {
     Entry entry;
-    read(bytes_.data() + slot * kEntryBytes<Entry>, base_, entry);
+    read(bytes().data() + slot * kEntryBytes<Entry>, base_, entry);
     return entry;
 }
 
 template <class Entry>
 std::size_t IndexView<Entry>::entries() const
 {
-    const std::size_t used = withoutZeroTail(bytes_.first(slots() * kEntryBytes<Entry>));
+    const std::size_t used = content_.prefix(slots() * kEntryBytes<Entry>).usedBytes();
     return (used + kEntryBytes<Entry> - 1) / kEntryBytes<Entry>;
 }
 
 template <class Entry>
 std::size_t IndexView<Entry>::surplusBytes() const
 {
-    return bytes_.size() % kEntryBytes<Entry>;
+    return content_.size() % kEntryBytes<Entry>;
 }
 
 template class IndexView<OffsetEntry>;

@@ -7,6 +7,7 @@
 #include "core/base/byte_cursor.h"
 #include "core/base/id.h"
 #include "core/format/field.h"
+#include "core/io/file_content.h"
 
 namespace core {
 
@@ -43,22 +44,27 @@ template <class Entry>
 class IndexView {
 public:
     IndexView() = default;
-    IndexView(Bytes bytes, Offset base)
-        : bytes_(bytes)
+    /// Prefer this form: only a FileContent knows the hole of a preallocated index.
+    IndexView(FileContent content, Offset base)
+        : content_(std::move(content))
         , base_(base)
+    {
+    }
+    IndexView(Bytes bytes, Offset base)
+        : IndexView(FileContent(bytes, nullptr), base)
     {
     }
     std::size_t slots() const;
     Entry at(std::size_t slot) const; // slot < slots()
-    /// Slots before the run of all-zero entries at the end. Reads that run: keep the result.
+    /// Slots before the run of all-zero entries at the end. May read that run: keep the result.
     std::size_t entries() const;
     std::size_t zeroTail() const { return slots() - entries(); }
     std::size_t surplusBytes() const; // file size modulo entry size
     Offset base() const { return base_; }
-    Bytes bytes() const { return bytes_; }
+    Bytes bytes() const { return content_.bytes(); }
 
 private:
-    Bytes bytes_;
+    FileContent content_;
     Offset base_ = {};
 };
 

@@ -37,11 +37,6 @@ std::vector<TextPart> splitAtSpace(std::string_view line, std::size_t most)
     return parts;
 }
 
-std::string_view textOf(Bytes bytes)
-{
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
-
 std::vector<std::byte> bytesOf(std::string_view text)
 {
     const auto* const data = reinterpret_cast<const std::byte*>(text.data());

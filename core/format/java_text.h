@@ -69,7 +69,6 @@ struct TextPart {
 /// At most `most` parts are returned; one more than wanted is enough to know that there are too many.
 std::vector<TextPart> splitAtSpace(std::string_view line, std::size_t most);
 
-std::string_view textOf(Bytes bytes);
 std::vector<std::byte> bytesOf(std::string_view text);
 
 /// Text out of a file for a sentence: escaped, and cut after 80 bytes.

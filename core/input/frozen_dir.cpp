@@ -47,7 +47,7 @@ Error changedByBroker(const std::string& path)
 
 bool isUnwrittenAt(const FileContent& log, std::uint64_t pos, std::uint64_t length = kLogOverhead)
 {
-    return textOf(log.bytes(pos, length)).find_first_not_of('\0') == std::string_view::npos;
+    return isZero(log.bytes(pos, length));
 }
 
 /// With preallocate=true the broker appends into a hole. Data after zeros that it does not fill is corruption.
@@ -83,6 +83,7 @@ public:
     }
     void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(from, to); }
     std::uint64_t skipHole(std::uint64_t pos) const override { return std::min(whole_.skipHole(pos), size_); }
+    void expectScan() const override { whole_.expectScan(); }
     bool changed() const override
     {
         if (!whole_.changedWhileReading()) {
@@ -288,7 +289,7 @@ bool FrozenDir::readLogEnd()
         return true; // reported when it is opened again
     }
     const FileContent& log = opened.value();
-    const std::uint64_t from = index ? lastIndexedPosition({index.value().bytes(), *active_}, log.bytes()) : 0;
+    const std::uint64_t from = index ? lastIndexedPosition({index.value(), *active_}, log.bytes()) : 0;
     std::optional<BatchHeader> last;
     for (endPos_ = from; endPos_ < log.size() && endPos_ - from < kMostFrozenBytes; endPos_ = last->end()) {
         const std::optional<BatchHeader> batch = frameAt(log.bytes(), endPos_).state == Frame::State::Whole
@@ -368,7 +369,7 @@ bool FrozenDir::logHasGrown() const
 template <class Entry>
 FileContent FrozenDir::withoutLaterEntries(const FileContent& index, std::size_t entryBytes, std::uint64_t size) const
 {
-    const IndexView<Entry> view(index.bytes(0, size), *active_);
+    const IndexView<Entry> view(index.prefix(size), *active_);
     std::size_t kept = view.entries();
     const bool grown = kept > 0 && logHasGrown();
     while (grown && kept > 0 && view.at(kept - 1).offset >= end_) {

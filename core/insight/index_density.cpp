@@ -178,10 +178,10 @@ IndexFill fillOf(const View& index, std::size_t entries, std::size_t entryBytes,
     return fill;
 }
 
-Status readOffsetIndex(Bytes bytes, const Segment& segment, const Settings& settings, std::size_t columns,
+Status readOffsetIndex(const FileContent& file, const Segment& segment, const Settings& settings, std::size_t columns,
                        const RunContext& context, IndexDensity& density)
 {
-    const OffsetIndexView index(bytes, segment.base);
+    const OffsetIndexView index(file, segment.base);
     const std::size_t entries = index.entries();
     density.offsetFill = fillOf(index, entries, kOffsetEntryBytes, segment, settings);
     const auto logEnd = static_cast<std::int64_t>(std::min<std::uint64_t>(segment.log.size, INT64_MAX));
@@ -219,10 +219,10 @@ Status readOffsetIndex(Bytes bytes, const Segment& segment, const Settings& sett
     return Done{};
 }
 
-Status readTimeIndex(Bytes bytes, const Segment& segment, const Settings& settings, std::size_t columns,
+Status readTimeIndex(const FileContent& file, const Segment& segment, const Settings& settings, std::size_t columns,
                      const RunContext& context, IndexDensity& density)
 {
-    const TimeIndexView index(bytes, segment.base);
+    const TimeIndexView index(file, segment.base);
     const std::size_t entries = index.entries();
     density.timeFill = fillOf(index, entries, kTimeEntryBytes, segment, settings);
     if (entries == 0) {
@@ -279,9 +279,9 @@ Result<IndexDensity> indexDensity(const PartitionDir& partition, const Segment& 
     if (!timeIndex) {
         return timeIndex.error();
     }
-    Status read = readOffsetIndex(offsetIndex.value().bytes(), segment, settings, columns, context, density);
+    Status read = readOffsetIndex(offsetIndex.value(), segment, settings, columns, context, density);
     if (read) {
-        read = readTimeIndex(timeIndex.value().bytes(), segment, settings, columns, context, density);
+        read = readTimeIndex(timeIndex.value(), segment, settings, columns, context, density);
     }
     if (!read) {
         return read.error();

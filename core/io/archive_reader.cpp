@@ -4,7 +4,6 @@
 #include <archive.h>
 #include <archive_entry.h>
 #include <cerrno>
-#include <cstring>
 #include <fmt/format.h>
 #include <optional>
 #include <utility>
@@ -36,15 +35,9 @@ EntryKind kindOfMember(unsigned type)
     return type == AE_IFREG || type == 0 ? EntryKind::File : type == AE_IFDIR ? EntryKind::Directory : EntryKind::Other;
 }
 
-std::string textOf(const char* words)
+std::string stringOf(const char* words)
 {
     return words == nullptr ? std::string() : std::string(words);
-}
-
-bool holdsOnlyZeros(Bytes bytes)
-{
-    return bytes.empty() ||
-           (bytes[0] == std::byte{0} && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
 }
 
 class ArchiveReading {
@@ -220,7 +213,7 @@ private:
         if (archive_entry_filetype(entry) == AE_IFLNK) {
             member.isLink = true;
             member.entry.kind = EntryKind::DanglingLink;
-            member.target = textOf(archive_entry_symlink(entry));
+            member.target = stringOf(archive_entry_symlink(entry));
         }
         member.entry.readable = member.entry.kind == EntryKind::File || member.entry.kind == EntryKind::Directory;
         return member;
@@ -418,7 +411,7 @@ private:
         constexpr std::uint64_t kMib = std::uint64_t{1} << 20;
         const std::uint64_t size = content_.size();
         const bool isLong = size > end + 4 * kMib;
-        const bool lastMemberIsWhole = !holdsOnlyZeros(content_.bytes(end - 3 * kTarBlock, kTarBlock));
+        const bool lastMemberIsWhole = !isZero(content_.bytes(end - 3 * kTarBlock, kTarBlock));
         // Zeros in place of a header read as the end marker, but a real one is only followed by padding.
         if (isLong ? hasDataIn(end, std::min(size, end + kMaxPaddingBytes))
                    : containsTarHeader(content_.bytes(end, size))) {
@@ -434,7 +427,7 @@ private:
     {
         for (std::uint64_t pos = from; pos < to; pos = content_.skipHole(pos)) {
             const Bytes block = content_.bytes(pos, kCopyBlock);
-            if (context_.stopRequested() || !holdsOnlyZeros(block)) {
+            if (context_.stopRequested() || !isZero(block)) {
                 return true;
             }
             content_.giveBack(pos, pos + block.size());
@@ -455,7 +448,7 @@ private:
     void noteDamage(const std::string& path)
     {
         const bool ofCodec = decompressed_ && !decompressed_->failure().empty();
-        noteDamage(path, ofCodec ? decompressed_->failure() : textOf(archive_error_string(reader_.get())));
+        noteDamage(path, ofCodec ? decompressed_->failure() : stringOf(archive_error_string(reader_.get())));
     }
 
     /// libarchive's error numbers don't distinguish the causes, so its text is searched.

@@ -47,11 +47,6 @@ bool isTarHeader(std::string_view block)
     return plain == *stored || withSigns == static_cast<int>(*stored);
 }
 
-std::string_view charsOf(Bytes bytes)
-{
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
-
 } // namespace
 
 ArchiveKind archiveKind(Bytes head)
@@ -87,14 +82,14 @@ bool containsTarHeader(Bytes blocks)
 bool hasZipEndRecord(Bytes zip)
 {
     constexpr std::size_t kMaxEndRecordBytes = 22 + 65'535; // with its comment
-    return charsOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).find("PK\x05\x06") != std::string_view::npos;
+    return textOf(zip.last(std::min(zip.size(), kMaxEndRecordBytes))).find("PK\x05\x06") != std::string_view::npos;
 }
 
 // From the end record through the central directory to each local header. Offsets that need ZIP64 lead to no header and
 // are skipped.
 bool hasMismatchedZipName(Bytes zip)
 {
-    const auto at = [text = charsOf(zip)](std::size_t pos, std::size_t length) {
+    const auto at = [text = textOf(zip)](std::size_t pos, std::size_t length) {
         return text.substr(std::min(pos, text.size()), length);
     };
     const auto number = [&](std::size_t pos, std::size_t length) {
@@ -105,7 +100,7 @@ bool hasMismatchedZipName(Bytes zip)
         }
         return value;
     };
-    for (std::size_t entry = number(charsOf(zip).rfind("PK\x05\x06") + 16, 4); at(entry, 4) == "PK\x01\x02";
+    for (std::size_t entry = number(textOf(zip).rfind("PK\x05\x06") + 16, 4); at(entry, 4) == "PK\x01\x02";
          entry += 46 + number(entry + 28, 2) + number(entry + 30, 2) + number(entry + 32, 2)) {
         const std::size_t local = number(entry + 42, 4);
         if (at(local, 4) == "PK\x03\x04" &&
@@ -118,7 +113,7 @@ bool hasMismatchedZipName(Bytes zip)
 
 std::size_t findZipHeader(Bytes zip, std::size_t from)
 {
-    return std::min(charsOf(zip).find("PK\x03\x04", from), zip.size());
+    return std::min(textOf(zip).find("PK\x03\x04", from), zip.size());
 }
 
 } // namespace core

@@ -99,6 +99,15 @@ public:
         return static_cast<std::uint64_t>(data);
     }
 
+    // Huge pages make the kernel read ahead in pieces of megabytes, which a hole or a small file does not repay.
+    void expectScan() const override
+    {
+        if (!sparse_ && size() >= std::uint64_t{4} << 20) {
+            ::madvise(address_, size(), MADV_SEQUENTIAL);
+            ::madvise(address_, size(), MADV_HUGEPAGE);
+        }
+    }
+
 private:
     std::uint64_t size() const { return static_cast<std::uint64_t>(key_.size); }
 

@@ -43,6 +43,31 @@ std::uint64_t FileContent::skipHole(std::uint64_t pos) const
     return backing_ != nullptr && pos < size() ? std::clamp(backing_->skipHole(pos), pos, size()) : pos;
 }
 
+std::uint64_t FileContent::usedBytes() const
+{
+    constexpr std::uint64_t kPage = 4096;
+    std::uint64_t end = kPage;
+    while (end < size() && skipHole(end) < size()) {
+        end *= 2;
+    }
+    end = std::min(end, size());
+    for (const std::uint64_t step : {kPage, std::uint64_t{64}, std::uint64_t{1}}) {
+        while (end >= step && isZero(bytes(end - step, step))) {
+            end -= step;
+        }
+    }
+    return end;
+}
+
+bool haveSameBytes(const FileContent& a, const FileContent& b)
+{
+    if (a.size() != b.size()) {
+        return false;
+    }
+    const std::uint64_t used = a.usedBytes();
+    return textOf(a.bytes(0, used)) == textOf(b.bytes(0, used)) && b.usedBytes() == used;
+}
+
 void FileContent::giveBack(std::uint64_t from, std::uint64_t to) const
 {
     const std::uint64_t end = std::min<std::uint64_t>(to, bytes_.size());

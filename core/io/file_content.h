@@ -21,6 +21,7 @@ public:
         virtual void giveBack(std::uint64_t from, std::uint64_t to) const = 0;
         virtual bool changed() const = 0;
         virtual std::uint64_t skipHole(std::uint64_t pos) const { return pos; }
+        virtual void expectScan() const {}
     };
 
     FileContent() = default;
@@ -43,6 +44,15 @@ public:
     void giveBack(std::uint64_t from, std::uint64_t to) const;
     /// The end of the sparse hole that contains `pos`, or `pos` if there is none. A hole reads as zeros.
     std::uint64_t skipHole(std::uint64_t pos) const;
+    /// The size without the zeros at the end. Most of a hole there is not read.
+    std::uint64_t usedBytes() const;
+    /// Tells that the file will be read from front to back, so that the system reads ahead in large pieces.
+    void expectScan() const
+    {
+        if (backing_ != nullptr) {
+            backing_->expectScan();
+        }
+    }
     /// The file became shorter, or could not be read, after it was opened.
     bool changedWhileReading() const { return backing_ != nullptr && backing_->changed(); }
 
@@ -50,5 +60,7 @@ private:
     Bytes bytes_;
     std::shared_ptr<const Backing> backing_;
 };
+
+bool haveSameBytes(const FileContent& a, const FileContent& b);
 
 } // namespace core

@@ -41,6 +41,8 @@ public:
     }
     void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(pos_ + from, pos_ + to); }
     bool changed() const override { return whole_.changedWhileReading(); }
+    std::uint64_t skipHole(std::uint64_t pos) const override { return whole_.skipHole(pos_ + pos) - pos_; }
+    void expectScan() const override { whole_.expectScan(); }
 
 private:
     FileContent whole_;
@@ -52,6 +54,7 @@ class ZeroTailBacking : public FileContent::Backing {
 public:
     ZeroTailBacking(Bytes head, std::size_t size)
         : size_(size)
+        , headBytes_(head.size())
         , start_(::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0))
     {
         if (start_ == MAP_FAILED) {
@@ -68,9 +71,11 @@ public:
     Bytes bytes() const { return {static_cast<const std::byte*>(start_), size_}; }
     void giveBack(std::uint64_t, std::uint64_t) const override {}
     bool changed() const override { return false; }
+    std::uint64_t skipHole(std::uint64_t pos) const override { return pos < headBytes_ ? pos : size_; }
 
 private:
     std::size_t size_;
+    std::size_t headBytes_;
     void* start_;
 };
 
@@ -228,7 +233,7 @@ Result<FileContent> Overlay::contentOf(const Node& node) const
     if (size <= kept) {
         return partOf(std::move(whole), 0, size);
     }
-    return withZeroTail(whole.bytes(0, kept), size);
+    return withZeroTail(whole.bytes(0, whole.prefix(kept).usedBytes()), size);
 }
 
 Result<FileContent> Overlay::open(const std::string& path) const

@@ -130,8 +130,7 @@ Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string
     }
     const std::int64_t maxMib = isCheckpoint ? 64 : 1;
     const Bytes bytes = content.value().bytes();
-    if (std::ssize(bytes) <= maxMib << 20 &&
-        !hasMoreLinesThan(kMaxLines, {reinterpret_cast<const char*>(bytes.data()), bytes.size()})) {
+    if (std::ssize(bytes) <= maxMib << 20 && !hasMoreLinesThan(kMaxLines, textOf(bytes))) {
         return content;
     }
     return ReadFailures::record(

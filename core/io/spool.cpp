@@ -22,12 +22,6 @@ constexpr std::uint64_t kPage = 4096;
 constexpr std::uint64_t kLookEvery = std::uint64_t{64} << 20;
 constexpr std::uint64_t kRoomForOthers = std::uint64_t{256} << 20;
 
-bool isZero(Bytes bytes)
-{
-    return bytes.empty() ||
-           (bytes.front() == std::byte{0} && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
-}
-
 OpenFile openNameless(const std::string& dir)
 {
     OpenFile file(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_EXCL | O_CLOEXEC, 0600));

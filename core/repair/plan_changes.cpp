@@ -378,7 +378,7 @@ private:
             return false;
         }
         const auto now = base_.open(path);
-        return now && std::ranges::equal(now.value().bytes(), content.bytes());
+        return now && haveSameBytes(now.value(), content);
     }
 
     PlanStep& add(StepKind kind, const std::string& dir, const std::string& file)

@@ -49,7 +49,7 @@ void RepairWork::note(const std::string& path, Text what, Text why)
 
 void RepairWork::write(const std::string& path, FileContent content, Text what, Text why)
 {
-    if (exists(path) && std::ranges::equal(open(path).bytes(), content.bytes())) {
+    if (exists(path) && haveSameBytes(open(path), content)) {
         return;
     }
     orThrow(overlay()->write(path, std::move(content)));

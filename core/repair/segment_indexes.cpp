@@ -51,11 +51,6 @@ constexpr Sentence kSurplus{CORE_TEXT("core", "Its size is not a multiple of %1 
 constexpr Sentence kZeroTail{CORE_TEXT_N("core", "It ends with %n empty entries."), "It ends with %n empty entry."};
 constexpr Sentence kOtherEntries{CORE_TEXT("core", "Its entries differ from those rebuilt from the log.")};
 
-bool allZero(Bytes bytes)
-{
-    return std::ranges::all_of(bytes, [](std::byte b) { return b == std::byte{0}; });
-}
-
 /// Whether zeros alone stand from `pos` to the end of a log, which may be 2 GiB of them.
 bool zerosFrom(const FileContent& log, std::uint64_t pos, const RunContext& context)
 {
@@ -140,7 +135,7 @@ std::optional<Text> indexDifference(const IndexKindInfo& info, Bytes now, Bytes 
         return Text{kSurplus, {arg::number(static_cast<std::int64_t>(info.entryBytes))}};
     }
     if (now.size() > wanted.size() && std::ranges::equal(now.first(wanted.size()), wanted) &&
-        allZero(now.subspan(wanted.size()))) {
+        isZero(now.subspan(wanted.size()))) {
         if (emptySlotsAreNormal) {
             return std::nullopt;
         }

@@ -79,16 +79,16 @@ Field indexTree(const FieldsOf& of, std::uint64_t pos, std::uint64_t entries)
     const Bytes bytes = of.file.bytes();
     const Offset base = of.name.base.value_or(Offset{});
     if (of.name.kind == FileKind::OffsetIndex) {
-        const OffsetIndexView view(bytes, base);
+        const OffsetIndexView view(of.file, base);
         const Stretch part = stretchAround(pos, kOffsetEntryBytes, view.entries(), view.slots(), entries);
         return offsetIndexFields(bytes, base, part.first, part.count);
     }
     if (of.name.kind == FileKind::TimeIndex) {
-        const TimeIndexView view(bytes, base);
+        const TimeIndexView view(of.file, base);
         const Stretch part = stretchAround(pos, kTimeEntryBytes, view.entries(), view.slots(), entries);
         return timeIndexFields(bytes, base, part.first, part.count);
     }
-    const TxnIndexView view(bytes, base);
+    const TxnIndexView view(of.file, base);
     const Stretch part = stretchAround(pos, kTxnEntryBytes, view.entries(), view.slots(), entries);
     return txnIndexFields(bytes, part.first, part.count);
 }
@@ -223,7 +223,7 @@ std::uint64_t goodStartBefore(const FieldsOf& of, std::uint64_t pos)
     if (!of.offsetIndex) {
         return 0;
     }
-    const OffsetIndexView view(of.offsetIndex->bytes(), of.name.base.value_or(Offset{}));
+    const OffsetIndexView view(*of.offsetIndex, of.name.base.value_or(Offset{}));
     std::size_t low = 0;
     std::size_t high = view.entries();
     while (low < high) { // the first slot past `pos`; positions rise in a sound index

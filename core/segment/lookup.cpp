@@ -51,7 +51,7 @@ private:
     template <class View>
     View viewOf(const FileContent& content, const Segment& segment) const
     {
-        const View whole(content.bytes(), segment.base);
+        const View whole(content, segment.base);
         if (!segment.isActive() || partition_.root->cleanMarker) {
             return whole;
         }

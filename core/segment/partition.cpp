@@ -283,12 +283,12 @@ SegmentGlance glanceSegment(const PartitionDir& partition, const Segment& segmen
         }
     }
     if (const std::optional<FileContent> index = openCompanion(partition, segment.index)) {
-        const OffsetIndexView view(index->bytes(), segment.base);
+        const OffsetIndexView view(*index, segment.base);
         glance.offsetEntries = view.entries();
         glance.offsetZeroTail = view.slots() - glance.offsetEntries;
     }
     if (const std::optional<FileContent> index = openCompanion(partition, segment.timeIndex)) {
-        const TimeIndexView view(index->bytes(), segment.base);
+        const TimeIndexView view(*index, segment.base);
         glance.timeEntries = view.entries();
         glance.timeZeroTail = view.slots() - glance.timeEntries;
         if (glance.timeEntries > 0) {
@@ -315,7 +315,7 @@ std::optional<Offset> glanceLogEnd(const PartitionDir& partition)
         return std::nullopt;
     }
     const std::optional<FileContent> index = openCompanion(partition, last.index);
-    const std::uint64_t from = index ? lastIndexedPosition({index->bytes(), last.base}, log->bytes()) : 0;
+    const std::uint64_t from = index ? lastIndexedPosition({*index, last.base}, log->bytes()) : 0;
     Offset end = last.base;
     for (std::uint64_t pos = from; frameAt(log->bytes(), pos).state == Frame::State::Whole;) {
         const std::optional<BatchHeader> header = readBatchHeader(log->bytes(), pos);

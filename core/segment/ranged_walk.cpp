@@ -44,6 +44,9 @@ RangedWalk::RangedWalk(FileContent log, const WalkOptions& options, std::size_t 
     , pos_(from_)
     , givenBack_(from_)
 {
+    if (from_ == 0 && to_ == log_.size()) {
+        log_.expectScan();
+    }
 }
 
 std::size_t RangedWalk::rangesIn(std::uint64_t bytes)

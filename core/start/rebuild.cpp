@@ -16,7 +16,7 @@ using Stop = RebuiltIndexes::Stop;
 Result<RebuiltIndexes> rebuildIndexes(const FileContent& log, Offset base, const Settings& settings,
                                       const RunContext& context)
 {
-    SegmentRebuild rebuild(log.bytes(), base, settings);
+    SegmentRebuild rebuild(log, base, settings);
     std::uint64_t reported = 0;
     PagesBehind pages(log);
     for (;;) {

@@ -39,8 +39,8 @@ IndexWriter::Stop IndexWriter::offerTime(TimestampMs timestamp, Offset offset, C
     return Stop::End;
 }
 
-SegmentRebuild::SegmentRebuild(Bytes log, Offset base, const Settings& settings)
-    : log_(log)
+SegmentRebuild::SegmentRebuild(const FileContent& log, Offset base, const Settings& settings)
+    : log_(log.bytes())
     , base_(base)
     , lastOffsets_(rulesOf(settings.release).entriesHoldLastOffsets)
     , interval_(settings.indexIntervalBytes > 0 ? static_cast<std::uint64_t>(settings.indexIntervalBytes) : 0)
@@ -48,6 +48,7 @@ SegmentRebuild::SegmentRebuild(Bytes log, Offset base, const Settings& settings)
     , end_(base)
     , maxOffset_(base)
 {
+    log.expectScan();
 }
 
 SegmentRebuild::Stop SegmentRebuild::step()

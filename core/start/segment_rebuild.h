@@ -44,7 +44,7 @@ class SegmentRebuild {
 public:
     using Stop = RebuiltIndexes::Stop;
 
-    SegmentRebuild(Bytes log, Offset base, const Settings& settings);
+    SegmentRebuild(const FileContent& log, Offset base, const Settings& settings);
 
     /// Takes the entry at pos(), which frameAt() says is whole. Anything but End: that is where recovery ends.
     Stop step();

@@ -89,7 +89,7 @@ private:
         if (origin->basePath == dirBefore_ + "/" + name && origin->kept == before_.at(name)) {
             return true;
         }
-        return std::ranges::equal(contentBefore(name).bytes(), model_.open(name).bytes());
+        return haveSameBytes(contentBefore(name), model_.open(name));
     }
 
     StartAction& add(StartOp op, const std::string& file)

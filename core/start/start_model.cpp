@@ -4,7 +4,6 @@
 
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
-#include "core/format/java_text.h"
 
 namespace core {
 
@@ -144,7 +143,7 @@ void StartModel::replace(const std::string& file, std::vector<std::byte> content
 
 void StartModel::put(const std::string& file, FileContent content, const Note& note)
 {
-    if (exists(file) && size(file) == content.size() && textOf(open(file).bytes()) == textOf(content.bytes())) {
+    if (exists(file) && size(file) == content.size() && haveSameBytes(open(file), content)) {
         return; // so that what comes out the same stays the base's own
     }
     orThrow(overlay().write(path(file), std::move(content)));

@@ -64,7 +64,7 @@ void PartitionLoad::learnEpochs(const std::vector<EpochEntry>& found, Epochs epo
 RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
                                             Epochs epochs)
 {
-    SegmentRebuild rebuild(log.bytes(), segment.base(), model_.settings());
+    SegmentRebuild rebuild(log, segment.base(), model_.settings());
     RecoveredBatches found;
     Stop stop = Stop::End;
     try {

@@ -20,7 +20,7 @@ core::Result<std::vector<std::byte>> entriesOf(const core::PartitionDir& partiti
     if (!content) {
         return content.error();
     }
-    const core::IndexView<Entry> index(content.value().bytes(), base);
+    const core::IndexView<Entry> index(content.value(), base);
     const std::size_t entries = std::min<std::size_t>(index.entries(), IndexContents::kMostBytes / entryBytes);
     const core::Bytes bytes = content.value().bytes().first(entries * entryBytes);
     return std::vector<std::byte>(bytes.begin(), bytes.end());

@@ -89,7 +89,7 @@ Offset endShownBy(CheckContext& context, const NamedFile& file)
     const auto endOf = [&](const auto& view) {
         return view.entries() == 0 ? base : view.at(view.entries() - 1).offset + 1;
     };
-    return offsets ? endOf(OffsetIndexView(content->bytes(), base)) : endOf(TimeIndexView(content->bytes(), base));
+    return offsets ? endOf(OffsetIndexView(*content, base)) : endOf(TimeIndexView(*content, base));
 }
 
 void reportIfEmpty(CheckContext& context)

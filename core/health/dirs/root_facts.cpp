@@ -15,11 +15,7 @@ bool endsInZeros(const PartitionDir& partition, const std::optional<DirEntry>& i
         return false;
     }
     const Result<FileContent> content = openFile(partition, index->name);
-    if (!content || content.value().size() < kOffsetEntryBytes) {
-        return false;
-    }
-    const Bytes last = content.value().bytes(content.value().size() - kOffsetEntryBytes, kOffsetEntryBytes);
-    return std::ranges::all_of(last, [](std::byte byte) { return byte == std::byte{0}; });
+    return content && content.value().usedBytes() + kOffsetEntryBytes <= content.value().size();
 }
 
 std::uint64_t missingRoom(const std::optional<DirEntry>& index, std::uint64_t full)

@@ -110,7 +110,7 @@ void glanceIndex(CheckContext& context, const Segment& segment)
         }
         return;
     }
-    const OffsetIndexView view(content->bytes(), segment.base);
+    const OffsetIndexView view(*content, segment.base);
     const OffsetIndexFaults faults(view, segment.log.size);
     if (view.surplusBytes() != 0) {
         FindingDraft finding = offsetIndexFinding(context, "idx-size-not-multiple", Severity::Wrong, segment);

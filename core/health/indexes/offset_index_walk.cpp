@@ -133,7 +133,7 @@ void OffsetIndexCheck::startSegment(const Segment& segment)
     if (!at_.content) {
         return;
     }
-    at_.view = OffsetIndexView(at_.content->bytes(), segment.base);
+    at_.view = OffsetIndexView(*at_.content, segment.base);
     at_.faults.emplace(at_.view, segment.log.size);
     at_.entries.emplace(
         at_.view, at_.faults->entries(), [this](const Slot& slot) { return at_.faults->isUsable(slot); },

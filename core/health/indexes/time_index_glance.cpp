@@ -44,7 +44,7 @@ void glanceTimeIndex(CheckContext& context, const Segment& segment)
     if (!content) {
         return;
     }
-    const TimeIndexView view(content->bytes(), segment.base);
+    const TimeIndexView view(*content, segment.base);
     if (view.surplusBytes() != 0) {
         FindingDraft finding = timeIndexFinding(context, "tidx-size-not-multiple", Severity::Wrong, segment);
         addTrailingBytes(finding, content->size(), view.surplusBytes());

@@ -102,7 +102,7 @@ void TimeIndexCheck::startSegment(const Segment& segment)
     if (!at_.content) {
         return;
     }
-    at_.view = TimeIndexView(at_.content->bytes(), segment.base);
+    at_.view = TimeIndexView(*at_.content, segment.base);
     at_.count = at_.view.entries();
     at_.entries.emplace(
         at_.view, at_.count,

@@ -148,7 +148,7 @@ private:
                                                  step.slots.size(), {cell::count(*step.taken)})
                                  : sentence(CORE_TEXT("core", "No entry: from the segment start"));
         if (const Result<FileContent> file = openFile(partition_, step.file)) {
-            const IndexView<Entry> index(file.value().bytes(), *step.segment);
+            const IndexView<Entry> index(file.value(), *step.segment);
             const std::size_t used = std::max(index.entries(), step.taken ? *step.taken + 1 : 0);
             const auto [first, last] = slotsAround(step.taken.value_or(0), std::min(used, index.slots()));
             for (std::size_t slot = first; slot < last; ++slot) {

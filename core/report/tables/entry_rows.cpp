@@ -50,8 +50,7 @@ class IndexTable : public EntryTable {
 public:
     using FillRow = void (*)(Row&, const Entry&);
     IndexTable(FileContent content, Offset base, std::span<const Column> columns, FillRow fillRow)
-        : content_(std::move(content))
-        , view_(content_.bytes(), base)
+        : view_(std::move(content), base)
         , rows_(view_.entries())
         , columns_(columns)
         , fillRow_(fillRow)
@@ -69,7 +68,6 @@ public:
     }
 
 private:
-    FileContent content_;
     IndexView<Entry> view_;
     std::size_t rows_;
     std::span<const Column> columns_;
