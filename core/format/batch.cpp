@@ -1,25 +1,10 @@
 #include "core/format/batch.h"
 
-#include "core/base/checksum.h"
-#include "core/format/batch_layout.h"
+#include "core/format/valid_batch.h"
 
 namespace core {
 
 namespace {
-
-constexpr auto kBaseOffset = place<std::int64_t>(kBatchV2, "baseOffset");
-constexpr auto kBatchLength = place<std::int32_t>(kBatchV2, "batchLength");
-constexpr auto kLeaderEpoch = place<std::int32_t>(kBatchV2, "partitionLeaderEpoch");
-constexpr auto kMagic = place<std::int8_t>(kBatchV2, "magic");
-constexpr auto kCrc = place<std::uint32_t>(kBatchV2, "crc");
-constexpr auto kAttributes = place<std::int16_t>(kBatchV2, "attributes");
-constexpr auto kLastOffsetDelta = place<std::int32_t>(kBatchV2, "lastOffsetDelta");
-constexpr auto kBaseTimestamp = place<std::int64_t>(kBatchV2, "baseTimestamp");
-constexpr auto kMaxTimestamp = place<std::int64_t>(kBatchV2, "maxTimestamp");
-constexpr auto kProducerId = place<std::int64_t>(kBatchV2, "producerId");
-constexpr auto kProducerEpoch = place<std::int16_t>(kBatchV2, "producerEpoch");
-constexpr auto kBaseSequence = place<std::int32_t>(kBatchV2, "baseSequence");
-constexpr auto kRecordsCount = place<std::int32_t>(kBatchV2, "recordsCount");
 
 constexpr auto kLegacyCrc = place<std::uint32_t>(kMessageV1, "crc");
 constexpr auto kLegacyMagic = place<std::int8_t>(kMessageV1, "magic");
@@ -29,34 +14,18 @@ constexpr std::size_t kMinBytesV0 = fixedBytes(kMessageV0) + sizeof(std::int32_t
 constexpr std::size_t kMinBytesV1 = fixedBytes(kMessageV1) + sizeof(std::int32_t);
 
 // Framing reads offset, size and magic before it knows the version.
-static_assert(kBatchLength.at == at(kMessageV0, "size") && kBatchLength.at == at(kMessageV1, "size"));
-static_assert(kMagic.at == at(kMessageV0, "magic") && kMagic.at == kLegacyMagic.at);
+static_assert(v2::kBatchLength.at == at(kMessageV0, "size") && v2::kBatchLength.at == at(kMessageV1, "size"));
+static_assert(v2::kMagic.at == at(kMessageV0, "magic") && v2::kMagic.at == kLegacyMagic.at);
 static_assert(kLegacyCrc.at == at(kMessageV0, "crc") && kLegacyAttributes.at == at(kMessageV0, "attributes"));
-static_assert(kLogOverhead == kBatchLength.at + sizeof(std::int32_t));
+static_assert(kLogOverhead == v2::kBatchLength.at + sizeof(std::int32_t));
 static_assert(kMinBatchBytesV2 == fixedBytes(kBatchV2));
 static_assert(kLogOverhead + kMinSizeField == kMinBytesV0);
 
-constexpr std::uint64_t kFrameBytes = kMagic.at + 1; // what must be there, and one byte more, before it is an entry
-
-void readV2(const std::byte* entry, BatchHeader& header)
-{
-    header.baseOffset = {load(entry, kBaseOffset)};
-    header.partitionLeaderEpoch = load(entry, kLeaderEpoch);
-    header.crc = load(entry, kCrc);
-    header.attributes = load(entry, kAttributes);
-    header.lastOffsetDelta = load(entry, kLastOffsetDelta);
-    header.baseTimestamp = {load(entry, kBaseTimestamp)};
-    header.maxTimestamp = {load(entry, kMaxTimestamp)};
-    header.producerId = load(entry, kProducerId);
-    header.producerEpoch = load(entry, kProducerEpoch);
-    header.baseSequence = load(entry, kBaseSequence);
-    header.count = load(entry, kRecordsCount);
-    header.lastOffset = header.baseOffset + header.lastOffsetDelta;
-}
+constexpr std::uint64_t kFrameBytes = v2::kMagic.at + 1; // what must be there, and one byte more, before it is an entry
 
 void readLegacy(const std::byte* entry, BatchHeader& header)
 {
-    header.baseOffset = {load(entry, kBaseOffset)};
+    header.baseOffset = {load(entry, v2::kBaseOffset)};
     header.lastOffset = header.baseOffset;
     header.crc = load(entry, kLegacyCrc);
     header.attributes = static_cast<std::uint8_t>(load(entry, kLegacyAttributes));
@@ -74,13 +43,13 @@ std::optional<BatchHeader> parseHeader(Bytes there, std::uint64_t pos, std::uint
     BatchHeader& header = *read;
     header.pos = {static_cast<std::int64_t>(pos)};
     header.size = size;
-    header.magic = load(there.data(), kMagic);
+    header.magic = load(there.data(), v2::kMagic);
     if (!header.isLegacy()) {
         if (there.size() < kMinBatchBytesV2) {
             read.reset();
             return read;
         }
-        readV2(there.data(), header);
+        readV2Fields(there.data(), header);
         return read;
     }
     const bool isV0 = header.magic == 0;
@@ -110,7 +79,7 @@ Frame frameAt(Bytes log, std::uint64_t pos)
         frame.state = Frame::State::ShortTail;
         return frame;
     }
-    frame.sizeField = load(log.data() + pos, kBatchLength);
+    frame.sizeField = load(log.data() + pos, v2::kBatchLength);
     if (frame.sizeField < kMinSizeField) {
         frame.state = Frame::State::BadSize;
         return frame;
@@ -127,7 +96,7 @@ std::optional<BatchHeader> readBatchHeader(Bytes log, std::uint64_t pos)
         return std::nullopt;
     }
     const auto at = static_cast<std::size_t>(pos);
-    const bool isV1 = load(log.data() + at, kMagic) < 2 && load(log.data() + at, kMagic) != 0;
+    const bool isV1 = load(log.data() + at, v2::kMagic) < 2 && load(log.data() + at, v2::kMagic) != 0;
     if (isV1 && frame.size < kMinBytesV1) {
         return std::nullopt;
     }
@@ -145,7 +114,7 @@ std::optional<BatchHeader> readTornHeader(Bytes entry)
 
 std::uint32_t computeBatchCrc(Bytes entry, std::int8_t magic)
 {
-    const std::size_t from = magic < 2 ? kLegacyMagic.at : kAttributes.at;
+    const std::size_t from = magic < 2 ? kLegacyMagic.at : v2::kAttributes.at;
     const Bytes covered = entry.size() > from ? entry.subspan(from) : Bytes{};
     return magic < 2 ? crc32(covered) : crc32c(covered);
 }

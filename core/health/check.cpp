@@ -239,7 +239,8 @@ Result<CheckScanned> walkBatches(CheckContext& context, bool recordsOnly, const 
         [&](const Segment& segment, const WalkBlock& block) {
             return walk.block(segment, block) && !runContext.stopRequested();
         },
-        [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); });
+        [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
+        context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview());
     if (!walked) {
         return walked.error();
     }

@@ -2,37 +2,19 @@
 
 #include <algorithm>
 
-#include "core/base/checksum.h"
-#include "core/format/batch_layout.h"
+#include "core/format/valid_batch.h"
 
 namespace core {
 
 namespace {
 
-constexpr auto kBaseOffset = place<std::int64_t>(kBatchV2, "baseOffset");
-constexpr auto kBatchLength = place<std::int32_t>(kBatchV2, "batchLength");
-constexpr auto kLeaderEpoch = place<std::int32_t>(kBatchV2, "partitionLeaderEpoch");
-constexpr auto kMagic = place<std::int8_t>(kBatchV2, "magic");
-constexpr auto kCrc = place<std::uint32_t>(kBatchV2, "crc");
-constexpr auto kAttributes = place<std::int16_t>(kBatchV2, "attributes");
-constexpr auto kLastOffsetDelta = place<std::int32_t>(kBatchV2, "lastOffsetDelta");
-constexpr auto kBaseTimestamp = place<std::int64_t>(kBatchV2, "baseTimestamp");
-constexpr auto kMaxTimestamp = place<std::int64_t>(kBatchV2, "maxTimestamp");
-constexpr auto kProducerId = place<std::int64_t>(kBatchV2, "producerId");
-constexpr auto kProducerEpoch = place<std::int16_t>(kBatchV2, "producerEpoch");
-constexpr auto kBaseSequence = place<std::int32_t>(kBatchV2, "baseSequence");
-constexpr auto kRecordsCount = place<std::int32_t>(kBatchV2, "recordsCount");
-
-constexpr std::size_t kBlockBatches = 64; // stay in the first-level cache until the sink has seen them
+constexpr std::size_t kBlockBatches = 256; // stay in the first-level cache until the sink has seen them
 constexpr std::uint64_t kBlockBytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t kTentativeInVain = std::uint64_t{8} << 20; // bytes summed up for nothing
 constexpr std::uint64_t kZeroRunBytes = 18;                        // shorter ones explain nothing
 constexpr std::uint64_t kShortChain = 64;
 constexpr int kMostBrokenLongChains = 16;
 constexpr std::uint64_t kAskEntries = 1024;
-constexpr std::int32_t kMostFastSize = std::int32_t{1} << 20; // longer entries are summed up interruptibly
-constexpr std::int32_t kLeastFastSize = kMinBatchBytesV2 - kLogOverhead;
-constexpr std::int8_t kMagicV2 = 2;
 
 DamageKind kindOf(const Frame& frame, bool goodFollows, bool sizeIsWrong, bool zeros, bool zerosToEnd)
 {
@@ -119,42 +101,19 @@ LogScanner::End LogScanner::run(std::uint64_t& pos, std::uint64_t to, WalkedBloc
 // files. Leaves off where another entry stands, or the block is full.
 void LogScanner::takeGoodBatches(std::uint64_t& pos, std::uint64_t to, WalkedBlock& block) const
 {
-    const std::byte* const log = log_.bytes().data();
-    const std::uint64_t logBytes = log_.size();
+    const Bytes log = log_.bytes();
     std::uint64_t records = 0;
     TimestampMs maxTimestamp = block.maxTimestamp_;
     WalkedBatch* slot = block.room(mode_ == Mode::Whole ? kBlockBatches : SIZE_MAX);
     WalkedBatch* const roomEnd = block.slots_.data() + block.slots_.size();
     std::uint64_t at = pos;
-    for (; at < to && slot != roomEnd && logBytes - at >= kMinBatchBytesV2; ++slot) {
-        const std::byte* const entry = log + at;
-        const std::int32_t length = load(entry, kBatchLength);
-        const std::uint64_t size = kLogOverhead + static_cast<std::uint32_t>(length);
-        const std::uint32_t crc = load(entry, kCrc);
-        if (load(entry, kMagic) != kMagicV2 || length < kLeastFastSize || length > kMostFastSize ||
-            size > logBytes - at || crc32c({entry + kAttributes.at, size - kAttributes.at}) != crc) {
-            break;
-        }
-        BatchHeader& header = slot->header;
-        header.pos = {static_cast<std::int64_t>(at)};
-        header.size = size;
-        header.baseOffset = {load(entry, kBaseOffset)};
-        header.partitionLeaderEpoch = load(entry, kLeaderEpoch);
-        header.magic = kMagicV2;
-        header.crc = crc;
-        header.attributes = load(entry, kAttributes);
-        header.lastOffsetDelta = load(entry, kLastOffsetDelta);
-        header.lastOffset = header.baseOffset + header.lastOffsetDelta;
-        header.baseTimestamp = {load(entry, kBaseTimestamp)};
-        header.maxTimestamp = {load(entry, kMaxTimestamp)};
-        header.producerId = load(entry, kProducerId);
-        header.producerEpoch = load(entry, kProducerEpoch);
-        header.baseSequence = load(entry, kBaseSequence);
-        header.count = load(entry, kRecordsCount);
-        slot->computedCrc = crc;
+    for (; at < to && slot != roomEnd && readValidBatch(log, at, slot->header); ++slot) {
+        const BatchHeader& header = slot->header;
+        slot->computedCrc = header.crc;
+        slot->preview = WalkedBatch::kNoPreview;
         records += static_cast<std::uint64_t>(std::max(header.count, 0));
         maxTimestamp = std::max(maxTimestamp, header.maxTimestamp);
-        at += size;
+        at += header.size;
     }
     pos = at;
     block.used_ = static_cast<std::size_t>(slot - block.slots_.data());

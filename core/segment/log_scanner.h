@@ -15,6 +15,7 @@ namespace core {
 class WalkedBlock {
 public:
     std::span<const WalkedBatch> batches() const { return {slots_.data(), used_}; }
+    std::span<WalkedBatch> batches() { return {slots_.data(), used_}; }
     const std::vector<DamagedRange>& damage() const { return damage_; }
     std::vector<DamagedRange>& damage() { return damage_; }
     bool empty() const { return used_ == 0 && damage_.empty(); }

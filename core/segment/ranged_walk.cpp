@@ -8,7 +8,7 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kRangeBytes = std::uint64_t{1} << 20;
-constexpr std::uint64_t kGiveBackBytes = std::uint64_t{32} << 20;
+constexpr std::uint64_t kGiveBackBytes = std::uint64_t{4} << 20; // takes less time than the other threads can run ahead
 
 } // namespace
 

@@ -53,6 +53,7 @@ public:
     /// Joins the ranges one after the other, from 0 on.
     Joined join(std::size_t range, WalkedRange& walked, const WalkSink& sink);
 
+    const FileContent& log() const { return log_; }
     /// What was walked so far.
     WalkSummary summary() const;
 

@@ -110,7 +110,7 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
 }
 
 Status walkPartition(const PartitionDir& partition, std::span<const Segment> segments, const RunContext& context,
-                     const SegmentWalkSink& sink, const SegmentEndSink& segmentEnd)
+                     const SegmentWalkSink& sink, const SegmentEndSink& segmentEnd, const WalkPreview& preview)
 {
     std::uint64_t total = 0;
     std::uint64_t ended = 0; // bytes of segments that are done
@@ -141,6 +141,9 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
             std::unique_ptr<WalkedRange> walked = pool.take();
             if (const RangedWalk* walk = walks[number]->opened()) {
                 walk->walk(item - firstItem[number], *walked);
+                if (preview) {
+                    preview(walk->log().bytes(), walked->block.batches());
+                }
             }
             return walked;
         },

@@ -21,6 +21,8 @@ namespace core {
 struct WalkedBatch {
     BatchHeader header;
     std::uint32_t computedCrc = 0;
+    static constexpr std::int32_t kNoPreview = -1;
+    std::int32_t preview = kNoPreview; // what a WalkPreview found
     bool crcValid() const { return computedCrc == header.crc; }
     friend bool operator==(const WalkedBatch&, const WalkedBatch&) = default;
 };
@@ -57,6 +59,10 @@ struct WalkBlock {
 };
 using WalkSink = std::function<bool(const WalkBlock&)>; // false: enough
 
+/// Does part of a sink's work on the threads that scan, several calls at once. It does not see every batch (none with
+/// one thread), so the sink must come to the same result without it.
+using WalkPreview = std::function<void(Bytes log, std::span<WalkedBatch>)>;
+
 struct WalkSummary {
     std::uint64_t batches = 0;
     std::uint64_t badCrc = 0;
@@ -85,7 +91,7 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
 using SegmentWalkSink = std::function<bool(const Segment&, const WalkBlock&)>;
 using SegmentEndSink = std::function<bool(const Segment&, const Result<WalkSummary>&)>; // also for unreadable ones
 Status walkPartition(const PartitionDir& partition, std::span<const Segment> segments, const RunContext& context,
-                     const SegmentWalkSink& sink, const SegmentEndSink& segmentEnd);
+                     const SegmentWalkSink& sink, const SegmentEndSink& segmentEnd, const WalkPreview& preview = {});
 
 /// Where the next whole batch with a valid checksum starts at or after `from`; the end of the file when none does.
 std::uint64_t findNextBatch(const FileContent& log, std::uint64_t from, const RunContext& context);

@@ -5,10 +5,6 @@
 
 namespace core {
 
-namespace {
-
-} // namespace
-
 IndexWriter::Stop IndexWriter::appendOffset(Offset offset, std::uint64_t pos)
 {
     if (offsets_.size() / kOffsetEntryBytes >= most_ / kOffsetEntryBytes) {
@@ -51,41 +47,27 @@ SegmentRebuild::SegmentRebuild(const FileContent& log, Offset base, const Settin
     log.expectScan();
 }
 
-SegmentRebuild::Stop SegmentRebuild::step()
+bool SegmentRebuild::readOtherEntry()
 {
     const std::optional<BatchHeader> header = readBatchHeader(log_, pos_);
-    if (!header || computeBatchCrc(log_.subspan(pos_, header->size), header->magic) != header->crc) {
-        return Stop::Damage;
+    if (header && computeBatchCrc(log_.subspan(pos_, header->size), header->magic) == header->crc) {
+        header_ = *header;
+        return true;
     }
-    header_ = *header;
-    if (lastOffsets_) {
-        // The difference may wrap; then offset and base lie too far apart for any segment.
-        const std::int64_t relative = header_.lastOffset - base_;
-        if (header_.lastOffset < base_ || relative < 0 || relative > kMostRelative) {
-            return Stop::Overflow;
-        }
+    const Frame::State frame = frameAt(log_, pos_).state;
+    stop_ = frame == Frame::State::Whole || frame == Frame::State::BadSize ? Stop::Damage : Stop::End;
+    return false;
+}
+
+bool SegmentRebuild::addIndexEntries()
+{
+    const std::optional<Offset> offset = indexedOffset();
+    stop_ = offset ? writer_.appendOffset(*offset, pos_) : Stop::Damage;
+    if (stop_ == Stop::End) {
+        stop_ = writer_.offerTime(maxTimestamp_, maxOffset_, IndexWriter::Check::Full);
     }
-    if (header_.maxTimestamp > maxTimestamp_) {
-        maxTimestamp_ = header_.maxTimestamp;
-        maxOffset_ = header_.lastOffset;
-    }
-    if (pos_ - lastIndexed_ > interval_) {
-        const std::optional<Offset> offset = indexedOffset();
-        if (!offset) {
-            return Stop::Damage;
-        }
-        Stop stop = writer_.appendOffset(*offset, pos_);
-        if (stop == Stop::End) {
-            stop = writer_.offerTime(maxTimestamp_, maxOffset_, IndexWriter::Check::Full);
-        }
-        if (stop != Stop::End) {
-            return stop;
-        }
-        lastIndexed_ = pos_;
-    }
-    pos_ += header_.size;
-    end_ = header_.nextOffset();
-    return Stop::End;
+    lastIndexed_ = pos_;
+    return stop_ == Stop::End;
 }
 
 RebuiltIndexes SegmentRebuild::finish(Stop stop)

@@ -1,10 +1,13 @@
 #pragma once
 // Recovery of one segment, entry by entry: what it accepts, and the two index files as they grow (spec: indexes 7.2).
 
+#include "core/format/valid_batch.h"
 #include "core/segment/decode.h"
 #include "core/start/rebuild.h"
 
 namespace core {
+
+inline constexpr std::int64_t kMostRelative = 0x7fffffff;
 
 /// The two index files with the broker's rules for appending (indexes 4.2 and 4.5).
 class IndexWriter {
@@ -46,8 +49,31 @@ public:
 
     SegmentRebuild(const FileContent& log, Offset base, const Settings& settings);
 
-    /// Takes the entry at pos(), which frameAt() says is whole. Anything but End: that is where recovery ends.
-    Stop step();
+    /// Takes the entry at pos(). False where recovery ends; stop() then tells why.
+    [[gnu::always_inline]] bool step()
+    {
+        if (!readValidBatch(log_, pos_, header_) && !readOtherEntry()) {
+            return false;
+        }
+        // The difference may wrap; then offset and base lie too far apart for any segment.
+        if (lastOffsets_ &&
+            (header_.lastOffset < base_ || static_cast<std::uint64_t>(header_.lastOffset - base_) > kMostRelative)) {
+            stop_ = Stop::Overflow;
+            return false;
+        }
+        if (header_.maxTimestamp > maxTimestamp_) {
+            maxTimestamp_ = header_.maxTimestamp;
+            maxOffset_ = header_.lastOffset;
+        }
+        if (pos_ - lastIndexed_ > interval_ && !addIndexEntries()) {
+            return false;
+        }
+        pos_ += header_.size;
+        end_ = header_.nextOffset();
+        return true;
+    }
+    /// End also for an incomplete entry, which ends recovery silently.
+    Stop stop() const { return stop_; }
     std::uint64_t pos() const { return pos_; }
     /// The entry that the last step took.
     const BatchHeader& header() const { return header_; }
@@ -57,6 +83,8 @@ public:
     RebuiltIndexes finish(Stop stop);
 
 private:
+    bool readOtherEntry();
+    bool addIndexEntries();
     std::optional<Offset> indexedOffset();
 
     Bytes log_;
@@ -64,6 +92,7 @@ private:
     bool lastOffsets_;
     std::uint64_t interval_;
     IndexWriter writer_;
+    Stop stop_ = Stop::End;
     std::uint64_t pos_ = 0;
     Offset end_;
     std::uint64_t lastIndexed_ = 0;
@@ -72,7 +101,5 @@ private:
     BatchHeader header_;
     BatchDecoder decoder_;
 };
-
-inline constexpr std::int64_t kMostRelative = 0x7fffffff;
 
 } // namespace core

@@ -68,11 +68,7 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
     RecoveredBatches found;
     Stop stop = Stop::End;
     try {
-        while ((found.lastFrame = frameAt(log.bytes(), rebuild.pos()).state) == Frame::State::Whole) {
-            stop = rebuild.step();
-            if (stop != Stop::End) {
-                break;
-            }
+        while (rebuild.step()) {
             const BatchHeader& header = rebuild.header();
             model_.walked(log, rebuild.pos() - header.size, header.size);
             if (header.isLegacy() || !rules_.producerStates) {
@@ -87,7 +83,10 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
             }
             found.producersEnd = header.nextOffset();
         }
+        stop = rebuild.stop();
+        found.lastFrame = frameAt(log.bytes(), rebuild.pos()).state;
     } catch (const InvalidControlRecord&) {
+        found.lastFrame = Frame::State::Whole;
         stop = Stop::Damage; // behind the batch, which stays
     } catch (BrokerFailure& thrown) {
         thrown.failure.file = segment.logFile();
@@ -97,7 +96,7 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
         throw;
     }
     found.end = rebuild.end();
-    found.indexes = rebuild.finish(found.lastFrame == Frame::State::BadSize ? Stop::Damage : stop);
+    found.indexes = rebuild.finish(stop);
     return found;
 }
 

@@ -1,7 +1,6 @@
 // Whether the records of every batch can be read and go with its header (health checks 5): what a consumer would meet,
 // and neither a checksum nor a broker's start tells.
 
-#include "core/base/parallel.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/record_audit.h"
@@ -11,6 +10,27 @@
 namespace core {
 
 namespace {
+
+DecodeOutcome decodeInto(RecordAudit& audit, BatchDecoder& decoder, Bytes log, const BatchHeader& header)
+{
+    return decoder.decodeInline(log, header, [&audit](const Record& record) {
+        audit.see(record);
+        return true;
+    });
+}
+
+bool isUnordered(const BatchHeader& header, const RecordAudit& audit)
+{
+    const bool shapeIsWrong = header.lastOffsetDelta < 0 || header.lastOffsetDelta < header.count - 1;
+    return !header.isLegacy() && !audit.rising() && !shapeIsWrong;
+}
+
+bool hasWrongMaxTimestamp(const BatchHeader& header, const RecordAudit& audit)
+{
+    const bool thinned = header.count != std::int64_t{header.lastOffsetDelta} + 1 || header.hasDeleteHorizon();
+    return !header.isLegacy() && header.count > 0 && !thinned && header.timestampType() == TimestampType::CreateTime &&
+           audit.largest() != header.maxTimestamp;
+}
 
 class RecordsCheck : public WalkCheck {
 public:
@@ -38,14 +58,12 @@ public:
 
     void run(std::span<const SequencedBatch> batches) override
     {
-        const std::vector<std::optional<RecordAudit>> ahead = auditInParallel(batches);
-        for (std::size_t i = 0; i < batches.size() && !run_.stopRequested(); ++i) {
-            const BatchHeader& header = batches[i].batch->header;
-            if (!ahead.empty() && ahead[i]) {
-                judge(header, *ahead[i]);
-                pages_->reached(header.end());
-            } else if (isDecodable(*batches[i].batch)) {
-                decodeAndJudge(header);
+        for (const SequencedBatch& each : batches) {
+            const WalkedBatch& batch = *each.batch;
+            if (batch.preview > 0) {
+                addTombstones(batch.header, batch.preview);
+            } else if (batch.preview == WalkedBatch::kNoPreview && isDecodable(batch) && !run_.stopRequested()) {
+                decodeAndJudge(batch.header);
             }
         }
     }
@@ -92,51 +110,10 @@ private:
         return log_ && batch.crcValid() && batch.header.magic <= 2 && batch.header.end() <= log_->size();
     }
 
-    DecodeOutcome decode(BatchDecoder& decoder, const BatchHeader& header, RecordAudit& audit) const
-    {
-        return decoder.decodeInline(log_->bytes(), header, [&audit](const Record& record) {
-            audit.see(record);
-            return true;
-        });
-    }
-
-    /// Decompressing takes most of the time of a check. Only ordinary batches get a result here: faulty and very large
-    /// ones are decoded one at a time, which bounds memory.
-    std::vector<std::optional<RecordAudit>> auditInParallel(std::span<const SequencedBatch> batches)
-    {
-        constexpr std::uint64_t kBytesPerThread = 32 << 10; // less does not pay for starting one
-        constexpr std::uint64_t kMaxDecompressed = 4 << 20;
-        constexpr std::uint64_t kMaxThreads = 8;
-        std::uint64_t compressed = 0;
-        for (const SequencedBatch& each : batches) {
-            compressed += each.batch->header.codec() != CodecId::None ? each.batch->header.size : 0;
-        }
-        const std::size_t threads =
-            std::min<std::uint64_t>({threadCount(run_), compressed / kBytesPerThread, kMaxThreads, batches.size()});
-        if (threads < 2) {
-            return {};
-        }
-        threadDecoders_.resize(std::max(threads, threadDecoders_.size()), BatchDecoder(kMaxDecompressed));
-        std::vector<std::optional<RecordAudit>> audits(batches.size());
-        std::atomic<std::size_t> next = 0;
-        const auto work = [&](std::size_t thread) {
-            for (std::size_t i = next++; i < batches.size() && !run_.stopRequested(); i = next++) {
-                const BatchHeader& header = batches[i].batch->header;
-                RecordAudit audit(header);
-                if (isDecodable(*batches[i].batch) && !header.isLegacy() && header.count > 0 &&
-                    decode(threadDecoders_[thread], header, audit).state == DecodeOutcome::State::Whole) {
-                    audits[i] = audit;
-                }
-            }
-        };
-        static_cast<void>(parallelOrdered(threads, run_, work, [](std::size_t) { return true; }));
-        return audits;
-    }
-
     void decodeAndJudge(const BatchHeader& header)
     {
         RecordAudit audit(header);
-        const DecodeOutcome decoded = decode(decoder_, header, audit);
+        const DecodeOutcome decoded = decodeInto(audit, decoder_, log_->bytes(), header);
         // Readers do not look for records where the header counts none.
         const bool hidesRecords = !header.isLegacy() && header.count == 0 && header.size > kMinBatchBytesV2;
         Places* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
@@ -159,13 +136,10 @@ private:
 
     void judge(const BatchHeader& header, const RecordAudit& audit)
     {
-        const bool shapeIsWrong = header.lastOffsetDelta < 0 || header.lastOffsetDelta < header.count - 1;
-        if (!header.isLegacy() && !audit.rising() && !shapeIsWrong) {
+        if (isUnordered(header, audit)) {
             unordered_.add(header);
         }
-        const bool thinned = header.count != header.lastOffsetDelta + 1 || header.hasDeleteHorizon();
-        if (!header.isLegacy() && header.count > 0 && !thinned && header.timestampType() == TimestampType::CreateTime &&
-            audit.largest() != header.maxTimestamp) {
+        if (hasWrongMaxTimestamp(header, audit)) {
             wrongLargest_.add(header, audit.largest());
         }
         if (audit.tombstones() > 0 && !header.isControl()) {
@@ -332,7 +306,6 @@ private:
 
     CheckContext& context_;
     const RunContext& run_;
-    std::vector<BatchDecoder> threadDecoders_;
     const Segment* segment_ = nullptr;
     std::optional<FileContent> log_;
     std::optional<PagesBehind> pages_;
@@ -347,6 +320,23 @@ private:
 };
 
 } // namespace
+
+WalkPreview recordsPreview(const RunContext& run)
+{
+    return [&run](Bytes log, std::span<WalkedBatch> batches) {
+        // Larger batches are left to the check, which decodes one at a time: that bounds memory.
+        BatchDecoder decoder(std::uint64_t{4} << 20);
+        for (WalkedBatch& batch : batches) {
+            const BatchHeader& header = batch.header;
+            RecordAudit audit(header);
+            if (batch.crcValid() && header.magic == 2 && header.count > 0 && !run.stopRequested() &&
+                decodeInto(audit, decoder, log, header).state == DecodeOutcome::State::Whole &&
+                !isUnordered(header, audit) && !hasWrongMaxTimestamp(header, audit)) {
+                batch.preview = header.isControl() ? 0 : static_cast<std::int32_t>(audit.tombstones());
+            }
+        }
+    };
+}
 
 std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run)
 {

@@ -241,7 +241,7 @@ private Q_SLOTS:
             const test::Walked walked = test::walkBytes(log);
             QVERIFY(round % 2 == 1 || (walked.allIsWell() && walked.batches.size() == segment.batches().size()));
             BatchDecoder decoder;
-            for (const auto& [header, crc] : walked.batches) {
+            for (const auto& [header, crc, preview] : walked.batches) {
                 const auto pos = static_cast<std::size_t>(header.pos.value);
                 QVERIFY(readBatchHeader(log, pos) == header);
                 QCOMPARE(crc, computeBatchCrc(Bytes(log).subspan(pos, header.size), header.magic));
