@@ -63,11 +63,6 @@ std::optional<BatchHeader> parseHeader(Bytes there, std::uint64_t pos, std::uint
 
 } // namespace
 
-std::int32_t BatchHeader::lastSequence() const
-{
-    return baseSequence == -1 ? -1 : addToSequence(baseSequence, lastOffsetDelta);
-}
-
 Frame frameAt(Bytes log, std::uint64_t pos)
 {
     Frame frame;

@@ -65,6 +65,11 @@ constexpr std::int32_t addToSequence(std::int32_t sequence, std::int32_t delta)
     return static_cast<std::int32_t>(sum >= kPeriod ? sum - kPeriod : sum);
 }
 
+inline std::int32_t BatchHeader::lastSequence() const
+{
+    return baseSequence == -1 ? -1 : addToSequence(baseSequence, lastOffsetDelta);
+}
+
 /// What stands at a position, by the broker's framing rules (record batches 1).
 struct Frame {
     enum class State : std::uint8_t {

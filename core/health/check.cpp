@@ -21,38 +21,46 @@ namespace core {
 
 namespace {
 
-std::optional<PlainRun> asPlainRun(std::span<const SequencedBatch> batches)
+std::optional<PlainRun> asPlainRun(std::span<SequencedBatch> batches)
 {
     constexpr int kPlainAttributes = 0x3f;
     if (batches.size() < 8) {
         return std::nullopt;
     }
-    PlainRun plain{batches, batches.front().batch, batches.front().batch};
-    const std::int32_t epoch = plain.first().header.partitionLeaderEpoch;
-    Offset next = plain.first().header.baseOffset;
-    TimestampMs oldest = plain.first().header.maxTimestamp;
-    TimestampMs newest = oldest;
+    const BatchHeader& first = batches.front().batch->header;
+    const std::int32_t epoch = first.partitionLeaderEpoch;
+    const WalkedBatch* oldest = batches.front().batch;
+    TimestampMs largest = {-1};
+    std::uint32_t newest = 0;
+    std::int64_t records = 0;
     std::int64_t producers = -1; // stays negative if all are
+    bool rising = true;
     BatchHeader flags;
-    for (const auto& [batch, inSequence] : batches) { // in sequence implies a valid checksum
-        const BatchHeader& header = batch->header;
-        if (!inSequence || header.magic != 2 || header.baseOffset != next || header.partitionLeaderEpoch != epoch ||
+    for (std::uint32_t i = 0; i < batches.size(); ++i) {
+        const BatchHeader& header = batches[i].batch->header;
+        // In sequence implies a valid checksum and offsets that do not overlap.
+        if (!batches[i].inSequence || header.magic != 2 || header.partitionLeaderEpoch != epoch ||
             header.count != std::int64_t{header.lastOffsetDelta} + 1) {
             return std::nullopt;
         }
-        next = header.nextOffset();
+        records += header.count;
         producers &= header.producerId;
         flags.attributes |= header.attributes;
-        if (header.maxTimestamp > newest) {
-            newest = header.maxTimestamp;
-            plain.newest = batch;
-        } else if (header.maxTimestamp < oldest) {
-            oldest = header.maxTimestamp;
-            plain.oldest = batch;
+        if (header.maxTimestamp > largest) [[likely]] {
+            largest = header.maxTimestamp;
+            newest = i;
+        } else {
+            rising = false;
+            oldest = header.maxTimestamp < oldest->header.maxTimestamp ? batches[i].batch : oldest;
         }
+        batches[i].newest = newest;
     }
-    plain.anyProducer = producers >= 0 || flags.isTransactional() || flags.isControl();
-    return oldest.value >= 0 && (flags.attributes & ~kPlainAttributes) == 0 ? std::optional(plain) : std::nullopt;
+    if (batches.back().batch->header.nextOffset() != first.baseOffset + records ||
+        oldest->header.maxTimestamp.value < 0 || (flags.attributes & ~kPlainAttributes) != 0) {
+        return std::nullopt;
+    }
+    return PlainRun{batches, oldest, batches[newest].batch,
+                    producers >= 0 || flags.isTransactional() || flags.isControl(), rising};
 }
 
 /// Feeds all checks that read the log from one walk.
@@ -89,20 +97,15 @@ public:
     bool block(const Segment& segment, const WalkBlock& block)
     {
         start(segment);
-        auto range = block.damage.begin();
-        for (const WalkedBatch& batch : block.batches) {
-            for (; range != block.damage.end() && range->from < batch.header.pos; ++range) {
-                damage(*range);
-            }
-            sequence_.add(batch);
-            if (sequence_.judged().size() >= kRun) {
-                handOn();
-            }
+        std::span<const WalkedBatch> rest = block.batches;
+        for (const DamagedRange& range : block.damage) {
+            const auto after = std::ranges::partition_point(
+                rest, [&](const WalkedBatch& batch) { return batch.header.pos < range.from; });
+            take({rest.begin(), after});
+            rest = {after, rest.end()};
+            damage(range);
         }
-        for (; range != block.damage.end(); ++range) {
-            damage(*range);
-        }
-        handOn();
+        take(rest);
         sequence_.keep();
         return true;
     }
@@ -146,7 +149,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t kRun = 128; // batches that stay in the cache while all checks look at them
+    static constexpr std::size_t kRun = 256; // batches that stay in the cache while all checks look at them
 
     void start(const Segment& segment) // a segment without batches is heard of at its end only
     {
@@ -167,6 +170,14 @@ private:
         return !log || log.value().size() != segment.log.size;
     }
 
+    void take(std::span<const WalkedBatch> batches)
+    {
+        for (std::size_t from = 0; from < batches.size(); from += kRun) {
+            sequence_.add(batches.subspan(from, std::min(kRun, batches.size() - from)));
+            handOn();
+        }
+    }
+
     void damage(const DamagedRange& range)
     {
         sequence_.flush(false);
@@ -178,7 +189,7 @@ private:
 
     void handOn()
     {
-        std::vector<SequencedBatch>& run = sequence_.judged();
+        const std::span<SequencedBatch> run = sequence_.judged();
         context_.startRun();
         const std::optional<PlainRun> plain = asPlainRun(run);
         if (plain && plain->newest->header.maxTimestamp <= context_.latestPossibleTime()) {
@@ -189,7 +200,7 @@ private:
         for (const auto& check : checks_) {
             plain ? check->plainRun(*plain) : check->run(run);
         }
-        run.clear();
+        sequence_.clearJudged();
     }
 
     void noteBatches(std::span<const SequencedBatch> run)

@@ -14,6 +14,30 @@ void OffsetSequence::start(const Segment& segment, std::vector<Offset> ends)
     held_ = nullptr;
 }
 
+void OffsetSequence::add(std::span<const WalkedBatch> batches)
+{
+    judged_.resize(std::max(judged_.size(), used_ + batches.size() + 1));
+    const Offset mostInIndex = mostInIndex_;
+    for (const WalkedBatch *batch = batches.data(), *const end = batch + batches.size(); batch != end;) {
+        if (held_ != nullptr) { // nearly all batches continue the held one; locals stay in registers
+            const WalkedBatch* held = held_;
+            SequencedBatch* const first = &judged_[used_];
+            SequencedBatch* out = first;
+            for (; batch != end && batch->crcValid() && batch->header.baseOffset == held->header.nextOffset() &&
+                   batch->header.lastOffset >= batch->header.baseOffset && batch->header.lastOffset <= mostInIndex;
+                 held = batch++) {
+                *out++ = {held, true};
+            }
+            last_ = out == first ? last_ : out[-1].batch->header.lastOffset;
+            used_ += static_cast<std::size_t>(out - first);
+            held_ = held;
+        }
+        if (batch != end) {
+            addOther(*batch++);
+        }
+    }
+}
+
 void OffsetSequence::keep()
 {
     if (held_ != nullptr && held_ != &kept_) {
@@ -29,7 +53,7 @@ void OffsetSequence::pass(bool inSequence)
     if (inSequence) {
         last_ = batch.header.lastOffset;
     }
-    judged_.push_back({&batch, inSequence});
+    judged_[used_++] = {&batch, inSequence};
 }
 
 void OffsetSequence::addOther(const WalkedBatch& batch)
@@ -37,7 +61,7 @@ void OffsetSequence::addOther(const WalkedBatch& batch)
     const BatchHeader& header = batch.header;
     if (!batch.crcValid()) { // what it says of its offsets may be wrong too
         flush(false);
-        judged_.push_back({&batch, false});
+        judged_[used_++] = {&batch, false};
         return;
     }
     if (held_ != nullptr && header.baseOffset <= held_->header.lastOffset) {
@@ -48,7 +72,7 @@ void OffsetSequence::addOther(const WalkedBatch& batch)
         pass(true);
     }
     if (header.baseOffset <= last_ || header.lastOffset < header.baseOffset || header.lastOffset > mostInIndex_) {
-        judged_.push_back({&batch, false});
+        judged_[used_++] = {&batch, false};
         return;
     }
     held_ = &batch;

@@ -15,28 +15,18 @@ struct SequencedBatch {
     /// The offsets go on from the batches before, and those after go on from them; otherwise they prove nothing about
     /// index entries.
     bool inSequence = false;
+    std::uint32_t newest = 0; // in a PlainRun: the index of the batch with the largest timestamp up to this one
 };
 
 class OffsetSequence {
 public:
     /// `ends`: offsets that may follow the last batch of the active segment, as checkpoints tell them.
     void start(const Segment& segment, std::vector<Offset> ends);
-    /// `batch` must live until the next call of keep().
-    void add(const WalkedBatch& batch)
-    {
-        const BatchHeader& header = batch.header;
-        const bool goesOn = held_ != nullptr && batch.crcValid() && header.baseOffset == held_->header.lastOffset + 1 &&
-                            header.lastOffset >= header.baseOffset && header.lastOffset <= mostInIndex_;
-        if (goesOn) { // nearly all batches
-            last_ = held_->header.lastOffset;
-            judged_.push_back({held_, true});
-            held_ = &batch;
-        } else {
-            addOther(batch);
-        }
-    }
-    /// Batches in file order whose place is known; the caller empties it.
-    std::vector<SequencedBatch>& judged() { return judged_; }
+    /// `batches` must live until the next call of keep().
+    void add(std::span<const WalkedBatch> batches);
+    /// Batches in file order whose place is known, since the last call of clearJudged().
+    std::span<SequencedBatch> judged() { return {judged_.data(), used_}; }
+    void clearJudged() { used_ = 0; }
     /// The batches that were added go away. Nothing may be left in judged().
     void keep();
     /// Hands on what is held back: before a damaged range, and at the end of the segment.
@@ -47,7 +37,8 @@ private:
     void pass(bool inSequence);
     bool lastOneFits() const;
 
-    std::vector<SequencedBatch> judged_;
+    std::vector<SequencedBatch> judged_ = std::vector<SequencedBatch>(1); // always has room for the held batch
+    std::size_t used_ = 0;
     Offset mostInIndex_ = {0};
     Offset last_ = {-1}; // last offset that is taken for right
     std::optional<Offset> nextBase_;

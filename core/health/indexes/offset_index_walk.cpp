@@ -152,12 +152,13 @@ void OffsetIndexCheck::plainRun(const PlainRun& plain)
         const std::uint64_t until =
             std::min({at_.next ? static_cast<std::uint64_t>(at_.next->entry.position) : UINT64_MAX,
                       at_.due ? UINT64_MAX : at_.indexedPos + interval_ + 1, at_.needed.indexedPos + interval_ + 1});
-        TimestampMs largest = at_.needed.maxTimestamp;
-        while (each + 1 != end && each->batch->header.end() < until) {
-            largest = std::max(largest, (++each)->batch->header.maxTimestamp);
+        while (each + 1 != end && static_cast<std::uint64_t>(each[1].batch->header.pos.value) < until) {
+            ++each;
         }
         const BatchHeader& skipped = each->batch->header;
-        at_.needed.maxTimestamp = at_.needed.ended ? at_.needed.maxTimestamp : largest;
+        if (!at_.needed.ended) {
+            at_.needed.maxTimestamp = std::max(at_.needed.maxTimestamp, plain.largestUpTo(*each));
+        }
         at_.batchPos = static_cast<std::uint64_t>(skipped.pos.value);
         at_.end = skipped.end();
         at_.lastOffset = skipped.lastOffset;

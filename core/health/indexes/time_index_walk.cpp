@@ -169,12 +169,11 @@ void TimeIndexCheck::plainRun(const PlainRun& plain)
     for (auto each = plain.batches.begin(), end = plain.batches.end(); each != end; ++each) {
         batch(*each->batch, true);
         const Offset until = at_.next ? at_.next->entry.offset : Offset{INT64_MAX};
-        TimestampMs largest = at_.largest;
         while (each + 1 != end && each[1].batch->header.lastOffset < until) {
-            largest = std::max(largest, (++each)->batch->header.maxTimestamp);
+            ++each;
         }
-        at_.largest = largest;
-        at_.largestPossible = std::max(at_.largestPossible, largest);
+        at_.largest = std::max(at_.largest, plain.largestUpTo(*each));
+        at_.largestPossible = std::max(at_.largestPossible, at_.largest);
         at_.lastOffset = each->batch->header.lastOffset;
     }
 }

@@ -97,6 +97,15 @@ void ProducerBatches::noteIdentical(const BatchHeader& header)
     fingerprinted_ = fingerprinted_ + 1 == fingerprints_.size() ? 0 : fingerprinted_ + 1;
 }
 
+void ProducerBatches::noteIdentical(std::span<const SequencedBatch> batches, bool timestampsRise)
+{
+    const bool noneMatches = timestampsRise && batches.front().batch->header.maxTimestamp > newestFingerprint_;
+    for (const SequencedBatch& each :
+         batches.last(noneMatches ? std::min(batches.size(), fingerprints_.size()) : batches.size())) {
+        noteIdentical(each.batch->header);
+    }
+}
+
 void ProducerBatches::after(const BatchHeader& header, const ReplayStep& step, bool wasExact)
 {
     if (header.isControl() && !isMetadata_ && header.count > 1) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/health/frame/check_context.h"
+#include "core/health/frame/sequence.h"
 #include "core/health/producers/producer_replay.h"
 
 namespace core {
@@ -21,7 +22,8 @@ public:
         noteIdentical(header);
         noteOverLimit(header);
     }
-    void noteIdentical(const BatchHeader& header);
+    /// Batches of magic 2 without a producer ID.
+    void noteIdentical(std::span<const SequencedBatch> batches, bool timestampsRise);
     /// Before the replay takes the batch, which has a producer.
     void before(const BatchHeader& header);
     /// What it was.
@@ -59,6 +61,7 @@ private:
         Offset offset = {};
     };
 
+    void noteIdentical(const BatchHeader& header);
     void noteOverLimit(const BatchHeader& header)
     {
         if (replay_.isOverLimit() && !overLimitFrom_) {

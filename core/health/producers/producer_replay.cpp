@@ -87,13 +87,26 @@ ReplayStep ProducerReplay::take(Bytes log, const BatchHeader& header)
     return step;
 }
 
+bool ProducerReplay::takeNext(const BatchHeader& header)
+{
+    const ProducerState::Producer* const known = header.producerId < 0 ? nullptr : state_.find(header.producerId);
+    if (known == nullptr || known->entry.producerEpoch != header.producerEpoch) {
+        return false;
+    }
+    ProducerTrace& trace = traces_[known->place];
+    if (header.baseSequence < 0 || header.baseSequence != addToSequence(trace.recent.front().last, 1) ||
+        !state_.takeKnown(header)) {
+        return false;
+    }
+    noteData(trace, header);
+    return true;
+}
+
 void ProducerReplay::takeData(const BatchHeader& header, ReplayStep& step, Offset openBefore)
 {
     const ProducerState::Producer& producer = *state_.find(header.producerId);
     ProducerTrace& trace = traces_[producer.place];
     step.kind = ReplayStep::Kind::Data;
-    trace.dataNotBefore = markerTime_;
-    trace.dataTimestamp = header.maxTimestamp;
     if (openBefore == kNone && isOpen(producer.entry)) {
         step.opened = producer.entry.currentTxnFirstOffset;
         trace.openPos = static_cast<std::uint64_t>(header.pos.value);
@@ -102,6 +115,13 @@ void ProducerReplay::takeData(const BatchHeader& header, ReplayStep& step, Offse
         trace.openTimestamp = header.maxTimestamp;
         trace.openHasRecords = false;
     }
+    noteData(trace, header);
+}
+
+void ProducerReplay::noteData(ProducerTrace& trace, const BatchHeader& header)
+{
+    trace.dataNotBefore = markerTime_;
+    trace.dataTimestamp = header.maxTimestamp;
     trace.openHasRecords = trace.openHasRecords || (header.count > 0 && header.lastOffset >= logStart_);
     noteSequence(trace, header);
 }

@@ -67,6 +67,9 @@ public:
         logStart_ = logStart;
     }
     ReplayStep take(Bytes log, const BatchHeader& header);
+    /// Takes a data batch with the next sequence number of a known producer, which no check objects to. False: it is
+    /// another batch, and nothing happened.
+    bool takeNext(const BatchHeader& header);
     /// Offsets are missing before `next`: compaction, or lost segments.
     void gap(Offset next);
     /// Bytes that cannot be read: anything may have happened to any producer.
@@ -91,6 +94,7 @@ public:
 
 private:
     void takeData(const BatchHeader& header, ReplayStep& step, Offset openBefore);
+    void noteData(ProducerTrace& trace, const BatchHeader& header);
     void noteSequence(ProducerTrace& trace, const BatchHeader& header);
 
     ReleaseRules rules_;

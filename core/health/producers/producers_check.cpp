@@ -40,13 +40,16 @@ public:
     void plainRun(const PlainRun& plain) override
     {
         const Offset last = plain.last().header.lastOffset;
-        if (plain.anyProducer || snapshots_.isDue(last) || txnIndex_.isDue(last)) {
+        if (snapshots_.isDue(last) || txnIndex_.isDue(last)) {
             run(plain.batches);
             return;
         }
         batch(plain.first(), true);
-        for (const SequencedBatch& each : plain.batches.subspan(1, plain.batches.size() - 2)) {
-            batches_.noteIdentical(each.batch->header);
+        const std::span<const SequencedBatch> middle = plain.batches.subspan(1, plain.batches.size() - 2);
+        if (plain.anyProducer) {
+            takeInSequence(middle);
+        } else {
+            batches_.noteIdentical(middle, plain.timestampsRise);
         }
         expected_ = plain.last().header.baseOffset;
         batch(plain.last(), true);
@@ -96,6 +99,19 @@ public:
     }
 
 private:
+    void takeInSequence(std::span<const SequencedBatch> batches)
+    {
+        for (const SequencedBatch& each : batches) {
+            const BatchHeader& header = each.batch->header;
+            if (replay_.takeNext(header)) {
+                snapshots_.sawProducer(header.maxTimestamp);
+            } else {
+                expected_ = header.baseOffset;
+                batch(*each.batch, true);
+            }
+        }
+    }
+
     void takeProducers(const BatchHeader& header)
     {
         const bool wasExact = replay_.isExact();

@@ -43,12 +43,6 @@ SnapshotWalk::SnapshotWalk(CheckContext& context, ProducerReplay& replay)
     }
 }
 
-void SnapshotWalk::sawProducer(TimestampMs timestamp)
-{
-    sawProducer_ = true;
-    newestProducer_ = std::max(newestProducer_, timestamp);
-}
-
 void SnapshotWalk::reach(Offset next, std::optional<Offset> expected)
 {
     while (next_ < files_.size() && files_[next_].offset <= next) {

@@ -15,7 +15,11 @@ public:
     void reach(Offset next, std::optional<Offset> expected);
     /// There are snapshots on the way to `next`.
     bool isDue(Offset next) const { return next_ < files_.size() && files_[next_].offset <= next; }
-    void sawProducer(TimestampMs timestamp);
+    void sawProducer(TimestampMs timestamp)
+    {
+        sawProducer_ = true;
+        newestProducer_ = std::max(newestProducer_, timestamp);
+    }
     /// `end`: the log end, where it is known.
     void endPartition(std::optional<Offset> end);
 
