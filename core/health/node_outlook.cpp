@@ -56,16 +56,11 @@ void addRetention(StartOutlook& outlook, PartitionDir partition, const Settings&
     }
 }
 
-/// Startup ends with a producer snapshot at the log end, which lists the open transactions.
-bool hasTransactionToAbort(const Directory& after, const PartitionStart& start, const PartitionDirName& name,
-                           TransactionLog& coordinator)
+bool hasTransactionToAbort(const PartitionStart& start, const PartitionDirName& name, TransactionLog& coordinator)
 {
-    const auto file = after.open(start.dirAfter + '/' + segmentFileName(start.result->logEnd, ".snapshot"));
-    const Result<ProducerSnapshot> snapshot = file ? readProducerSnapshot(file.value().bytes()) : file.error();
-    return snapshot && std::ranges::any_of(snapshot.value().entries, [&](const ProducerEntry& entry) {
-               return entry.currentTxnFirstOffset.value >= 0 &&
-                      coordinator.fateOf(entry, name) == TransactionFate::TimesOut;
-           });
+    return std::ranges::any_of(start.result->openTransactions, [&](const ProducerEntry& entry) {
+        return entry.currentTxnFirstOffset.value >= 0 && coordinator.fateOf(entry, name) == TransactionFate::TimesOut;
+    });
 }
 
 } // namespace
@@ -159,7 +154,7 @@ std::vector<Text> predictFirstMinutes(const std::shared_ptr<const Directory>& lo
                                       const StartOptions& options, const RunContext& context)
 {
     const auto root = readRoot(*logDir);
-    if (!root || prediction.failure || !prediction.incompatible.empty() || prediction.after == nullptr) {
+    if (!root || prediction.failure || !prediction.incompatible.empty()) {
         return {};
     }
     std::vector<std::shared_ptr<const Directory>> logDirs = options.otherLogDirs;
@@ -172,7 +167,7 @@ std::vector<Text> predictFirstMinutes(const std::shared_ptr<const Directory>& lo
         if (!start.result || !name || name->state != PartitionDirState::Live || context.stopRequested()) {
             continue;
         }
-        outlook.timedOutTransactions += hasTransactionToAbort(*prediction.after, start, *name, coordinator) ? 1U : 0U;
+        outlook.timedOutTransactions += hasTransactionToAbort(start, *name, coordinator) ? 1U : 0U;
         const bool loses = std::ranges::any_of(start.lost, [](const LostRange& lost) { return lost.to > lost.from; });
         if (const auto partition = glancePartition(logDir, start.dir, root.value()); partition && !loses) {
             addRetention(outlook, partition.value(), start.settings, retention, context);

@@ -38,6 +38,9 @@ public:
     /// Lists a directory of the base once and for all, so that find() and list() cost nothing more.
     Status hold(const std::string& dir);
 
+    /// Frees what is known of a directory of the base, and its changes.
+    void forget(const std::string& dir) { dirs_.erase(dir); }
+
     // Changes. Io when what they need is not there, as a file system would say.
     Status makeDirectory(const std::string& dir);
     /// The whole content of a file, new or not. Times and mode of an existing one stay.

@@ -12,6 +12,7 @@
 
 #include "core/base/run_context.h"
 #include "core/base/text.h"
+#include "core/format/producer_snapshot.h"
 #include "core/format/text_files.h"
 #include "core/io/disk_place.h"
 #include "core/io/overlay.h"
@@ -57,6 +58,8 @@ struct StartOptions {
     std::optional<TimestampMs> now = {};
     /// Shared by predictions for one log dir; null: log recovery reads its segments each time.
     std::shared_ptr<RecoveryCache> recoveries = {};
+    /// False: StartPrediction::after is not needed, so the rebuilt files of each partition are dropped at once.
+    bool keepsFiles = true;
 };
 
 enum class StartOp : std::uint8_t {
@@ -126,6 +129,7 @@ struct PartitionStart {
         std::vector<Size> segments = {};
         std::vector<EpochEntry> leaderEpochs = {};
         std::vector<Offset> snapshots = {};
+        std::vector<ProducerEntry> openTransactions = {};
         bool fromSnapshot = false; // a KRaft snapshot replaced the log, so nothing below logStart is lost
     };
     std::optional<Result> result; // nothing when it could not be loaded

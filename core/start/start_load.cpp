@@ -103,6 +103,11 @@ PartitionStart::Result PartitionLoad::run()
     for (const auto& [offset, file] : states_.snapshots.files()) {
         result.snapshots.push_back(offset);
     }
+    for (const auto& [firstOffset, producerId] : states_.state.openTransactions()) {
+        if (const ProducerState::Producer* const producer = states_.state.find(producerId)) {
+            result.openTransactions.push_back(producer->entry);
+        }
+    }
     return result;
 }
 

@@ -18,6 +18,7 @@
 #include "core/start/start_loss.h"
 #include "core/start/start_metadata.h"
 #include "core/start/start_node.h"
+#include "core/start/start_shutdown.h"
 #include "core/start/start_strays.h"
 
 namespace core {
@@ -184,6 +185,7 @@ private:
             return;
         }
         context_.toWalk += bytesToWalk(dirs);
+        prediction_.partitions.reserve(prediction_.partitions.size() + dirs.size());
         for (const std::string& dir : dirs) {
             loadUnlessRemoved(dir);
         }
@@ -378,6 +380,10 @@ private:
             start.actions.insert(start.actions.begin(), std::move(*renamed));
         }
         start.lost = lostOf(model, dir, start);
+        start.actions.shrink_to_fit();
+        if (!context_.options.keepsFiles) {
+            overlay_->forget(start.dirAfter);
+        }
         prediction_.partitions.push_back(std::move(start));
     }
 
@@ -503,36 +509,10 @@ private:
         model.renamedTo(to);
     }
 
-    // 2.4: the checkpoints tell of the logs that were loaded, and the marker is written.
-    void shutDownAfterFailure(bool marker)
-    {
-        if (rules_.failedStart == ReleaseRules::FailedStart::LeavesAsIs || !overlay_->hasRootFiles()) {
-            return;
-        }
-        std::vector<PartitionOffset> recoveryPoints;
-        std::vector<PartitionOffset> logStarts;
-        for (const PartitionStart& partition : prediction_.partitions) {
-            const std::optional<PartitionDirName> name = parsePartitionDirName(partition.dir);
-            if (!partition.result || name->state != PartitionDirState::Live) {
-                continue;
-            }
-            recoveryPoints.push_back({name->topic, name->partition, partition.result->logEnd});
-            if (partition.result->logStart > partition.result->segments.front().base) {
-                logStarts.push_back({name->topic, name->partition, partition.result->logStart});
-            }
-        }
-        orThrow(overlay_->write(kRecoveryPointFile, writeOffsetCheckpoint(recoveryPoints)));
-        orThrow(overlay_->write(kLogStartFile, writeOffsetCheckpoint(logStarts)));
-        if (marker || rules_.failedStart == ReleaseRules::FailedStart::WritesMarker) {
-            orThrow(overlay_->write(kCleanShutdownFile,
-                                    marker ? orThrow(overlay_->base().open(kCleanShutdownFile)) : FileContent()));
-        }
-    }
-
     void finish(bool marker)
     {
         if (aborted_ && identity_.zookeeper) {
-            shutDownAfterFailure(marker);
+            shutDownAfterFailure(*overlay_, prediction_.partitions, rules_, marker);
         }
         if (loaded_ && !aborted_ && marker && !rules_.markerConsumedFirst) {
             orThrow(overlay_->unlink(kCleanShutdownFile));
@@ -583,6 +563,12 @@ Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& log
         failures.throwIfAffected(logDir->displayPath(""));
         if (prediction.outcome == StartPrediction::Outcome::StartAborted) {
             StartOptions again = options;
+            if (!options.keepsFiles) { // the second startup needs them after all
+                again.keepsFiles = true;
+                prediction = {};
+                prediction = LogDirStart(logDir, again, context).run();
+                again.keepsFiles = false;
+            }
             if (options.kind != StartOptions::Kind::Auto && rulesOf(options.settings.release).markerConsumedFirst) {
                 again.kind = StartOptions::Kind::Auto;
             }

@@ -126,6 +126,7 @@ public:
         , clusters_(session)
     {
         options_.checksNode = true;
+        options_.keepsFiles = false;
         if (path.opened.what == core::Opened::What::PartitionDir) {
             options_.onlyDir = path.opened.partitionDir;
         }
@@ -240,7 +241,7 @@ private:
              core::predictFirstMinutes(logDir.value(), preview.prediction, *options, context)) {
             preview.note(note);
         }
-        preview.prediction.after.reset(); // holds every rebuilt index
+        preview.prediction.after.reset();
         previews_.push_back(std::move(preview));
         return true;
     }
