@@ -164,7 +164,8 @@ private:
 
 } // namespace
 
-Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context)
+Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context,
+                             PlanOrder order)
 {
     if (context.stopRequested()) {
         return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
@@ -184,8 +185,9 @@ Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRo
     if (!locks) {
         return locks.error();
     }
-    for (const PreflightLine& line :
-         {checkInterrupted(plan, backups), checkFiles(plan), checkPlaces(plan), checkWritable(plan)}) {
+    const PreflightLine interrupted =
+        order == PlanOrder::First ? checkInterrupted(plan, backups) : PreflightLine{true, {}};
+    for (const PreflightLine& line : {interrupted, checkFiles(plan), checkPlaces(plan), checkWritable(plan)}) {
         if (!line.ok) {
             return refusalOf(line);
         }

@@ -32,10 +32,15 @@ struct ChangeRecord {
     friend bool operator==(const ChangeRecord&, const ChangeRecord&) = default;
 };
 
+/// A later plan of one command, all of which passed preflight(), does not search the journals for an interrupted change
+/// again: each plan adds a journal, so that would take quadratic time.
+enum class PlanOrder : std::uint8_t { First, Later };
+
 /// Refused (exit code 4) when a broker holds .lock, a file changed since the plan, the backup has no room or would lie
 /// inside the log dir, or files are not plain ones; Io for failures on the way, which leave a journal that undo() and
 /// resume() accept. Cancelled: everything is as it was.
-Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context);
+Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context,
+                             PlanOrder order = PlanOrder::First);
 
 /// Takes a change back, finished or not: bytes, names, times, owner and mode. `pathOrJournal`: a journal file, or a
 /// partition dir or log dir whose last change is meant. Refused when a changed file was changed again since. Undoing

@@ -180,8 +180,8 @@ bool awaitsResumeOrUndo(const ChangeRecord& change)
            !isRefused(objectionToResume(journal.value(), change.journal, {}));
 }
 
-/// Rebuilding a log dir asks this for each partition, and adds a journal each time. So a journal that was found
-/// finished is parsed again only when its file has changed.
+/// Rebuilding a log dir asks this for each partition. So a journal that was found finished is parsed again only when
+/// its file has changed.
 bool hasInterruptedChange(const std::string& backupRoot)
 {
     thread_local std::map<std::string, FileStamp> finished;

@@ -284,8 +284,19 @@ private:
                                                    "many for one repair. Check again afterwards.")}});
             }
         }
+        if (patches.empty()) {
+            return;
+        }
+        const PartitionDir partition = work_.partition();
+        std::map<Offset, std::vector<HeaderPatch>> patched;
         for (const auto& ofSegment : patches) {
-            attempt(*first[ofSegment.first], [&] { patchStep(work_, ofSegment.first, ofSegment.second); });
+            attempt(*first[ofSegment.first], [&] {
+                patchStep(work_, partition, ofSegment.first, ofSegment.second);
+                patched.insert(ofSegment);
+            });
+        }
+        if (!patched.empty()) {
+            attempt(*first[patched.begin()->first], [&] { rebuildAfterPatches(work_, patched); });
         }
     }
 

@@ -74,9 +74,8 @@ std::optional<HeaderPatch> bitRestoration(Bytes log, const WalkedBatch& batch)
 
 } // namespace
 
-void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> patches)
+void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, std::span<const HeaderPatch> patches)
 {
-    const PartitionDir partition = work.partition();
     const Segment* const at = partition.segment(segment);
     if (at == nullptr) {
         refuse({{CORE_TEXT("core", "There is no segment %1.")}, {arg::offset(segment.value)}});
@@ -93,7 +92,6 @@ void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> pa
                 {name}});
     }
     const auto count = static_cast<std::int64_t>(patches.size());
-    const bool epochs = isKnownToEpochs(partition, patches);
     work.write(
         path, std::move(patched),
         {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
@@ -103,24 +101,33 @@ void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> pa
          {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
           arg::number(patches.front().to)},
          count});
-    RebuildRequest request;
-    request.settings = work.settings();
-    request.segments = {segment};
-    rebuildStep(work, request);
-    const bool onlyEpochs =
-        std::ranges::all_of(patches, [](const HeaderPatch& patch) { return patch.bytes == kEpochBytes; });
+}
+
+void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<HeaderPatch>>& patched)
+{
+    const PartitionDir partition = work.partition();
     const bool hasProducers = std::ranges::any_of(partition.files, [](const NamedFile& file) {
         return file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live;
     });
-    if (!onlyEpochs && hasProducers) {
-        request.kinds = {IndexKind::TxnIndex, IndexKind::Snapshot};
-        rebuildStep(work, request, segment);
+    RebuildRequest indexes{.settings = work.settings()};
+    RebuildRequest producers{.kinds = {IndexKind::TxnIndex, IndexKind::Snapshot}, .settings = work.settings()};
+    bool epochs = false;
+    for (const auto& [segment, patches] : patched) {
+        indexes.segments.insert(segment);
+        if (std::ranges::any_of(patches, [](const HeaderPatch& patch) { return patch.bytes != kEpochBytes; })) {
+            producers.segments.insert(segment);
+        }
+        epochs = epochs || isKnownToEpochs(partition, patches);
+    }
+    rebuildStep(work, indexes);
+    if (hasProducers && !producers.segments.empty()) {
+        rebuildStep(work, producers, *producers.segments.begin());
     }
     if (epochs) {
         leaderEpochsStep(work, EpochSource::Batches);
     }
     work.changedLog();
-    handOverStep(work, segment);
+    handOverStep(work, patched.begin()->first);
 }
 
 // The result is what the broker wrote, so the indexes stay valid. Log recovery is not forced, because it would

@@ -28,7 +28,9 @@ void splitStep(RepairWork& work, Offset segment);
 void splitBySizeStep(RepairWork& work, Offset segment);
 
 // repair_patch.cpp: fields that no checksum covers. Every batch that a patch lies in must be a good one afterwards.
-void patchStep(RepairWork& work, Offset segment, std::span<const HeaderPatch> patches);
+void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, std::span<const HeaderPatch> patches);
+/// Must follow patchStep(), once for all segments. `patched` is not empty.
+void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<HeaderPatch>>& patched);
 /// Restores each batch in which one flipped bit explains the CRC mismatch, if its records then decode. Returns whether
 /// the segment has no mismatch left.
 bool restoreBitsStep(RepairWork& work, Offset segment);

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 #include <map>
 
 #include "tests/bench/measure.h"
@@ -34,6 +35,10 @@ void writeScaled(const std::string& dir, std::uint64_t count)
         std::filesystem::resize_file(log, kSegmentBytes * 2);
         std::filesystem::remove(log.replace_extension(".index"));
     }
+    for (const std::string& log : writeSegments(dir + "/headers", "orders", count, kSegmentBytes).logs) {
+        constexpr int kMagicPos = 16;
+        std::fstream(log, std::ios::in | std::ios::out).seekp(kMagicPos) << '\x09';
+    }
 }
 
 void measureGrowth(const Options& options, const std::string& root)
@@ -41,8 +46,11 @@ void measureGrowth(const Options& options, const std::string& root)
     const std::uint64_t count = scaled(options, 200);
     writeScaled(root + "/1", count);
     writeScaled(root + "/10", count * 10);
-    const std::map<std::string, std::uint64_t> kinds = {
-        {"segments", count}, {"partitions", count}, {"producers", count * 20}, {"findings", count * 2}};
+    const std::map<std::string, std::uint64_t> kinds = {{"segments", count},
+                                                        {"partitions", count},
+                                                        {"producers", count * 20},
+                                                        {"findings", count * 2},
+                                                        {"headers", count}};
     for (const auto& [kind, few] : kinds) {
         printHeading(fmt::format("{} {} over {}; goal 10x", few * 10, kind, few));
         for (const std::string command : {"info DIR",
@@ -83,16 +91,25 @@ void measureLargest(const Options& options, const std::string& root)
     for (const std::string& log : writeSegments(root + "/sparse", "orders", sparseLogs, kSegmentBytes).logs) {
         std::filesystem::resize_file(log, INT32_MAX);
     }
-    printHeading(
-        fmt::format("{0} segments (goal: checked in 2 s), {0} partitions, {1} GiB sparse", count, sparseLogs * 2));
-    for (const std::string kind : {"segments", "partitions", "sparse"}) {
+    const std::uint64_t crashed = scaled(options, 1000);
+    writeLogDir(root + "/crashed", crashed);
+    for (const auto& file : std::filesystem::recursive_directory_iterator(root + "/crashed")) {
+        if (file.path().string().ends_with("index")) {
+            std::filesystem::resize_file(file, 10'485'744); // a whole number of entries of either kind
+        }
+    }
+    printHeading(fmt::format(
+        "{0} segments (goal: checked in 2 s), {0} partitions, {1} GiB sparse, {2} partitions of a crashed broker",
+        count, sparseLogs * 2, crashed));
+    for (const std::string kind : {"segments", "partitions", "sparse", "crashed"}) {
         const std::string dir = fmt::format("{}/{}", root, kind);
         printTime("first line of info, " + kind, 0.3, options.repeats, [&] {
             runChild({"bash", "-c", R"(read < <(exec "$0" info "$1"); kill -9 $!)", options.seglens, dir});
         });
-        for (const char* const command : {"check", "preview", "monitor"}) {
-            printPeak(fmt::format("{}, {}", command, kind), runCommand(options, fmt::format("{} DIR", command), dir),
-                      kMemoryGoal);
+        for (const std::string command : {"check DIR", "preview DIR", "monitor DIR", "report DIR -o DIR.html",
+                                          "repair DIR --dry-run", "recover DIR --dry-run"}) {
+            printPeak(fmt::format("{}, {}", command.substr(0, command.find(' ')), kind),
+                      runCommand(options, command, dir), kMemoryGoal);
         }
     }
 }

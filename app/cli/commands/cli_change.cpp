@@ -170,11 +170,13 @@ void PlanRun::executeAll()
 {
     const Changing changing(session_);
     document_.beginRows("changes");
+    core::PlanOrder order = core::PlanOrder::First;
     for (const core::RepairPlan& plan : plans_) {
         if (plan.steps.empty() || session_.mustEnd()) {
             continue;
         }
-        const core::Result<core::ChangeRecord> change = core::execute(plan, backupRoot_, session_.context());
+        const core::Result<core::ChangeRecord> change = core::execute(plan, backupRoot_, session_.context(), order);
+        order = core::PlanOrder::Later;
         if (!change) {
             session_.fail(change.error());
             tellUnfinished(session_, change.error(), plan.partitionPath);
