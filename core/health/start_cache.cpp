@@ -161,6 +161,7 @@ Result<StartHandle> StartCache::ofLogDir(std::span<const std::shared_ptr<const P
         all.failure && (all.failure->file == kMetaPropertiesFile || all.failure->section == "2.8");
     const bool aborted = all.outcome == StartPrediction::Outcome::StartAborted;
     PredictedStart combined;
+    all.partitions.reserve(partitions.size());
     for (const auto& partition : partitions) {
         if (wrongIdentity || (aborted && partition->dir != kClusterMetadataDir)) { // that one is loaded first
             continue;

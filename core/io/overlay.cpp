@@ -299,6 +299,7 @@ void Overlay::aboutToChange(const std::string& path)
     const std::string top = path.substr(0, path.find('/'));
     const Dir* const dir = dirOf(top);
     rootVersion_ += dir == nullptr ? 1 : 0;
+    changed_.insert(top);
     if (!saved_ || saved_->contains(top)) {
         return;
     }

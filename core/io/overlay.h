@@ -40,6 +40,8 @@ public:
 
     /// Frees what is known of a directory of the base, and its changes.
     void forget(const std::string& dir) { dirs_.erase(dir); }
+    /// Whether a change was ever tried on this entry of the root, or below it.
+    bool isChanged(const std::string& name) const { return changed_.contains(name); }
 
     // Changes. Io when what they need is not there, as a file system would say.
     Status makeDirectory(const std::string& dir);
@@ -118,6 +120,7 @@ private:
     std::shared_ptr<const Directory> base_;
     std::map<std::string, Dir> dirs_;                   // "" is the root
     std::optional<std::map<std::string, Saved>> saved_; // by name in the root
+    std::set<std::string> changed_;
     std::uint64_t rootVersion_ = 0;
 };
 

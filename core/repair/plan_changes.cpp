@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <sys/stat.h>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/change/plan_order.h"
@@ -35,10 +36,9 @@ public:
     Difference(const RepairOutcome& outcome, const RunContext& context)
         : outcome_(outcome)
         , context_(context)
-        , stage_(outcome.after)
-        , after_(*stage_.overlay())
+        , stage_(outcome.logChanged ? std::optional<RepairStage>(outcome.after) : std::nullopt)
+        , after_(stage_ ? *stage_->overlay() : *outcome.after)
         , base_(after_.base())
-        , notes_(outcome.notes)
     {
         plan_.omissions = outcome.omissions;
         plan_.lost = outcome.lost;
@@ -55,9 +55,12 @@ public:
             return done.error();
         }
         emitSteps();
+        files_.clear();
         orderSteps(plan_.steps);
-        for (std::size_t i = 0; i < notes_.size(); ++i) {
-            noteOf_.emplace(notes_[i].path, i); // the first counts
+        for (const std::vector<RepairNote>* notes : {&std::as_const(handOverNotes_), &outcome_.notes}) {
+            for (const RepairNote& note : *notes) {
+                noteOf_.emplace(note.path, &note); // the first counts
+            }
         }
         for (PlanStep& step : plan_.steps) {
             explain(step);
@@ -104,11 +107,9 @@ private:
                 note(file.dir, file.name);
             }
         }
-        std::vector<RepairNote> added;
-        if (Status done = handOver(stage_, changed, added, plan_.omissions); !done) {
+        if (Status done = handOver(*stage_, changed, handOverNotes_, plan_.omissions); !done) {
             return done;
         }
-        notes_.insert(notes_.begin(), added.begin(), added.end());
         before_.clear();
         files_.clear();
         dirAfter_.clear();
@@ -426,7 +427,7 @@ private:
         for (const std::string& path : {step.basePath, step.path(), step.to, display}) {
             const auto at = path.empty() ? noteOf_.end() : noteOf_.find(path);
             if (at != noteOf_.end()) {
-                const RepairNote& note = notes_[at->second];
+                const RepairNote& note = *at->second;
                 step.what = note.what;
                 step.why = note.why;
                 step.segment = note.segment ? note.segment : step.segment;
@@ -473,11 +474,11 @@ private:
 
     const RepairOutcome& outcome_;
     const RunContext& context_;
-    RepairStage stage_; // a copy: the hand-over changes it
+    std::optional<RepairStage> stage_; // a copy, where the hand-over changes it
     const Overlay& after_;
     const Directory& base_;
-    std::vector<RepairNote> notes_;
-    std::map<std::string, std::size_t> noteOf_; // by path
+    std::vector<RepairNote> handOverNotes_;
+    std::map<std::string_view, const RepairNote*> noteOf_; // by path
     RepairPlan plan_;
     std::map<std::string, DirEntry> before_; // files by "dir/file"
     std::map<std::string, File> files_;      // after, by the directory names of before

@@ -294,7 +294,11 @@ private:
         }
         std::vector<Finding> findings;
         LogDirEvents events;
-        events.finding = [&](std::size_t, Finding finding) { findings.push_back(std::move(finding)); };
+        events.finding = [&](std::size_t, Finding finding) {
+            if (!finding.harmless || request_.ids.contains(finding.id)) {
+                findings.push_back(std::move(finding));
+            }
+        };
         events.failed = [this](const std::string& dir, const Error& error) {
             if (error.code != Errc::Cancelled) {
                 leaveOut(dir, error);
@@ -384,6 +388,9 @@ private:
             fail({Errc::Cancelled, "planning was cancelled"}, {}, true);
         } else if (outcome) {
             addRepair(made_, std::move(outcome).value(), isSingle() && !target_.namesFromRoot ? "" : dir, omitted_);
+            if (!dir.empty() && !made_.after->isChanged(dir)) {
+                made_.after->forget(dir); // most partitions of a large log dir
+            }
         } else {
             fail(outcome.error(), dir, outcome.error().code != Errc::Refused || (isSingle() && !events_.failed));
         }

@@ -30,6 +30,21 @@ bool isTemporary(const std::string& name)
            name.ends_with(".tmp");
 }
 
+/// Describes only the last segment, because all of them can take tens of megabytes.
+std::optional<Offset> logEndOf(std::shared_ptr<const Directory> logDir, const std::string& dir,
+                               const std::vector<DirEntry>& files, Offset last)
+{
+    const auto entryOf = [&](const char* suffix) {
+        const auto found = std::ranges::find(files, segmentFileName(last, suffix), &DirEntry::name);
+        return found == files.end() ? std::nullopt : std::optional(*found);
+    };
+    PartitionDir partition;
+    partition.directory = std::move(logDir);
+    partition.dir = dir;
+    partition.segments = {{.base = last, .log = entryOf(".log").value_or(DirEntry()), .index = entryOf(".index")}};
+    return glanceLogEnd(partition);
+}
+
 class Difference {
 public:
     Difference(const StartModel& model, std::string dirBefore)
@@ -54,6 +69,7 @@ public:
 
     std::vector<StartAction> take()
     {
+        actions_.reserve(model_.rebuilds().size() * 2 + 2); // a snapshot for each, and the two active indexes
         temporaryFiles();
         splits();
         goneFiles();
@@ -365,17 +381,25 @@ std::vector<StartAction> actionsOf(const StartModel& model, const std::string& d
 // The ends of lost ranges: the next segment's base, or the log end as it was.
 std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, const PartitionStart& start)
 {
-    auto before = glancePartition(model.overlay().baseDirectory(), dir, std::make_shared<const RootState>());
-    if (!before) {
+    const Result<std::vector<DirEntry>> files = model.overlay().base().list(dir);
+    if (!files) {
         return {};
     }
-    const std::optional<Offset> end = glanceLogEnd(before.value());
+    std::vector<Offset> bases;
+    for (const DirEntry& file : files.value()) {
+        if (const std::optional<Offset> base = baseOf(file.name, ".log"); base && file.kind == EntryKind::File) {
+            bases.push_back(*base);
+        }
+    }
+    std::ranges::sort(bases);
+    const std::optional<Offset> end =
+        bases.empty() ? std::nullopt : logEndOf(model.overlay().baseDirectory(), dir, files.value(), bases.back());
     std::vector<LostRange> lost;
     for (auto [base, range] : model.lost()) {
         // Extra bytes after the last batch of a rolled segment start at the next base offset, but hold no records.
-        const Segment* const segment = before.value().segmentOf(range.from > base ? range.from + -1 : range.from);
-        const std::optional<Offset> next = segment != nullptr ? segment->nextBase : std::nullopt;
-        range.to = std::max(range.from, next ? *next : end.value_or(range.from));
+        const auto next = std::ranges::upper_bound(bases, range.from > base ? range.from + -1 : range.from);
+        range.to =
+            std::max(range.from, next != bases.begin() && next != bases.end() ? *next : end.value_or(range.from));
         lost.push_back(range);
     }
     if (lost.empty() && end && start.result && start.result->logEnd < *end && model.splits().empty() &&

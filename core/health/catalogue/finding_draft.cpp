@@ -143,7 +143,9 @@ Finding FindingDraft::finish() &&
     }
     for (Text* const text : {&sentence, &cause, &broker, &repair.how, &repair.loses}) {
         bind(*text);
+        text->args.shrink_to_fit();
     }
+    evidence.shrink_to_fit();
     return std::move(*static_cast<Finding*>(this));
 }
 

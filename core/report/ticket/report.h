@@ -109,8 +109,8 @@ struct ReportPartition {
     std::optional<Offset> logEnd = {};
     Settings settings = {};
     std::vector<ReportFinding> findings = {}; // worst first
-    std::optional<PartitionStart> start = {};
-    std::shared_ptr<const StartPrediction> prediction = {}; // that `start` is from
+    const PartitionStart* start = nullptr;
+    std::shared_ptr<const StartPrediction> prediction = {}; // owns `start`
     std::vector<ReportDensity> densities = {};
     bool detailed = false; // it gets a section of its own
     bool complete = true;  // Coverage::isComplete()

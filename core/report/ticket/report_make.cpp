@@ -141,6 +141,7 @@ private:
         report_.title = opened_.what == Opened::What::LogDir
                             ? report_.path.substr(report_.path.rfind('/', report_.path.size() - 2) + 1)
                             : escapeName(opened_.partitionDir);
+        report_.partitions.reserve(dirs.size());
         for (const std::string& dir : dirs) {
             readPartition(dir);
         }
@@ -196,7 +197,7 @@ private:
                 ReportPartition& own = report_.partitions[place->second];
                 own.complete = one.coverage.isComplete();
                 if (report_.logDirs.size() > 1 && one.start != nullptr && one.start->partition() != nullptr) {
-                    own.start = *one.start->partition();
+                    own.start = one.start->partition();
                     own.prediction = one.start->prediction;
                 }
             }
@@ -305,7 +306,7 @@ private:
         if (opened_.logDirs != nullptr && opened_.what == Opened::What::LogDir) {
             return Done{}; // the steps of a startup belong to one log dir; the verdict covers all
         }
-        Result<StartPrediction> prediction = combinedStart();
+        const auto prediction = combinedStart();
         if (!prediction) {
             if (prediction.error().code == Errc::Cancelled) {
                 return prediction.error();
@@ -314,17 +315,17 @@ private:
                 CORE_TEXT("core", "The next startup cannot be predicted: %1."), {arg::error(prediction.error())}));
             return Done{};
         }
-        report_.start = std::make_shared<const StartPrediction>(std::move(prediction).value());
+        report_.start = prediction.value();
         for (const PartitionStart& start : report_.start->partitions) {
             if (const auto place = places_.find(start.dir); place != places_.end()) {
-                report_.partitions[place->second].start = start;
+                report_.partitions[place->second].start = &start;
                 report_.partitions[place->second].prediction = report_.start;
             }
         }
         return Done{};
     }
 
-    Result<StartPrediction> combinedStart() const
+    Result<std::shared_ptr<const StartPrediction>> combinedStart() const
     {
         std::vector<std::shared_ptr<const PartitionDir>> partitions;
         std::ranges::transform(report_.partitions, std::back_inserter(partitions), &ReportPartition::partition);
@@ -332,17 +333,19 @@ private:
         if (!start) {
             return start.error();
         }
-        StartPrediction all = *start.value()->prediction;
-        if (all.next != nullptr && all.partitions.size() > 1 && !options_.onlyDirs) {
-            // A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
-            const auto whole = predictStart(frozenIfRunning(opened_.directory),
-                                            starts_->startOptions(checkOptions_, context_), context_);
-            if (!whole) {
-                return whole.error();
-            }
-            all.next = whole.value().next;
+        const std::shared_ptr<const StartPrediction>& all = start.value()->prediction;
+        if (all->next == nullptr || all->partitions.size() < 2 || options_.onlyDirs) {
+            return all;
         }
-        return all;
+        // A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
+        const auto whole =
+            predictStart(frozenIfRunning(opened_.directory), starts_->startOptions(checkOptions_, context_), context_);
+        if (!whole) {
+            return whole.error();
+        }
+        StartPrediction withNext = *all;
+        withNext.next = whole.value().next;
+        return std::make_shared<const StartPrediction>(std::move(withNext));
     }
 
     void noteOmittedPartitions()

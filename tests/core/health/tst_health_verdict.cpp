@@ -168,7 +168,7 @@ void TestHealthVerdict::checkAndReportShareOnePrediction()
     opened.directory = logDir;
     const core::Report report = core::makeReport(opened, "logs", {.starts = starts}, {}).value();
     QCOMPARE(report.verdict.startup.lostRecords, 20U);
-    QCOMPARE(report.partitions.at(0).start.value().result.value().logEnd, core::Offset{10});
+    QCOMPARE(report.partitions.at(0).start->result.value().logEnd, core::Offset{10});
     QCOMPARE(starts->misses(), 1U);
     QCOMPARE(starts->hits(), 2U); // the report's findings and its startup section
     verdictOn({logDir, {}, starts}, test::optionsOf("2.8"));
