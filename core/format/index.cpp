@@ -31,21 +31,21 @@ constexpr std::size_t kEntryBytes<TimeEntry> = kTimeEntryBytes;
 template <>
 constexpr std::size_t kEntryBytes<TxnEntry> = kTxnEntryBytes;
 
-void read(const std::byte* from, Offset base, OffsetEntry& entry)
+void readEntry(const std::byte* from, Offset base, OffsetEntry& entry)
 {
     entry.relative = load(from, kOffsetRelative);
     entry.position = load(from, kOffsetPosition);
     entry.offset = base + entry.relative;
 }
 
-void read(const std::byte* from, Offset base, TimeEntry& entry)
+void readEntry(const std::byte* from, Offset base, TimeEntry& entry)
 {
     entry.timestamp = {load(from, kTimeTimestamp)};
     entry.relative = load(from, kTimeRelative);
     entry.offset = base + entry.relative;
 }
 
-void read(const std::byte* from, Offset, TxnEntry& entry)
+void readEntry(const std::byte* from, Offset, TxnEntry& entry)
 {
     entry.version = load(from, kTxnVersion);
     entry.producerId = load(from, kTxnProducerId);
@@ -73,8 +73,14 @@ template <class Entry>
 Entry IndexView<Entry>::at(std::size_t slot) const
 {
     Entry entry;
-    read(bytes().data() + slot * kEntryBytes<Entry>, base_, entry);
+    read(slot, entry);
     return entry;
+}
+
+template <class Entry>
+void IndexView<Entry>::read(std::size_t slot, Entry& entry) const
+{
+    readEntry(bytes().data() + slot * kEntryBytes<Entry>, base_, entry);
 }
 
 template <class Entry>

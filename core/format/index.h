@@ -55,7 +55,8 @@ public:
     {
     }
     std::size_t slots() const;
-    Entry at(std::size_t slot) const; // slot < slots()
+    Entry at(std::size_t slot) const;                // slot < slots()
+    void read(std::size_t slot, Entry& entry) const; // the same in place
     /// Slots before the run of all-zero entries at the end. May read that run: keep the result.
     std::size_t entries() const;
     std::size_t zeroTail() const { return slots() - entries(); }

@@ -21,48 +21,6 @@ namespace core {
 
 namespace {
 
-std::optional<PlainRun> asPlainRun(std::span<SequencedBatch> batches)
-{
-    constexpr int kPlainAttributes = 0x3f;
-    if (batches.size() < 8) {
-        return std::nullopt;
-    }
-    const BatchHeader& first = batches.front().batch->header;
-    const std::int32_t epoch = first.partitionLeaderEpoch;
-    const WalkedBatch* oldest = batches.front().batch;
-    TimestampMs largest = {-1};
-    std::uint32_t newest = 0;
-    std::int64_t records = 0;
-    std::int64_t producers = -1; // stays negative if all are
-    bool rising = true;
-    BatchHeader flags;
-    for (std::uint32_t i = 0; i < batches.size(); ++i) {
-        const BatchHeader& header = batches[i].batch->header;
-        // In sequence implies a valid checksum and offsets that do not overlap.
-        if (!batches[i].inSequence || header.magic != 2 || header.partitionLeaderEpoch != epoch ||
-            header.count != std::int64_t{header.lastOffsetDelta} + 1) {
-            return std::nullopt;
-        }
-        records += header.count;
-        producers &= header.producerId;
-        flags.attributes |= header.attributes;
-        if (header.maxTimestamp > largest) [[likely]] {
-            largest = header.maxTimestamp;
-            newest = i;
-        } else {
-            rising = false;
-            oldest = header.maxTimestamp < oldest->header.maxTimestamp ? batches[i].batch : oldest;
-        }
-        batches[i].newest = newest;
-    }
-    if (batches.back().batch->header.nextOffset() != first.baseOffset + records ||
-        oldest->header.maxTimestamp.value < 0 || (flags.attributes & ~kPlainAttributes) != 0) {
-        return std::nullopt;
-    }
-    return PlainRun{batches, oldest, batches[newest].batch,
-                    producers >= 0 || flags.isTransactional() || flags.isControl(), rising};
-}
-
 /// Feeds all checks that read the log from one walk.
 class CheckWalk {
 public:
@@ -172,9 +130,15 @@ private:
 
     void take(std::span<const WalkedBatch> batches)
     {
-        for (std::size_t from = 0; from < batches.size(); from += kRun) {
-            sequence_.add(batches.subspan(from, std::min(kRun, batches.size() - from)));
-            handOn();
+        while (!batches.empty()) {
+            const std::size_t count = sequence_.holdsBatch() ? std::min(kRun, batches.size()) : 1;
+            if (const std::optional<PlainRun> plain = sequence_.addPlain(batches.first(count))) {
+                handOn(*plain);
+            } else {
+                std::ranges::for_each(batches.first(count), [this](const WalkedBatch& batch) { sequence_.add(batch); });
+                handOn();
+            }
+            batches = batches.subspan(count);
         }
     }
 
@@ -189,18 +153,29 @@ private:
 
     void handOn()
     {
-        const std::span<SequencedBatch> run = sequence_.judged();
+        std::vector<SequencedBatch>& run = sequence_.judged();
+        if (run.empty()) {
+            return;
+        }
         context_.startRun();
-        const std::optional<PlainRun> plain = asPlainRun(run);
-        if (plain && plain->newest->header.maxTimestamp <= context_.latestPossibleTime()) {
-            context_.sawRecordTimestamp(plain->newest->header.maxTimestamp);
+        noteBatches(run);
+        for (const auto& check : checks_) {
+            check->run(run);
+        }
+        run.clear();
+    }
+
+    void handOn(const PlainRun& plain)
+    {
+        context_.startRun();
+        if (plain.newest->header.maxTimestamp <= context_.latestPossibleTime()) {
+            context_.sawRecordTimestamp(plain.newest->header.maxTimestamp);
         } else {
-            noteBatches(run);
+            noteBatches(plain.batches);
         }
         for (const auto& check : checks_) {
-            plain ? check->plainRun(*plain) : check->run(run);
+            check->plainRun(plain);
         }
-        sequence_.clearJudged();
     }
 
     void noteBatches(std::span<const SequencedBatch> run)

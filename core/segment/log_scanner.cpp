@@ -8,7 +8,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kBlockBatches = 256; // stay in the first-level cache until the sink has seen them
+constexpr std::size_t kBlockBatches = 128; // stay in the first-level cache until the sink has seen them
 constexpr std::uint64_t kBlockBytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t kTentativeInVain = std::uint64_t{8} << 20; // bytes summed up for nothing
 constexpr std::uint64_t kZeroRunBytes = 18;                        // shorter ones explain nothing

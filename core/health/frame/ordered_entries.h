@@ -3,6 +3,7 @@
 // two after it both fall back behind it while they go on from the good one before: so a single damaged entry is the
 // one that is named, whether its value became too small or too large. Constant memory, one pass.
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <utility>
@@ -47,21 +48,21 @@ public:
         , usable_(std::move(usable))
         , odd_(std::move(odd))
     {
-        for (std::optional<Slot>& slot : ahead_) {
-            slot = fetch();
-        }
+        fetch();
     }
 
     /// The next entry that stands in order.
     std::optional<Slot> next()
     {
-        while (ahead_[0]) {
-            const Slot slot = *ahead_[0];
-            advance();
+        while (first_ < count_) {
+            if (count_ - first_ <= kLookAhead && next_ < end_) {
+                fetch();
+            }
+            const Slot& slot = ahead_[first_++];
             if (good_ && fallsBack(*good_, slot.entry)) {
                 odd_(slot, *good_, slot.entry);
             } else if (standsOut(slot.entry)) {
-                odd_(slot, slot.entry, ahead_[0]->entry);
+                odd_(slot, slot.entry, ahead_[first_].entry);
             } else {
                 good_ = slot.entry;
                 return slot;
@@ -71,28 +72,29 @@ public:
     }
 
 private:
-    std::optional<Slot> fetch()
-    {
-        while (next_ < end_) {
-            const Slot slot{next_, view_.at(next_)};
-            ++next_;
-            if (usable_(slot)) {
-                return slot;
-            }
-        }
-        return std::nullopt;
-    }
+    static constexpr std::size_t kLookAhead = 2;
+    /// An unusable entry of a transaction index excuses the next marker without an entry, so it must not be seen early.
+    static constexpr std::size_t kFetched = std::is_same_v<Entry, TxnEntry> ? kLookAhead + 1 : 32;
 
-    void advance()
+    /// Many at once: an entry that is copied right after it was decoded stalls the processor.
+    void fetch()
     {
-        ahead_[0] = ahead_[1];
-        ahead_[1] = fetch();
+        for (std::size_t i = first_; i < count_; ++i) {
+            ahead_[i - first_] = ahead_[i];
+        }
+        count_ -= std::exchange(first_, 0);
+        for (; count_ < ahead_.size() && next_ < end_; ++next_) {
+            Slot& slot = ahead_[count_];
+            slot.slot = next_;
+            view_.read(next_, slot.entry);
+            count_ += std::size_t{usable_(slot)};
+        }
     }
 
     bool standsOut(const Entry& entry) const
     {
-        for (const std::optional<Slot>& later : ahead_) {
-            if (!later || !fallsBack(entry, later->entry) || (good_ && fallsBack(*good_, later->entry))) {
+        for (std::size_t i = first_; i < first_ + kLookAhead; ++i) {
+            if (i == count_ || !fallsBack(entry, ahead_[i].entry) || (good_ && fallsBack(*good_, ahead_[i].entry))) {
                 return false;
             }
         }
@@ -104,7 +106,9 @@ private:
     Usable usable_;
     Odd odd_;
     std::size_t next_ = 0;
-    std::optional<Slot> ahead_[2];
+    std::array<Slot, kFetched> ahead_ = {}; // usable slots from first_ to count_
+    std::size_t first_ = 0;
+    std::size_t count_ = 0;
     std::optional<Entry> good_;
 };
 

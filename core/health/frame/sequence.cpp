@@ -14,28 +14,53 @@ void OffsetSequence::start(const Segment& segment, std::vector<Offset> ends)
     held_ = nullptr;
 }
 
-void OffsetSequence::add(std::span<const WalkedBatch> batches)
+// One pass with few branches, because with small batches this loop is the largest cost of a check after the CRC.
+std::optional<PlainRun> OffsetSequence::addPlain(std::span<const WalkedBatch> batches)
 {
-    judged_.resize(std::max(judged_.size(), used_ + batches.size() + 1));
-    const Offset mostInIndex = mostInIndex_;
-    for (const WalkedBatch *batch = batches.data(), *const end = batch + batches.size(); batch != end;) {
-        if (held_ != nullptr) { // nearly all batches continue the held one; locals stay in registers
-            const WalkedBatch* held = held_;
-            SequencedBatch* const first = &judged_[used_];
-            SequencedBatch* out = first;
-            for (; batch != end && batch->crcValid() && batch->header.baseOffset == held->header.nextOffset() &&
-                   batch->header.lastOffset >= batch->header.baseOffset && batch->header.lastOffset <= mostInIndex;
-                 held = batch++) {
-                *out++ = {held, true};
-            }
-            last_ = out == first ? last_ : out[-1].batch->header.lastOffset;
-            used_ += static_cast<std::size_t>(out - first);
-            held_ = held;
-        }
-        if (batch != end) {
-            addOther(*batch++);
-        }
+    constexpr int kPlainAttributes = 0x3f;
+    if (held_ == nullptr || batches.size() < 8) {
+        return std::nullopt;
     }
+    plain_.resize(batches.size(), {nullptr, true});
+    SequencedBatch* const run = plain_.data();
+    const std::int32_t epoch = held_->header.partitionLeaderEpoch;
+    const WalkedBatch* batch = held_;
+    const WalkedBatch* oldest = held_;
+    TimestampMs largest = {-1};
+    std::uint32_t newest = 0;
+    std::int64_t producers = -1; // stays negative if all are
+    std::int64_t mismatch = 0;
+    std::int32_t deltas = 0;
+    BatchHeader flags;
+    bool rising = true;
+    for (std::uint32_t i = 0; i < batches.size(); batch = &batches[i++]) {
+        const BatchHeader& header = batch->header;
+        mismatch |= (batches[i].header.baseOffset.value ^ header.nextOffset().value) |
+                    (batch->computedCrc ^ header.crc) | (header.magic ^ 2) | (header.partitionLeaderEpoch ^ epoch) |
+                    (header.count ^ (std::int64_t{header.lastOffsetDelta} + 1));
+        deltas |= header.lastOffsetDelta;
+        producers &= header.producerId;
+        flags.attributes |= header.attributes;
+        if (header.maxTimestamp > largest) [[likely]] {
+            largest = header.maxTimestamp;
+            newest = i;
+        } else {
+            rising = false;
+            oldest = header.maxTimestamp < oldest->header.maxTimestamp ? batch : oldest;
+        }
+        run[i].batch = batch;
+        run[i].newest = newest;
+    }
+    const BatchHeader& next = batch->header; // which is held back
+    if (mismatch != 0 || deltas < 0 || (flags.attributes & ~kPlainAttributes) != 0 ||
+        oldest->header.maxTimestamp.value < 0 || !batch->crcValid() || next.baseOffset <= held_->header.lastOffset ||
+        next.lastOffset < next.baseOffset || next.lastOffset > mostInIndex_) {
+        return std::nullopt;
+    }
+    last_ = plain_.back().batch->header.lastOffset;
+    held_ = batch;
+    return PlainRun{plain_, oldest, run[newest].batch, producers >= 0 || flags.isTransactional() || flags.isControl(),
+                    rising};
 }
 
 void OffsetSequence::keep()
@@ -53,15 +78,15 @@ void OffsetSequence::pass(bool inSequence)
     if (inSequence) {
         last_ = batch.header.lastOffset;
     }
-    judged_[used_++] = {&batch, inSequence};
+    judged_.push_back({&batch, inSequence});
 }
 
-void OffsetSequence::addOther(const WalkedBatch& batch)
+void OffsetSequence::add(const WalkedBatch& batch)
 {
     const BatchHeader& header = batch.header;
     if (!batch.crcValid()) { // what it says of its offsets may be wrong too
         flush(false);
-        judged_[used_++] = {&batch, false};
+        judged_.push_back({&batch, false});
         return;
     }
     if (held_ != nullptr && header.baseOffset <= held_->header.lastOffset) {
@@ -72,7 +97,7 @@ void OffsetSequence::addOther(const WalkedBatch& batch)
         pass(true);
     }
     if (header.baseOffset <= last_ || header.lastOffset < header.baseOffset || header.lastOffset > mostInIndex_) {
-        judged_[used_++] = {&batch, false};
+        judged_.push_back({&batch, false});
         return;
     }
     held_ = &batch;

@@ -11,24 +11,6 @@
 
 namespace core {
 
-/// Nearly all runs of a healthy log: at least eight batches of magic 2 with valid checksums, consecutive offsets, one
-/// leader epoch, timestamps, and no sign of compaction or unknown attributes.
-struct PlainRun {
-    std::span<const SequencedBatch> batches;
-    const WalkedBatch* oldest = nullptr; // the first with the smallest and largest maximum timestamp
-    const WalkedBatch* newest = nullptr;
-    bool anyProducer = false;    // a producer ID, a transactional flag or a control batch
-    bool timestampsRise = false; // each batch has a larger maximum timestamp than the one before
-
-    /// The largest timestamp of the run up to and including `batch`.
-    TimestampMs largestUpTo(const SequencedBatch& batch) const
-    {
-        return batches[batch.newest].batch->header.maxTimestamp;
-    }
-    const WalkedBatch& first() const { return *batches.front().batch; }
-    const WalkedBatch& last() const { return *batches.back().batch; }
-};
-
 /// Lives for one run over a partition and hears of one segment after the other.
 class WalkCheck {
 public:

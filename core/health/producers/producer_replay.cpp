@@ -132,8 +132,7 @@ void ProducerReplay::noteSequence(ProducerTrace& trace, const BatchHeader& heade
     if (range.first < 0 || std::ranges::find(trace.recent, range) != trace.recent.end()) {
         return; // sent again: what comes next goes on from the newest one
     }
-    std::copy_backward(trace.recent.begin(), trace.recent.end() - 1, trace.recent.end());
-    trace.recent.front() = range;
+    trace.recent = {range, trace.recent[0], trace.recent[1], trace.recent[2], trace.recent[3]}; // no call of memmove
 }
 
 void ProducerReplay::gap(Offset next)
