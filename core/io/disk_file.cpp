@@ -39,6 +39,14 @@ FileKey keyOf(const struct stat& status)
     return {status.st_dev, status.st_ino, status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
 }
 
+/// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
+int openForReading(const std::string& path)
+{
+    constexpr int kFlags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
+    const int fd = ::open(path.c_str(), kFlags | O_NOATIME);
+    return fd < 0 && errno == EPERM ? ::open(path.c_str(), kFlags) : fd;
+}
+
 GuardedFile guardedFile(const std::string& path, const FileKey& key)
 {
     return {path.c_str(), key.device, key.inode, key.size, {key.mtimeSeconds, key.mtimeNanoseconds}};
@@ -256,7 +264,7 @@ Result<FileContent> readFile(int fd, std::size_t size, const std::string& path)
 
 Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size, const std::vector<FilePatch>& patches)
 {
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    const OpenFile file(openForReading(path));
     struct stat status = {};
     if (!file || ::fstat(file.fd(), &status) != 0) {
         return ReadFailures::record("open", path, errno);
@@ -295,7 +303,7 @@ Result<FileContent> openDiskFile(const std::string& path)
     if (!S_ISREG(status.st_mode)) {
         return notRegularFile("open", path);
     }
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    const OpenFile file(openForReading(path));
     if (!file || ::fstat(file.fd(), &status) != 0) {
         return ReadFailures::record("open", path, errno);
     }
