@@ -272,6 +272,12 @@ private Q_SLOTS:
         QCOMPARE(planned.text.find("exceeds the limit"), planned.text.rfind("exceeds the limit"));
     }
 
+    void readingKeepsAccessTimes()
+    {
+        const Outcome outcome = run("touch -a -d @1000 d/*/0*;", "check d >/dev/null; stat -c %X d/*/0* | uniq");
+        QVERIFY2(outcome.text.ends_with("uniq\n1000\n"), outcome.text.c_str());
+    }
+
     void aReadOnlyDisk()
     {
         QCOMPARE(run(fault("read-only", ""), "check d").exitCode, 0);

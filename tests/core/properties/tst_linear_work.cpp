@@ -95,6 +95,65 @@ private Q_SLOTS:
         QVERIFY(other->entries < 400); // once for each partition would be 1,600
     }
 
+    void listingALogDirReadsNoPartition()
+    {
+        const QTemporaryDir work;
+        const auto logDir = crashedLogDir(work.path().toStdString(), "a", 40);
+        test::writeFiles(work.path().toStdString(), {{"disk-1/meta.properties", {}},
+                                                     {"disk-1/leader-epoch-checkpoint", {}},
+                                                     {"disk-1/b-0/leader-epoch-checkpoint", {}}});
+        const core::LogDirListing listing = core::listLogDir(*logDir).value();
+        QCOMPARE(listing.partitionDirs.size(), 40U);
+        QCOMPARE(listing.foreignDirs, std::vector<std::string>{"disk-1"});
+        QVERIFY(logDir->entries < 80);
+    }
+
+    void aPreviewKeepsNoFiles()
+    {
+        const QTemporaryDir work;
+        const auto logDir = crashedLogDir(work.path().toStdString(), "a", 2);
+        const core::StartPrediction kept = core::predictStart(logDir, {}, {}).value();
+        const core::StartPrediction dropped = core::predictStart(logDir, {.keepsFiles = false}, {}).value();
+        QVERIFY(kept.after->isRead("a-1") && !dropped.after->isRead("a-1"));
+        QVERIFY(dropped.partitions.at(1).actions == kept.partitions.at(1).actions);
+    }
+
+    void aPlanKeepsOnlyThePartitionsThatItChanges()
+    {
+        const QTemporaryDir work;
+        test::PartitionBuilder healthy("b");
+        healthy.segment().records(3);
+        test::writeFiles(work.path().toStdString(), healthy.rootFiles(false).files());
+        const auto planned = core::planRepair({crashedLogDir(work.path().toStdString(), "a", 1)},
+                                              {.verb = core::RepairRequest::Verb::Findings}, {});
+        const auto& after = dynamic_cast<const core::Overlay&>(*planned.value().after);
+        QVERIFY(after.isRead("a-0") && !after.isRead("b-0"));
+    }
+
+    void headersOfSeveralSegmentsArePatchedTogether()
+    {
+        test::PartitionBuilder builder;
+        for (int i = 0; i < 3; ++i) {
+            builder.segment().records(2).records(2).records(2);
+        }
+        const test::FileMap intact = builder.files();
+        test::FileMap files = intact;
+        for (const std::int64_t base : {0, 12}) {
+            files[builder.path(base, ".log")][16] = std::byte{9}; // the magic byte
+            files[builder.path(base, ".timeindex")].clear();
+        }
+        const QTemporaryDir work;
+        test::writeFiles(work.path().toStdString(), files);
+        const auto planned =
+            core::planRepair({core::diskDirectory(work.path().toStdString(), true)},
+                             {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
+        for (const std::string& path : {builder.path(0, ".log"), builder.path(12, ".log"),
+                                        builder.path(0, ".timeindex"), builder.path(12, ".timeindex")}) {
+            QVERIFY2(std::ranges::equal(planned.value().after->open(path).value().bytes(), intact.at(path)),
+                     path.c_str());
+        }
+    }
+
     void checkpointLinesChangeTheirLength()
     {
         const std::string file = core::kRecoveryPointFile;
