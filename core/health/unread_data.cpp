@@ -24,12 +24,12 @@ bool isSharedByPartitions(const std::string& path, const std::string& root)
            (parentPath(path) == root && isRootFile(parseFileName(path.substr(path.rfind('/') + 1)).kind));
 }
 
-/// Indexes are checked against their log. Of the root files, only the recovery point changes what that means.
+/// Offset and time indexes are checked against their log. Of the root files, only the recovery point matters to them.
 bool isIrrelevantTo(const Finding& finding, const std::string& path)
 {
     const FileKind kind = parseFileName(path.substr(path.rfind('/') + 1)).kind;
     return isRootFile(kind) && kind != FileKind::RecoveryPointCheckpoint &&
-           (finding.id.starts_with("idx-") || finding.id.starts_with("tidx-") || finding.id.starts_with("xidx-"));
+           (finding.id.starts_with("idx-") || finding.id.starts_with("tidx-"));
 }
 
 /// An archive can hold several brokers, which are compared with each other.

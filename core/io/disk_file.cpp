@@ -95,7 +95,7 @@ public:
         if (!sparse_) {
             return pos;
         }
-        const OpenFile file(::open(path_.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+        const OpenFile file(openForReading(path_));
         struct stat now = {};
         if (!file || ::fstat(file.fd(), &now) != 0 || now.st_dev != key_.device || now.st_ino != key_.inode) {
             return pos;

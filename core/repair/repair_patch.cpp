@@ -120,8 +120,10 @@ void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<He
         epochs = epochs || isKnownToEpochs(partition, patches);
     }
     rebuildStep(work, indexes);
-    if (hasProducers && !producers.segments.empty()) {
-        rebuildStep(work, producers, *producers.segments.begin());
+    for (std::set<Offset>& left = producers.segments; hasProducers && !left.empty();) {
+        const Offset from = *left.begin();
+        const std::optional<Offset> corrupt = rebuildStep(work, producers, from);
+        left.erase(left.begin(), corrupt ? left.upper_bound(std::max(from, *corrupt)) : left.end());
     }
     if (epochs) {
         leaderEpochsStep(work, EpochSource::Batches);

@@ -50,6 +50,8 @@ public:
         }
     }
 
+    std::optional<Offset> obstacle() const { return obstacle_; }
+
 private:
     bool wants(IndexKind kind) const
     {
@@ -153,6 +155,7 @@ private:
             work_.omit({}, {}, {kWouldNotLoad, {arg::text(*recovered.failure)}});
             return;
         }
+        obstacle_ = recovered.obstacle;
         if (recovered.obstacle) {
             work_.omit(recovered.obstacle, segmentFileName(*recovered.obstacle, ".log"), recovered.obstacleWhy);
         }
@@ -213,13 +216,16 @@ private:
     const RebuildRequest& request_;
     const std::optional<Offset> from_;
     const PartitionDir partition_;
+    std::optional<Offset> obstacle_;
 };
 
 } // namespace
 
-void rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<Offset> from)
+std::optional<Offset> rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<Offset> from)
 {
-    Rebuild(work, request, from).run();
+    Rebuild rebuild(work, request, from);
+    rebuild.run();
+    return rebuild.obstacle();
 }
 
 Result<RepairOutcome> rebuildFiles(const RepairStage& logDir, const std::string& dir, const RebuildRequest& request,

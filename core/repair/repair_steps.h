@@ -2,6 +2,7 @@
 // The single steps that verbs and joined repairs are made of. Each works on what the steps before it left. They throw
 // Error.
 
+#include <map>
 #include <span>
 
 #include "core/repair/repair_verbs.h"
@@ -12,8 +13,8 @@ namespace core {
 
 // repair_rebuild.cpp
 /// `from`: what stands before it is in order, so producers are replayed from the newest snapshot below; nothing: from
-/// the first segment on.
-void rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<Offset> from = {});
+/// the first segment on. Returns the corrupt segment at which the replay ended, if any.
+std::optional<Offset> rebuildStep(RepairWork& work, const RebuildRequest& request, std::optional<Offset> from = {});
 
 // repair_truncate.cpp
 void truncateStep(RepairWork& work, Offset to);

@@ -1,7 +1,5 @@
 #include "core/repair/repair_work.h"
 
-#include <algorithm>
-
 #include "core/base/escape.h"
 #include "core/change/preflight.h"
 #include "core/repair/handover.h"

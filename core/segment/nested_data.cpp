@@ -3,9 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
-#include "core/io/path_status.h"
 
 namespace core {
 
@@ -138,13 +136,6 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
 
 bool isLogDirContainer(const Directory& directory, const std::string& dir)
 {
-    // Asking for two names takes a fraction of the time of a listing, and settles nearly every partition.
-    if (const std::optional<std::string> root = directory.diskPath()) {
-        const std::string path = joinPath(*root, dir);
-        if (statusOf(joinPath(path, kLeaderEpochFile)) && !statusOf(joinPath(path, kMetaPropertiesFile))) {
-            return false;
-        }
-    }
     const Result<std::vector<DirEntry>> entries = directory.names(dir);
     if (!entries) {
         return false;

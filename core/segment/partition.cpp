@@ -4,8 +4,10 @@
 #include <array>
 #include <map>
 
+#include "core/base/kafka_names.h"
 #include "core/format/last_indexed.h"
 #include "core/input/frozen_dir.h"
+#include "core/io/path_status.h"
 #include "core/segment/nested_data.h"
 
 namespace core {
@@ -134,6 +136,14 @@ void dropOlderCheckpoints(PartitionDir& partition)
             offset->reset();
         }
     }
+}
+
+/// Asking for two names takes a fraction of the time of a listing, and settles nearly every partition.
+bool isOrdinaryPartition(const Directory& directory, const std::string& dir)
+{
+    const std::optional<std::string> root = directory.diskPath();
+    return root && statusOf(joinPath(*root, joinPath(dir, kLeaderEpochFile))) &&
+           !statusOf(joinPath(*root, joinPath(dir, kMetaPropertiesFile)));
 }
 
 bool holdsSegments(const Directory& directory, const std::string& dir)
@@ -344,7 +354,8 @@ Result<LogDirListing> listLogDir(const Directory& directory)
         }
         const bool parses = parsePartitionDirName(entry.name).has_value();
         const bool isPartition =
-            (parses || holdsSegments(directory, entry.name)) && !isLogDirContainer(directory, entry.name);
+            (parses || holdsSegments(directory, entry.name)) &&
+            (isOrdinaryPartition(directory, entry.name) || !isLogDirContainer(directory, entry.name));
         if (isPartition) {
             listing.partitionDirs.push_back(entry.name);
         }

@@ -39,7 +39,7 @@ public:
     enum class Joined : std::uint8_t { GoOn, Enough, Cancelled };
     using Passed = std::function<void(std::uint64_t bytes)>;
 
-    /// `ranges` as by rangesOf(). `hints`: an offset index of the log, which is kept alive by the caller.
+    /// `ranges` as by rangesOf().
     RangedWalk(FileContent log, const WalkOptions& options, std::size_t ranges, const RunContext& context,
                Passed passed);
 

@@ -53,8 +53,7 @@ private:
         WalkOptions options;
         if (ranges_ > 1 && segment_.index && segment_.index->readable) {
             if (Result<FileContent> index = openFile(partition_, segment_.index->name)) {
-                index_ = std::move(index).value();
-                options.splitHints = OffsetIndexView(index_.bytes(), segment_.base);
+                options.splitHints = OffsetIndexView(std::move(index).value(), segment_.base);
             }
         }
         walk_ = std::make_unique<RangedWalk>(std::move(log).value(), options, ranges_, context_, passed_);
@@ -66,7 +65,6 @@ private:
     const RunContext& context_;
     const RangedWalk::Passed passed_;
     std::mutex mutex_;
-    FileContent index_;
     std::unique_ptr<RangedWalk> walk_;
     std::optional<Error> error_;
 };

@@ -58,7 +58,7 @@ struct StartOptions {
     std::optional<TimestampMs> now = {};
     /// Shared by predictions for one log dir; null: log recovery reads its segments each time.
     std::shared_ptr<RecoveryCache> recoveries = {};
-    /// False: StartPrediction::after is not needed, so the rebuilt files of each partition are dropped at once.
+    /// False: StartPrediction::after stays null, and the rebuilt files of each partition are dropped at once.
     bool keepsFiles = true;
 };
 

@@ -489,7 +489,8 @@ private:
                 for (const auto& segment : start.result->segments) {
                     bytes += segment.bytes;
                 }
-                start.lost.insert(start.lost.begin(), {start.result->logStart, start.result->logEnd, bytes});
+                start.lost.insert(std::ranges::upper_bound(start.lost, start.result->logStart, {}, &LostRange::from),
+                                  {start.result->logStart, start.result->logEnd, bytes});
             }
         }
     }
@@ -567,6 +568,7 @@ Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& log
                 again.keepsFiles = true;
                 prediction = {};
                 prediction = LogDirStart(logDir, again, context).run();
+                failures.throwIfAffected(logDir->displayPath(""));
                 again.keepsFiles = false;
             }
             if (options.kind != StartOptions::Kind::Auto && rulesOf(options.settings.release).markerConsumedFirst) {
@@ -574,6 +576,9 @@ Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& log
             }
             prediction.next =
                 std::make_shared<const StartPrediction>(LogDirStart(prediction.after, again, context).run());
+        }
+        if (!options.keepsFiles) {
+            prediction.after.reset();
         }
         return prediction;
     } catch (const Error& error) {

@@ -241,7 +241,6 @@ private:
              core::predictFirstMinutes(logDir.value(), preview.prediction, *options, context)) {
             preview.note(note);
         }
-        preview.prediction.after.reset();
         previews_.push_back(std::move(preview));
         return true;
     }

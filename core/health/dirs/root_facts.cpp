@@ -15,7 +15,12 @@ bool endsInZeros(const PartitionDir& partition, const std::optional<DirEntry>& i
         return false;
     }
     const Result<FileContent> content = openFile(partition, index->name);
-    return content && content.value().usedBytes() + kOffsetEntryBytes <= content.value().size();
+    if (!content || content.value().size() < kOffsetEntryBytes) {
+        return false;
+    }
+    const std::uint64_t last = content.value().size() - kOffsetEntryBytes;
+    return content.value().skipHole(last) == content.value().size() ||
+           isZero(content.value().bytes(last, kOffsetEntryBytes));
 }
 
 std::uint64_t missingRoom(const std::optional<DirEntry>& index, std::uint64_t full)
