@@ -22,6 +22,7 @@ void readFile(const Directory& logDir, const Release& release, StartIdentity& id
     const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
     if (!content) {
         identity.file = StartIdentity::File::Unreadable;
+        identity.openError = content.error();
         return;
     }
     const MetaProperties meta = readMetaProperties(content.value().bytes());

@@ -14,8 +14,9 @@ namespace core {
 struct StartIdentity {
     enum class File : std::uint8_t { Absent, Unreadable, Read };
     File file = File::Absent;
-    bool zookeeper = false; // by the file's version, and where there is no file by the release
-    bool kraft = false;     // the file says so
+    std::optional<Error> openError = {}; // for this user; the broker may be able to read it
+    bool zookeeper = false;              // by the file's version, and where there is no file by the release
+    bool kraft = false;                  // the file says so
     std::optional<std::int32_t> nodeId = {};
     std::string clusterId = {};   // empty: none
     std::string directoryId = {}; // empty: none

@@ -52,6 +52,9 @@ public:
                              : context_.options.kind == StartOptions::Kind::Clean;
         prediction_.clean = context_.clean;
         context_.brokerUid = context_.options.brokerUid ? context_.options.brokerUid : rootOwner();
+        if (identity_.openError && mayUse(kMetaPropertiesFile, Access::Read)) {
+            throw Error(*identity_.openError);
+        }
         if (context_.options.place) {
             context_.freeBytes = context_.options.place->freeBytes;
         }

@@ -81,6 +81,7 @@ private Q_SLOTS:
     void controlCStopsAtOnce();
     void outputThatCannotBeWritten();
     void oddFilesGiveOneSentence();
+    void aForbiddenFileIsNoProblemOfTheData();
     void unreadableFilesGiveOneSentence();
     void manySegments();
     void usageErrorsAndHelpLeaveTheRightCode();
@@ -182,6 +183,25 @@ void TestProcess::oddFilesGiveOneSentence()
     const test::Json rows = test::Json::parse(run.out.toStdString())["rows"];
     QCOMPARE(rows.size(), std::size_t{1});
     QCOMPARE(rows[0]["size"], test::Json(5000));
+}
+
+void TestProcess::aForbiddenFileIsNoProblemOfTheData()
+{
+    const std::string nobody = "setpriv --reuid=65534 --regid=65534 --clear-groups " + kProgram;
+    const std::string root = dir_.path().toStdString();
+    std::filesystem::permissions(root, std::filesystem::perms(0755));
+    if (runShell(nobody + " --version").exitCode != 0) {
+        QSKIP("no other user can run the program");
+    }
+    for (const char* const file : {"meta.properties", "txn-0/00000000000000000388.log"}) {
+        const ProcessRun run = runShell(
+            "cd " + root + " && rm -rf copy && cp -r " + test::fixture("partitions/transactions") +
+            "/data copy && chmod -R a+rX copy && chmod 600 copy/" + file + " && " + nobody + " check --json copy");
+        QCOMPARE(run.exitCode, 3);
+        QVERIFY2(!run.out.contains("meta-invalid") && !run.out.contains("pid-sequence-gap") &&
+                     !run.out.contains("The broker will"),
+                 run.out.constData());
+    }
 }
 
 void TestProcess::unreadableFilesGiveOneSentence()

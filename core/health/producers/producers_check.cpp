@@ -85,9 +85,10 @@ public:
         pages_.reset();
     }
 
-    void unreadable(const Segment&) override
+    void unreadable(const Segment& segment) override
     {
         lose();
+        snapshots_.skipTo(segment.nextBase.value_or(segment.base));
         txnIndex_.unreadable();
     }
 

@@ -13,6 +13,13 @@ public:
     /// The replay comes to `next`; `expected` is where it stands, nothing when that is unknown. Snapshots on the way
     /// are compared with it, or give back what it does not know any more.
     void reach(Offset next, std::optional<Offset> expected);
+    /// The batches below `next` were not read, so earlier snapshots say nothing about what follows.
+    void skipTo(Offset next)
+    {
+        while (next_ < files_.size() && files_[next_].offset < next) {
+            ++next_;
+        }
+    }
     /// There are snapshots on the way to `next`.
     bool isDue(Offset next) const { return next_ < files_.size() && files_[next_].offset <= next; }
     void sawProducer(TimestampMs timestamp)
