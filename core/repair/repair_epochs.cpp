@@ -13,20 +13,34 @@ namespace {
 LeaderEpochs fromBatches(RepairWork& work, const PartitionDir& partition)
 {
     LeaderEpochs epochs;
+    std::optional<Offset> decrease;
     const Status walked = walkPartition(
         partition, partition.segments, work.run(),
         [&](const Segment&, const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
                 const BatchHeader& header = batch.header;
-                if (batch.crcValid() && !header.isLegacy() && header.partitionLeaderEpoch >= 0 &&
-                    header.partitionLeaderEpoch > epochs.latest().value_or(-1)) {
+                if (!batch.crcValid() || header.isLegacy() || header.partitionLeaderEpoch < 0) {
+                    continue;
+                }
+                if (header.partitionLeaderEpoch > epochs.latest().value_or(-1)) {
                     epochs.assign(header.partitionLeaderEpoch, header.baseOffset);
+                } else if (header.partitionLeaderEpoch < epochs.latest()) {
+                    decrease = decrease.value_or(header.baseOffset);
                 }
             }
             return true;
         },
         [](const Segment&, const Result<WalkSummary>&) { return true; });
     orThrow(walked);
+    // No checksum covers the epoch of a batch, and one that is too high would hide all later ones.
+    if (decrease && partition.leaderEpochs && !partition.leaderEpochs->fault &&
+        !partition.leaderEpochs->entries.empty()) {
+        refuse(sentence(
+            CORE_TEXT(
+                "core",
+                "The leader epoch decreases at offset %1, so the batches may be wrong instead of the checkpoint."),
+            {arg::offset(decrease->value)}));
+    }
     return epochs;
 }
 

@@ -1008,6 +1008,10 @@
         <translation>%1 可能是元数据日志唯一的快照。</translation>
     </message>
     <message>
+        <source>The leader epoch decreases at offset %1, so the batches may be wrong instead of the checkpoint.</source>
+        <translation>Leader Epoch 在偏移量 %1 处减小，因此出错的可能是批次而不是检查点。</translation>
+    </message>
+    <message>
         <source>leader-epoch-checkpoint cannot be read.</source>
         <translation>无法读取 leader-epoch-checkpoint。</translation>
     </message>

@@ -170,6 +170,14 @@ private Q_SLOTS:
         test::setTime(bench_->dir, 1'600'000'500);
     }
 
+    void aCorruptFirstEpochIsNotWrittenToTheCheckpoint()
+    {
+        change(k0 + ".log", [](test::ByteVector& log) { test::patch32(log, kEpochAt, 900); });
+        const core::RepairOutcome outcome = repair("lepoch-mismatch-batches");
+        QVERIFY(outcome.notes.empty());
+        QVERIFY(core::english(outcome.omissions.at(0).why).find("leader epoch decreases") != std::string::npos);
+    }
+
     void magic()
     {
         headerGoesAndComesBack("batch-magic-invalid", k24 + ".log", [](test::ByteVector& log) {
