@@ -219,8 +219,9 @@ private:
         }
         LogDirsChecked checked = checkBroker(logDirs, options, context_, eventsOf(broker), peers);
         for (const LogDirToCheck& logDir : logDirs) {
-            if (const auto failed = failures_.affecting(logDir.directory->displayPath("")); !failed.empty()) {
-                addReadFailures(checked.coverage, failed);
+            const std::vector<ReadFailure> failed = failures_.affecting(logDir.directory->displayPath(""));
+            addReadFailures(checked.coverage, failed); // also drops the repeats of one error
+            if (!failed.empty()) {
                 checked.outlook = {};
                 checked.error = checked.error.value_or(failed.front().error);
             }

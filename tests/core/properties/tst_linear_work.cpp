@@ -108,13 +108,13 @@ private Q_SLOTS:
         QVERIFY(logDir->entries < 80);
     }
 
-    void aPreviewKeepsNoFiles()
+    void aPredictionWithoutFilesIsTheSame()
     {
         const QTemporaryDir work;
         const auto logDir = crashedLogDir(work.path().toStdString(), "a", 2);
         const core::StartPrediction kept = core::predictStart(logDir, {}, {}).value();
         const core::StartPrediction dropped = core::predictStart(logDir, {.keepsFiles = false}, {}).value();
-        QVERIFY(kept.after->isRead("a-1") && !dropped.after->isRead("a-1"));
+        QVERIFY(kept.after->isRead("a-1") && dropped.after == nullptr);
         QVERIFY(dropped.partitions.at(1).actions == kept.partitions.at(1).actions);
     }
 
