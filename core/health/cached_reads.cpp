@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/io/disk_file.h"
+#include "core/io/overlay.h"
 
 namespace core {
 
@@ -65,6 +66,9 @@ public:
             return kept;
         }
         Result<FileContent> file = whole_->open(path);
+        if (file && isActiveIndex(listed->name) && file.value().size() >= kSmallestMapped) {
+            return keepEntries(file.value(), kept);
+        }
         if (const std::scoped_lock lock(mutex_); file && kept.size() == 0 && file.value().size() < kSmallestMapped) {
             kept = file.value();
             // Separate queues, because logs would otherwise push out the indexes, which are opened more often.
@@ -79,6 +83,25 @@ public:
     bool hasRootFiles() const override { return whole_->hasRootFiles(); }
 
 private:
+    bool isActiveIndex(const FileName& name) const
+    {
+        return (name.kind == FileKind::OffsetIndex || name.kind == FileKind::TimeIndex) &&
+               name.state == FileState::Live && name.canonical && !partition_.segments.empty() &&
+               name.base == partition_.segments.back().base;
+    }
+
+    /// Copying a preallocated index often fills its hole. This way the zeros are read once.
+    FileContent keepEntries(const FileContent& index, FileContent& kept) const
+    {
+        constexpr std::uint64_t kMaxBytes = 4 << 20;
+        const std::uint64_t used = index.usedBytes();
+        if (used > kMaxBytes) {
+            return index;
+        }
+        const std::scoped_lock lock(mutex_);
+        return kept = withZeroTail(index.bytes(0, used), index.size());
+    }
+
     const PartitionDir& partition_;
     std::shared_ptr<const Directory> whole_;
     mutable std::mutex mutex_;
