@@ -11,15 +11,18 @@ namespace {
 const std::string kDir = "orders-0";
 const std::string kBase = kDir + "/00000000000000000000";
 
-void checkAll(const core::PartitionDir& partition, const core::RunContext& context)
+std::vector<std::string> checkAll(const core::PartitionDir& partition, unsigned threads)
 {
-    core::CheckOptions options;
-    options.depth = core::Depth::Decode;
-    const auto checked = core::checkPartition(partition, options, context, [](const core::Finding& finding) {
-        fuzz::require(core::findCheck(finding.id) != nullptr, "a finding has a registered id");
-        fuzz::require(!core::english(finding.sentence).empty(), "a finding has a sentence");
-    });
+    const core::CheckOptions options{.depth = core::Depth::Decode, .now = core::TimestampMs{2'000'000'000'000}};
+    std::vector<std::string> found;
+    const auto checked =
+        core::checkPartition(partition, options, {.threads = threads}, [&](const core::Finding& finding) {
+            fuzz::require(core::findCheck(finding.id) != nullptr, "a finding has a registered id");
+            fuzz::require(!core::english(finding.sentence).empty(), "a finding has a sentence");
+            found.push_back(core::english(finding.sentence) + std::to_string(finding.count));
+        });
     fuzz::require(static_cast<bool>(checked), "nothing in a file is an error");
+    return found;
 }
 
 void lookUp(const core::PartitionDir& partition, std::int64_t target, const core::RunContext& context)
@@ -70,7 +73,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
         core::glanceSegment(partition.value(), segment);
     }
     core::glanceLogEnd(partition.value());
-    checkAll(partition.value(), context);
+    fuzz::require(checkAll(partition.value(), 1) == checkAll(partition.value(), 2), "threads change no finding");
     lookUp(partition.value(), target, context);
     for (const auto& [path, bytes] : files) {
         dump(*directory, path, context);
