@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

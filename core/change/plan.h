@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/id.h"
 #include "core/base/run_context.h"
 #include "core/base/text.h"
-#include "core/io/file_content.h"
 #include "core/io/path.h"
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"

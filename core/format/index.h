@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/file_content.h"
 #include "core/base/id.h"
 #include "core/format/field.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/run_context.h"
 #include "core/io/archive_signature.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

@@ -7,9 +7,9 @@
 #include <string>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/file_content.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

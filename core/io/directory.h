@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 #include "core/io/path.h"
 
 namespace core {

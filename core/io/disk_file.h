@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "core/io/file_content.h"
+#include "core/base/file_content.h"
 
 namespace core {
 

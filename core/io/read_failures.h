@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 #include "core/io/syscalls.h"
 
 namespace core {

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <optional>
 
+#include "core/base/file_content.h"
 #include "core/base/run_context.h"
 #include "core/format/batch.h"
-#include "core/io/file_content.h"
 #include "core/segment/entry_checksums.h"
 
 namespace core {

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/run_context.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

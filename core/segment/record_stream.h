@@ -8,11 +8,11 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
 #include "core/codec/codec.h"
 #include "core/format/record.h"
-#include "core/io/file_content.h"
 
 namespace core {
 

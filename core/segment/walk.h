@@ -7,10 +7,10 @@
 #include <optional>
 #include <span>
 
+#include "core/base/file_content.h"
 #include "core/base/run_context.h"
 #include "core/format/batch.h"
 #include "core/format/index.h"
-#include "core/io/file_content.h"
 #include "core/segment/partition.h"
 
 namespace core {

@@ -1,8 +1,8 @@
 #pragma once
 // The kinds of files that a dump knows; dump.cpp chooses among them.
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
-#include "core/io/file_content.h"
 #include "core/report/dump/dump.h"
 
 namespace core {

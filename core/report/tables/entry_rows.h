@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "core/base/file_content.h"
 #include "core/base/result.h"
 #include "core/format/file_name.h"
-#include "core/io/file_content.h"
 #include "core/report/text/row.h"
 
 namespace core {

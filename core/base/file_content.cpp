@@ -1,4 +1,4 @@
-#include "core/io/file_content.h"
+#include "core/base/file_content.h"
 
 #include <algorithm>
 #include <utility>
