@@ -62,8 +62,9 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
 {
     part.to = std::max(part.from, log.size());
     // The tail of a segment and the segment after it can start at the same offset.
-    const auto own = std::ranges::equal_range(lost, part.firstOffset, {}, &LostRange::from);
-    const Offset lostEnd = own.empty() ? part.firstOffset : part.from > 0 ? own.front().to : own.back().to;
+    const auto first = std::ranges::lower_bound(lost, part.firstOffset, {}, &LostRange::from);
+    const auto last = std::ranges::upper_bound(lost, part.firstOffset, {}, &LostRange::from);
+    const Offset lostEnd = first == last ? part.firstOffset : part.from > 0 ? first->to : std::prev(last)->to;
     std::uint64_t previousEnd = part.from;
     bool previousValid = true;
     bool corruptTail = false;
