@@ -17,12 +17,12 @@
 
 namespace {
 
-std::size_t mappings()
+std::size_t mappings(const std::string& ofPath = {})
 {
     std::ifstream maps("/proc/self/maps");
     std::size_t lines = 0;
     for (std::string line; std::getline(maps, line);) {
-        ++lines;
+        lines += line.find(ofPath) == std::string::npos ? 0U : 1U;
     }
     return lines;
 }
@@ -145,11 +145,11 @@ private Q_SLOTS:
     {
         const std::string file = path("released");
         test::writeFile(file, std::vector<std::byte>(100'000, std::byte{1}));
-        const std::size_t before = mappings();
         for (int i = 0; i < 200; ++i) {
-            QVERIFY(core::openDiskFile(file));
+            const auto content = core::openDiskFile(file);
+            QCOMPARE(mappings("/released"), std::size_t{1});
         }
-        QVERIFY(mappings() <= before + 2);
+        QCOMPARE(mappings("/released"), std::size_t{0});
     }
 
     // Another SIGBUS, of memory that is not a file's: whoever handled it before handles it now.
