@@ -211,6 +211,10 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
     if (address == MAP_FAILED) {
         return ReadFailures::record("map", path, errno);
     }
+    if (status.st_blocks * S_BLKSIZE < std::min<off_t>(status.st_size / 2, 64 << 10)) {
+        // A preallocated index with few entries: reading ahead would only fill the cache with its zeros.
+        ::madvise(address, static_cast<std::size_t>(status.st_size), MADV_RANDOM);
+    }
     mapped = {new MappedFile(address, key, status.st_blocks * S_BLKSIZE < status.st_size, path),
               [key](const MappedFile* file) {
                   delete file;
