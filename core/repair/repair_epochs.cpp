@@ -10,7 +10,8 @@ namespace core {
 
 namespace {
 
-LeaderEpochs fromBatches(RepairWork& work, const PartitionDir& partition)
+/// Nothing, and an omission, if the existing checkpoint is more credible.
+std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& partition)
 {
     LeaderEpochs epochs;
     std::optional<Offset> decrease;
@@ -35,11 +36,14 @@ LeaderEpochs fromBatches(RepairWork& work, const PartitionDir& partition)
     // No checksum covers the epoch of a batch, and one that is too high would hide all later ones.
     if (decrease && partition.leaderEpochs && !partition.leaderEpochs->fault &&
         !partition.leaderEpochs->entries.empty()) {
-        refuse(sentence(
-            CORE_TEXT(
-                "core",
-                "The leader epoch decreases at offset %1, so the batches may be wrong instead of the checkpoint."),
-            {arg::offset(decrease->value)}));
+        work.omit(
+            {}, kLeaderEpochFile,
+            sentence(
+                CORE_TEXT(
+                    "core",
+                    "The leader epoch decreases at offset %1, so the batches may be wrong instead of the checkpoint."),
+                {arg::offset(decrease->value)}));
+        return std::nullopt;
     }
     return epochs;
 }
@@ -59,8 +63,10 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
                 epochs.assign(entry.epoch, entry.startOffset);
             }
         }
+    } else if (std::optional<LeaderEpochs> found = fromBatches(work, partition)) {
+        epochs = *std::move(found);
     } else {
-        epochs = fromBatches(work, partition);
+        return;
     }
     if (const std::optional<Offset> end = glanceLogEnd(partition)) {
         epochs.cutEnd(*end);
