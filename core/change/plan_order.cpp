@@ -1,8 +1,11 @@
 #include "core/change/plan_order.h"
 
 #include <algorithm>
+#include <map>
+#include <numeric>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "core/format/file_name.h"
 
@@ -66,50 +69,86 @@ auto keyOf(const PlanStep& step)
 {
     const bool write = step.kind == StepKind::Write;
     const Offset base = step.segment.value_or(Offset{});
-    return std::make_tuple(phaseOf(step), step.dir, write ? 1 : 0, write ? base : Offset{}, write ? rankOf(step) : 0,
-                           step.file);
+    return std::make_tuple(phaseOf(step), std::string_view(step.dir), write ? 1 : 0, write ? base : Offset{},
+                           write ? rankOf(step) : 0, std::string_view(step.file));
 }
 
-void orderRenames(std::vector<PlanStep>& renames)
+/// Indexes into `steps`. Steps are large, so they are moved only once.
+using StepOrder = std::vector<std::size_t>;
+
+StepOrder sortedOrder(const std::vector<PlanStep>& steps)
 {
-    std::vector<PlanStep> ordered;
-    std::vector<PlanStep> lastOfRings;
-    std::set<std::string> taken; // names that a rename still has to free
-    for (const PlanStep& step : renames) {
-        taken.insert(step.path());
+    std::vector<decltype(keyOf(steps.front()))> keys(steps.size());
+    std::ranges::transform(steps, keys.begin(), keyOf);
+    StepOrder order(steps.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return keys[a] < keys[b]; });
+    return order;
+}
+
+/// Each rename waits until its new name is free. A ring is broken by a temporary name, which adds a step.
+StepOrder orderRenames(std::vector<PlanStep>& steps, const StepOrder& renames)
+{
+    std::set<std::string> taken;
+    for (const std::size_t step : renames) {
+        taken.insert(steps[step].path());
     }
-    while (!renames.empty()) {
-        const auto free = std::ranges::find_if(renames, [&](const PlanStep& step) { return !taken.contains(step.to); });
-        if (free != renames.end()) {
-            taken.erase(free->path());
-            ordered.push_back(std::move(*free));
-            renames.erase(free);
-            continue;
+    std::set<std::size_t> ready; // indexes into `renames`
+    std::set<std::size_t> blocked;
+    std::map<std::string, std::size_t> waitingFor;
+    for (std::size_t i = 0; i < renames.size(); ++i) {
+        if (const std::string& to = steps[renames[i]].to; taken.contains(to)) {
+            blocked.insert(i);
+            waitingFor[to] = i;
+        } else {
+            ready.insert(i);
         }
-        PlanStep first = renames.front();
-        PlanStep second = std::move(renames.front());
-        renames.erase(renames.begin());
-        taken.erase(second.path());
-        first.to = second.path() + kRingSuffix;
-        second.file += kRingSuffix;
-        ordered.push_back(std::move(first));
-        lastOfRings.push_back(std::move(second));
     }
-    renames = std::move(ordered);
-    std::ranges::move(lastOfRings, std::back_inserter(renames));
+    StepOrder ordered;
+    StepOrder lastOfRings;
+    while (!ready.empty() || !blocked.empty()) {
+        const bool ring = ready.empty();
+        std::set<std::size_t>& from = ring ? blocked : ready;
+        const std::size_t step = renames[from.extract(from.begin()).value()];
+        ordered.push_back(step);
+        if (const auto next = waitingFor.find(steps[step].path());
+            next != waitingFor.end() && blocked.erase(next->second) > 0) {
+            ready.insert(next->second);
+        }
+        if (ring) {
+            lastOfRings.push_back(steps.size());
+            steps.push_back(steps[step]);
+            steps.back().file += kRingSuffix;
+            steps[step].to = steps.back().path();
+        }
+    }
+    ordered.insert(ordered.end(), lastOfRings.begin(), lastOfRings.end());
+    return ordered;
+}
+
+void rearrange(std::vector<PlanStep>& steps, StepOrder order)
+{
+    for (std::size_t start = 0; start < order.size(); ++start) {
+        std::size_t at = start;
+        while (order[at] != start) {
+            std::swap(steps[at], steps[order[at]]);
+            at = std::exchange(order[at], at);
+        }
+        order[at] = at;
+    }
 }
 
 } // namespace
 
 void orderSteps(std::vector<PlanStep>& steps)
 {
-    std::ranges::stable_sort(steps, std::ranges::less{}, keyOf);
-    const auto first = std::ranges::find(steps, StepKind::Rename, &PlanStep::kind);
-    const auto last = std::find_if(first, steps.end(), [](const PlanStep& s) { return s.kind != StepKind::Rename; });
-    std::vector<PlanStep> renames(std::make_move_iterator(first), std::make_move_iterator(last));
-    const auto at = steps.erase(first, last);
-    orderRenames(renames);
-    steps.insert(at, std::make_move_iterator(renames.begin()), std::make_move_iterator(renames.end()));
+    StepOrder order = sortedOrder(steps);
+    const auto isRename = [&](std::size_t step) { return steps[step].kind == StepKind::Rename; };
+    const auto first = std::ranges::find_if(order, isRename);
+    const auto last = std::find_if_not(first, order.end(), isRename);
+    const StepOrder renames = orderRenames(steps, {first, last});
+    order.insert(order.erase(first, last), renames.begin(), renames.end());
+    rearrange(steps, std::move(order));
 }
 
 } // namespace core
