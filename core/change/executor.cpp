@@ -80,12 +80,11 @@ private:
         if (context_.stopRequested()) {
             return stopped();
         }
-        Journal ready = journal_;
-        ready.step = 0;
-        if (Status done = saveJournal(journalPath_, ready); !done) {
+        const std::int64_t preparing = std::exchange(journal_.step, 0);
+        if (Status done = saveJournal(journalPath_, journal_); !done) {
+            journal_.step = preparing;
             return done;
         }
-        journal_ = std::move(ready);
         return Done{};
     }
 

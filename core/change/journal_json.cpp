@@ -88,6 +88,65 @@ json stepJson(const JournalStep& step)
     return object;
 }
 
+/// The compact text of the elements of an array. As a tree, the steps of a large change take ten times the memory.
+class ArrayText {
+public:
+    /// Spare capacity takes no memory, unlike the copy that growing makes.
+    explicit ArrayText(std::size_t expectedBytes = 0) { text_.reserve(expectedBytes); }
+
+    void add(const json& element)
+    {
+        text_.append(text_.empty() ? "" : ",").append(element.dump(-1, ' ', false, json::error_handler_t::replace));
+    }
+
+    /// Moves them into the member `key` of `object`, a compact text where it is an empty array.
+    void moveInto(std::string& object, const char* key)
+    {
+        const std::string opening = fmt::format("\"{}\":[", key);
+        if (const std::size_t at = object.rfind(opening + "]"); at != std::string::npos) {
+            text_.insert(0, object, 0, at + opening.size()).append(object, at + opening.size());
+            object = std::move(text_);
+        }
+    }
+
+private:
+    std::string text_;
+};
+
+/// Hands the elements of "dirs" and "steps" to `take`, and returns the text with those arrays emptied. Empty if it is
+/// malformed or `take` says so. The library's parser callback would need quadratic time for any other long array.
+template <class Take>
+std::string withoutLongArrays(std::string_view text, const Take& take)
+{
+    constexpr int kArrayDepth = 3;
+    constexpr int kMaxDepth = 16; // dump() is recursive
+    std::string rest;
+    std::string_view member;
+    std::size_t restFrom = 0;
+    std::size_t elementFrom = 0;
+    int depth = 0;
+    for (std::size_t at = 0; at < text.size() && depth >= 0 && depth <= kMaxDepth; ++at) {
+        const bool isLong = member == R"("dirs")" || member == R"("steps")";
+        if (text[at] == '"') {
+            const std::size_t from = at++;
+            while (at < text.size() && text[at] != '"') {
+                at += text[at] == '\\' ? 2U : 1U;
+            }
+            member = depth == kArrayDepth - 1 ? text.substr(from, at + 1 - from) : member;
+        } else if (text[at] == '{' || text[at] == '[') {
+            elementFrom = ++depth == kArrayDepth + 1 ? at : elementFrom;
+            rest += isLong && depth == kArrayDepth ? text.substr(restFrom, at + 1 - restFrom) : "";
+        } else if (text[at] == '}' || text[at] == ']') {
+            restFrom = isLong && depth == kArrayDepth ? at : restFrom;
+            if (--depth == kArrayDepth && isLong &&
+                !take(member == R"("steps")", text.substr(elementFrom, at + 1 - elementFrom))) {
+                return {};
+            }
+        }
+    }
+    return depth == 0 ? rest.append(text.substr(restFrom)) : std::string();
+}
+
 /// "file", "dir" or "dir/file", and nothing that leads out of the root.
 bool isInside(const std::string& path)
 {
@@ -192,9 +251,50 @@ public:
         if (version == 1) {
             files(change, journal);
         } else {
-            steps(change, journal);
+            journal.rootPath = text(member(change, "root"));
+            array(change, "dirs");
+            array(change, "steps");
+            journal.dirs = std::move(dirs_);
+            journal.steps = std::move(steps_);
         }
         return journal;
+    }
+
+    // The elements of "dirs" and "steps" come before journal(), and are no longer in its tree.
+    void addDir(const json& each)
+    {
+        JournalDir dir{text(member(each, "path"))};
+        time(member(each, "mtime"), dir);
+        failed_ = failed_ || (!dir.path.empty() && (!isInside(dir.path) || dir.path.find('/') != dir.path.npos));
+        dirs_.push_back(std::move(dir));
+    }
+
+    void addStep(const json& each)
+    {
+        JournalStep step;
+        const std::optional<StepKind> kind = parseStepKind(text(member(each, "kind")));
+        const json& to = member(each, "to");
+        step.kind = kind.value_or(step.kind);
+        step.path = text(member(each, "path"));
+        step.to = to.is_null() ? std::string() : text(to);
+        step.size = size(each, "size");
+        step.before = fingerprint(member(each, "before"));
+        step.after = fingerprint(member(each, "after"));
+        step.backup = fingerprint(member(each, "backup"));
+        attributes(each, step.attributes);
+        if (step.kind == StepKind::Attributes) {
+            const json& directory = member(each, "directory");
+            attributes(member(each, "attributesAfter"), step.attributesAfter.emplace());
+            failed_ = failed_ || !directory.is_boolean();
+            step.ofDirectory = !failed_ && directory.get<bool>();
+        }
+        for (const json& file : array(each, "tree")) {
+            TreeFile treeFile{text(member(file, "path")), size(file, "size")};
+            time(member(file, "mtime"), treeFile);
+            step.tree.push_back(std::move(treeFile));
+        }
+        failed_ = failed_ || !kind || !isInside(step.path) || !mayLead(step);
+        steps_.push_back(std::move(step));
     }
 
 private:
@@ -239,43 +339,6 @@ private:
         time(member(object, "mtime"), attributes);
     }
 
-    void steps(const json& change, Journal& journal)
-    {
-        journal.rootPath = text(member(change, "root"));
-        for (const json& each : array(change, "dirs")) {
-            JournalDir dir{text(member(each, "path"))};
-            time(member(each, "mtime"), dir);
-            failed_ = failed_ || (!dir.path.empty() && (!isInside(dir.path) || dir.path.find('/') != dir.path.npos));
-            journal.dirs.push_back(std::move(dir));
-        }
-        for (const json& each : array(change, "steps")) {
-            JournalStep step;
-            const std::optional<StepKind> kind = parseStepKind(text(member(each, "kind")));
-            const json& to = member(each, "to");
-            step.kind = kind.value_or(step.kind);
-            step.path = text(member(each, "path"));
-            step.to = to.is_null() ? std::string() : text(to);
-            step.size = size(each, "size");
-            step.before = fingerprint(member(each, "before"));
-            step.after = fingerprint(member(each, "after"));
-            step.backup = fingerprint(member(each, "backup"));
-            attributes(each, step.attributes);
-            if (step.kind == StepKind::Attributes) {
-                const json& directory = member(each, "directory");
-                attributes(member(each, "attributesAfter"), step.attributesAfter.emplace());
-                failed_ = failed_ || !directory.is_boolean();
-                step.ofDirectory = !failed_ && directory.get<bool>();
-            }
-            for (const json& file : array(each, "tree")) {
-                TreeFile treeFile{text(member(file, "path")), size(file, "size")};
-                time(member(file, "mtime"), treeFile);
-                step.tree.push_back(std::move(treeFile));
-            }
-            failed_ = failed_ || !kind || !isInside(step.path) || !mayLead(step);
-            journal.steps.push_back(std::move(step));
-        }
-    }
-
     /// What a step's kind needs.
     static bool mayLead(const JournalStep& step)
     {
@@ -298,6 +361,8 @@ private:
         }
     }
 
+    std::vector<JournalDir> dirs_;
+    std::vector<JournalStep> steps_;
     bool failed_ = false;
 };
 
@@ -305,38 +370,53 @@ private:
 
 std::string journalText(const Journal& journal)
 {
-    json change = {{"verb", journal.verb},
-                   {"command", nameJson(journal.command)},
-                   {"root", nameJson(journal.rootPath)},
-                   {"partition", nameJson(journal.partitionPath)},
-                   {"logDir", nameJson(journal.logDirPath)},
-                   {"startedMs", journal.startedMs},
-                   {"state", changeStateName(journal.state)},
-                   {"step", journal.step},
-                   {"dirs", json::array()},
-                   {"steps", json::array()}};
+    const json change = {{"verb", journal.verb},
+                         {"command", nameJson(journal.command)},
+                         {"root", nameJson(journal.rootPath)},
+                         {"partition", nameJson(journal.partitionPath)},
+                         {"logDir", nameJson(journal.logDirPath)},
+                         {"startedMs", journal.startedMs},
+                         {"state", changeStateName(journal.state)},
+                         {"step", journal.step},
+                         {"dirs", json::array()},
+                         {"steps", json::array()}};
+    ArrayText dirs;
     for (const JournalDir& dir : journal.dirs) {
-        change["dirs"].push_back({{"path", nameJson(dir.path)}, {"mtime", timeJson(dir)}});
+        dirs.add({{"path", nameJson(dir.path)}, {"mtime", timeJson(dir)}});
     }
+    ArrayText steps(journal.steps.size() * 512);
     for (const JournalStep& step : journal.steps) {
-        change["steps"].push_back(stepJson(step));
+        steps.add(stepJson(step));
     }
-    const std::uint32_t checksum = crc32c(bytesOf(change.dump()));
-    return json{{"seglensJournal", kVersion}, {"crc32c", hex(checksum)}, {"change", std::move(change)}}.dump(1) + "\n";
+    std::string text = change.dump();
+    dirs.moveInto(text, "dirs");
+    steps.moveInto(text, "steps");
+    const std::uint32_t checksum = crc32c(bytesOf(text));
+    text.insert(0, fmt::format(R"({{"seglensJournal":{},"crc32c":"{}","change":)", kVersion, hex(checksum)));
+    return std::move(text += "}\n");
 }
 
 std::optional<Journal> parseJournal(Bytes text)
 {
-    const auto* const data = reinterpret_cast<const char*>(text.data());
-    const json whole = json::parse(data, data + text.size(), nullptr, false);
     Reader reader;
+    ArrayText dirs;
+    ArrayText steps;
+    const std::string rest = withoutLongArrays(textOf(text), [&](bool isStep, std::string_view element) {
+        const json value = json::parse(element, nullptr, false);
+        isStep ? reader.addStep(value) : reader.addDir(value);
+        (isStep ? steps : dirs).add(value);
+        return !reader.failed();
+    });
+    const json whole = json::parse(rest, nullptr, false);
     const std::int64_t version = reader.number(whole, "seglensJournal");
     if (version < 1 || version > kVersion) {
         return std::nullopt;
     }
     const json& change = reader.member(whole, "change");
-    const std::uint32_t stored = reader.checksum(whole, "crc32c");
-    if (reader.failed() || crc32c(bytesOf(change.dump(-1, ' ', false, json::error_handler_t::replace))) != stored) {
+    std::string compact = change.dump(-1, ' ', false, json::error_handler_t::replace);
+    dirs.moveInto(compact, "dirs");
+    steps.moveInto(compact, "steps");
+    if (crc32c(bytesOf(compact)) != reader.checksum(whole, "crc32c") || reader.failed()) {
         return std::nullopt;
     }
     Journal journal = reader.journal(change, version);

@@ -4,7 +4,9 @@
 #include <QTest>
 
 #include <limits>
+#include <nlohmann/json.hpp>
 
+#include "core/base/checksum.h"
 #include "core/change/journal.h"
 #include "tests/support/bytes.h"
 
@@ -93,6 +95,16 @@ private Q_SLOTS:
             QVERIFY(again);
             QVERIFY(*again == journal);
         }
+    }
+
+    void layoutDoesNotMatter()
+    {
+        core::Journal journal = theLargeJournal();
+        journal.verb = journal.command = R"(\","steps":[],"dirs":[]}})";
+        const nlohmann::json tree = nlohmann::json::parse(core::journalText(journal));
+        QCOMPARE(static_cast<std::uint32_t>(std::stoul(tree.at("crc32c").get<std::string>(), nullptr, 16)),
+                 core::crc32c(test::ofText(tree.at("change").dump())));
+        QVERIFY(core::parseJournal(test::ofText(tree.dump(1))) == journal);
     }
 
     void damageIsNoticed()
