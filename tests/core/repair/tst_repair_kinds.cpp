@@ -15,6 +15,7 @@
 #include "core/format/index.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_findings.h"
+#include "core/repair/repair_verbs.h"
 #include "core/segment/open.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
@@ -176,6 +177,16 @@ private Q_SLOTS:
         const core::RepairOutcome outcome = repair("lepoch-mismatch-batches");
         QVERIFY(outcome.notes.empty());
         QVERIFY(core::english(outcome.omissions.at(0).why).find("leader epoch decreases") != std::string::npos);
+    }
+
+    void aCorruptFirstEpochDoesNotStopASalvage()
+    {
+        change(k0 + ".log", [](test::ByteVector& log) { test::patch32(log, kEpochAt, 900); });
+        change(k24 + ".log", [](test::ByteVector& log) { test::flipBit(log, batchesIn(log)[3] - 1, 0); });
+        const core::RepairOutcome outcome = fine(core::salvageLog(logDirAt(bench_->root), kDir, {}, {}));
+        const std::string checkpoint = kDir + "/leader-epoch-checkpoint";
+        QVERIFY(outcome.after->open(k24 + ".log").value().size() < fs::file_size(path(k24 + ".log")));
+        QVERIFY(std::ranges::equal(outcome.after->open(checkpoint).value().bytes(), test::readFile(path(checkpoint))));
     }
 
     void magic()
