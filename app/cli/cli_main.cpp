@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "app/cli/cli.h"
+#include "core/io/heap.h"
 
 namespace {
 
@@ -106,6 +107,7 @@ int main(int argc, char** argv)
     if (std::setlocale(LC_CTYPE, "C.UTF-8") == nullptr) {
         std::setlocale(LC_CTYPE, "");
     }
+    core::keepLargeBlocksOffTheHeap();
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN); // a file that gets too large is a failure to write, not the end
     static Interrupts interrupts;  // its thread lives as long as the process

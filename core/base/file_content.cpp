@@ -25,6 +25,9 @@ private:
 
 FileContent FileContent::ofMemory(std::vector<std::byte> bytes)
 {
+    if (bytes.empty()) {
+        return {};
+    }
     auto backing = std::make_shared<const MemoryBacking>(std::move(bytes));
     const Bytes view = backing->bytes();
     return {view, std::move(backing)};

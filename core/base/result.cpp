@@ -13,7 +13,7 @@ bool operator==(const Error& a, const Error& b)
     return a.code == b.code && a.detail == b.detail && a.filePos == b.filePos;
 }
 
-Error makeError(Errc code, const char* pattern, std::vector<TextArg> args, std::optional<std::uint64_t> filePos)
+Error makeError(Errc code, const char* pattern, TextArgs args, std::optional<std::uint64_t> filePos)
 {
     const auto text = std::make_shared<const Text>(sentence(pattern, std::move(args)));
     return {code, english(*text), filePos, text};

@@ -28,8 +28,7 @@ struct Error {
 };
 
 /// An error that can be translated: `pattern` is a CORE_TEXT. Only what the window never shows may be a plain string.
-Error makeError(Errc code, const char* pattern, std::vector<TextArg> args = {},
-                std::optional<std::uint64_t> filePos = {});
+Error makeError(Errc code, const char* pattern, TextArgs args = {}, std::optional<std::uint64_t> filePos = {});
 
 namespace arg {
 TextArg error(const Error& value);

@@ -145,21 +145,22 @@ std::string english(const TextArg& arg)
 
 std::string fillIn(std::string_view pattern, const Text& text, const std::function<std::string(const TextArg&)>& format)
 {
+    const std::vector<TextArg> args = text.args.list();
     std::string out;
     while (!pattern.empty()) {
         const char next = pattern[0] == '%' && pattern.size() > 1 ? pattern[1] : '\0';
         const std::size_t close = pattern[0] == '{' ? pattern.find('}', 2) : std::string_view::npos;
         const auto named = close == std::string_view::npos
-                               ? text.args.end()
-                               : std::ranges::find(text.args, pattern.substr(1, close - 1), &TextArg::key);
+                               ? args.end()
+                               : std::ranges::find(args, pattern.substr(1, close - 1), &TextArg::key);
         std::size_t used = 2;
-        if (named != text.args.end()) {
+        if (named != args.end()) {
             out += format(*named);
             used = close + 1;
         } else if (next == 'n' && text.count) {
             out += format(arg::count(*text.count));
-        } else if (next >= '1' && next <= '9' && static_cast<std::size_t>(next - '1') < text.args.size()) {
-            out += format(text.args[static_cast<std::size_t>(next - '1')]);
+        } else if (next >= '1' && next <= '9' && static_cast<std::size_t>(next - '1') < args.size()) {
+            out += format(args[static_cast<std::size_t>(next - '1')]);
         } else {
             out += pattern[0];
             used = 1;

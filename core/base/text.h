@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,17 +50,51 @@ struct TextArg {
     friend bool operator==(const TextArg& a, const TextArg& b);
 };
 
+/// A check of a large broker holds hundreds of thousands of texts. So their arguments are packed into a third of the
+/// space, and copies share them.
+class TextArgs {
+public:
+    // Not inline: that would be a lot of code at each of thousands of sentences.
+    TextArgs() noexcept;
+    TextArgs(const TextArgs& other) noexcept;
+    TextArgs(TextArgs&& other) noexcept;
+    TextArgs& operator=(const TextArgs& other) noexcept;
+    TextArgs& operator=(TextArgs&& other) noexcept;
+    ~TextArgs();
+    TextArgs(std::initializer_list<TextArg> args)
+        : TextArgs(std::span(args))
+    {
+    }
+    TextArgs(const std::vector<TextArg>& args)
+        : TextArgs(std::span(args))
+    {
+    }
+
+    bool empty() const { return packed_ == nullptr; }
+    std::vector<TextArg> list() const;
+    std::optional<TextArg> find(std::string_view key) const;
+    void append(const TextArgs& more);
+    friend bool operator==(const TextArgs& a, const TextArgs& b);
+
+private:
+    explicit TextArgs(std::span<const TextArg> args);
+    void store(std::string_view packed);
+    std::string_view bytes() const;
+
+    std::shared_ptr<char[]> packed_; // the size, then the bytes; never changed
+};
+
 struct Text {
     Sentence sentence = {};
-    std::vector<TextArg> args = {};
-    std::optional<std::int64_t> count = {}; // fills %n and chooses the form
+    TextArgs args = {};
+    [[no_unique_address]] std::optional<std::int64_t> count = {}; // fills %n and chooses the form
     bool clause = false;                    // it continues another sentence, so its final period is dropped
     bool empty() const { return sentence.many[0] == '\0'; }
     friend bool operator==(const Text& a, const Text& b);
 };
 
 /// One sentence without a count.
-inline Text sentence(const char* english, std::vector<TextArg> args = {})
+inline Text sentence(const char* english, TextArgs args = {})
 {
     return {{english, ""}, std::move(args), {}};
 }

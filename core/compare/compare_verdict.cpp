@@ -49,7 +49,7 @@ public:
     }
 
 private:
-    void say(Sentence sentence, std::vector<TextArg> args, std::optional<std::int64_t> count = {})
+    void say(Sentence sentence, TextArgs args, std::optional<std::int64_t> count = {})
     {
         of_.reasons.push_back({sentence, std::move(args), count});
     }

@@ -3,14 +3,18 @@
 #include <algorithm>
 #include <deque>
 #include <mutex>
+#include <tuple>
 #include <utility>
 
+#include "core/base/parallel.h"
+#include "core/io/content_parts.h"
 #include "core/io/disk_file.h"
-#include "core/io/overlay.h"
 
 namespace core {
 
 namespace {
+
+constexpr std::uint64_t kKeptBytes = 4 << 20;
 
 /// Drops the oldest files when they take too much memory.
 class KeptFiles {
@@ -18,13 +22,12 @@ public:
     void add(FileContent& file)
     {
         files_.push_back(&file);
-        for (bytes_ += file.size(); bytes_ > kMaxBytes; files_.pop_front()) {
+        for (bytes_ += file.size(); bytes_ > kKeptBytes; files_.pop_front()) {
             bytes_ -= std::exchange(*files_.front(), {}).size();
         }
     }
 
 private:
-    static constexpr std::uint64_t kMaxBytes = 4 << 20;
     std::deque<FileContent*> files_;
     std::uint64_t bytes_ = 0;
 };
@@ -110,14 +113,37 @@ private:
     mutable KeptFiles others_;
 };
 
+/// A failure is left to whoever needs the file.
+void preloadIndexes(const Directory& caching, const PartitionDir& partition, const RunContext& context)
+{
+    constexpr std::size_t kFilesPerItem = 128;
+    std::vector<const DirEntry*> files;
+    std::uint64_t bytes = 0;
+    for (const Segment& segment : partition.segments) {
+        for (const std::optional<DirEntry>* const index : {&segment.index, &segment.timeIndex}) {
+            if (*index && (*index)->size < kSmallestMapped && (bytes += (*index)->size) <= kKeptBytes / 2) {
+                files.push_back(&**index);
+            }
+        }
+    }
+    const auto read = [&](std::size_t item) {
+        for (const DirEntry* const file : std::span(files).subspan(item * kFilesPerItem, kFilesPerItem)) {
+            std::ignore = caching.open(joinPath(partition.dir, file->name));
+        }
+    };
+    std::ignore = parallelOrdered(files.size() / kFilesPerItem, context, read, [](std::size_t) { return true; });
+}
+
 } // namespace
 
-CachedReads::CachedReads(PartitionDir& partition)
+CachedReads::CachedReads(PartitionDir& partition, const RunContext& context)
     : partition_(partition)
     , original_(partition.directory)
 {
     if (partition.frozen == nullptr) { // which has its own way of opening files
-        partition.directory = std::make_shared<CachingDirectory>(partition);
+        const auto caching = std::make_shared<CachingDirectory>(partition);
+        preloadIndexes(*caching, partition, context);
+        partition.directory = caching;
     }
 }
 

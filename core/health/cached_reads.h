@@ -10,7 +10,8 @@ namespace core {
 /// files. No copy of that directory may outlive it.
 class CachedReads {
 public:
-    explicit CachedReads(PartitionDir& partition);
+    /// If there are many small indexes, it reads them at once, on several threads.
+    CachedReads(PartitionDir& partition, const RunContext& context);
     ~CachedReads() { partition_.directory = original_; }
     CachedReads(const CachedReads&) = delete;
     CachedReads& operator=(const CachedReads&) = delete;

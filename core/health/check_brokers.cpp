@@ -145,16 +145,18 @@ private:
         sink(part.input, std::move(finding));
     }
 
-    PartitionDir asInInput(PartitionDir partition) const
+    /// Nothing where the names are the same, because a copy of a large partition is expensive.
+    std::optional<PartitionDir> asInInput(const PartitionDir& partition) const
     {
-        for (const InputPart& part : parts_) {
-            if (part.logDir.directory == partition.directory) {
-                partition.dir = joinPath(part.prefix, partition.dir);
-                partition.directory = inputs_[part.input].directory;
-                break;
-            }
+        const auto part =
+            std::ranges::find(parts_, partition.directory, [](const InputPart& each) { return each.logDir.directory; });
+        if (part == parts_.end() || (part->prefix.empty() && inputs_[part->input].directory == partition.directory)) {
+            return std::nullopt;
         }
-        return partition;
+        PartitionDir renamed = partition;
+        renamed.dir = joinPath(part->prefix, partition.dir);
+        renamed.directory = inputs_[part->input].directory;
+        return renamed;
     }
 
     LogDirEvents eventsOf(const BrokerDirs& broker) const
@@ -171,12 +173,14 @@ private:
         if (events.summary) {
             events.summary = [this](const PartitionDir& partition, PartitionChecked one) {
                 addReadFailures(one.coverage, failuresOfPartition(*partition.directory, partition.dir, failures_));
-                events_.summary(asInInput(partition), one);
+                const std::optional<PartitionDir> renamed = asInInput(partition);
+                events_.summary(renamed ? *renamed : partition, one);
             };
         }
         if (events.checked) {
             events.checked = [this, &broker](std::size_t i, const PartitionDir& partition) {
-                return events_.checked(parts_[broker.logDirs[i]].input, asInInput(partition));
+                const std::optional<PartitionDir> renamed = asInInput(partition);
+                return events_.checked(parts_[broker.logDirs[i]].input, renamed ? *renamed : partition);
             };
         }
         return events;

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <map>
 #include <new>
+#include <utility>
 
-#include "core/health/check_cache.h"
 #include "core/health/cached_reads.h"
+#include "core/health/check_cache.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/node_outlook.h"
 #include "core/health/topics/topic_checks.h"
@@ -258,8 +259,9 @@ private:
 
     void checkDir(std::size_t logDir, const std::string& dir)
     {
-        const LogDirFacts& facts = logDirs_[logDir];
-        Result<PartitionDir> partition = glancePartition(facts.directory, dir, facts.root);
+        LogDirFacts& facts = logDirs_[logDir];
+        Result<PartitionDir> partition = facts.onlyPartition ? *std::exchange(facts.onlyPartition, std::nullopt)
+                                                             : glancePartition(facts.directory, dir, facts.root);
         if (!partition) {
             if (!skipsRemoved(facts, dir)) {
                 keep(dir, partition.error());
@@ -278,7 +280,7 @@ private:
         } else if (partition.value().name) {
             own.settings = withDescribedTopic(own.settings, partition.value().name->topic);
         }
-        std::optional<CachedReads> cached(partition.value());
+        std::optional<CachedReads> cached(std::in_place, partition.value(), context_);
         const Result<CheckScanned> scanned = checkPartition(partition.value(), own, context_, [&](Finding finding) {
             if (finding.id == "pmeta-missing" || finding.id == "pmeta-empty") {
                 propose(partition.value(), finding);
@@ -303,6 +305,9 @@ private:
         PartitionChecked one =
             summarize(logDir, partition.value(), scanned ? std::nullopt : std::optional(scanned.error()), findings);
         one.coverage.depth = own.depth;
+        if (!events_.summary) {
+            one.start.reset(); // with thousands of segments it is as large as the findings
+        }
         node_.addPartition(partition.value(), own.settings, findings, one.outlook);
         cached.reset();
         for (Finding& finding : findings) {

@@ -34,7 +34,7 @@ Result<StartLoss> countLoss(const Directory& before, const StartPrediction* pred
     return partition == nullptr ? Result<StartLoss>(StartLoss{}) : startLoss(before, *partition, context);
 }
 
-std::shared_ptr<const StartPrediction> withoutFiles(StartPrediction prediction)
+StartPrediction withoutFiles(StartPrediction prediction)
 {
     prediction.after.reset();
     if (prediction.next != nullptr) {
@@ -42,22 +42,33 @@ std::shared_ptr<const StartPrediction> withoutFiles(StartPrediction prediction)
         next->after.reset();
         prediction.next = std::move(next);
     }
-    return std::make_shared<const StartPrediction>(std::move(prediction));
-}
-
-void combine(StartPrediction& all, const StartPrediction& one)
-{
-    all.partitions.insert(all.partitions.end(), one.partitions.begin(), one.partitions.end());
-    if (one.failure && (!all.failure || one.failure->effect < all.failure->effect)) {
-        all.outcome = one.outcome;
-        all.failure = one.failure;
-        all.next = one.next;
-        std::erase_if(all.rootActions, [](const StartAction& action) { return action.file != kMetaPropertiesFile; });
-        all.rootActions.insert(all.rootActions.end(), one.rootActions.begin(), one.rootActions.end());
-    }
+    return prediction;
 }
 
 } // namespace
+
+CombinedStart::CombinedStart(StartPrediction root)
+    : all_(std::move(root))
+    , wrongIdentity_(all_.failure && (all_.failure->file == kMetaPropertiesFile || all_.failure->section == "2.8"))
+    , aborted_(all_.outcome == StartPrediction::Outcome::StartAborted)
+{
+}
+
+bool CombinedStart::loads(const std::string& dir) const
+{
+    return !wrongIdentity_ && (!aborted_ || dir == kClusterMetadataDir); // that one is loaded first
+}
+
+void CombinedStart::add(const StartPrediction& one)
+{
+    if (one.failure && (!all_.failure || one.failure->effect < all_.failure->effect)) {
+        all_.outcome = one.outcome;
+        all_.failure = one.failure;
+        all_.next = one.next;
+        std::erase_if(all_.rootActions, [](const StartAction& action) { return action.file != kMetaPropertiesFile; });
+        all_.rootActions.insert(all_.rootActions.end(), one.rootActions.begin(), one.rootActions.end());
+    }
+}
 
 const PartitionStart* PredictedStart::partition() const
 {
@@ -140,43 +151,48 @@ Result<StartHandle> StartCache::ofPartition(const PartitionDir& partition, const
         return loss ? nextLoss.error() : loss.error();
     }
     entry.start = std::make_shared<const PredictedStart>(
-        PredictedStart{withoutFiles(std::move(made).value()), loss.value(), nextLoss.value()});
+        PredictedStart{std::make_shared<const StartPrediction>(withoutFiles(std::move(made).value())), loss.value(),
+                       nextLoss.value()});
     return entry.start;
 }
 
-Result<StartHandle> StartCache::ofLogDir(std::span<const std::shared_ptr<const PartitionDir>> partitions,
-                                         const CheckOptions& options, const RunContext& context)
+Result<CombinedStart> StartCache::combined(const CheckOptions& options, const RunContext& context) const
 {
     Result<StartPrediction> root = ofRoot(options, context);
     if (!root) {
         return root.error();
     }
-    StartPrediction all = std::move(root).value();
+    StartPrediction all = withoutFiles(std::move(root).value());
     if (broker_.checksIdentity && !all.failure && !all.incompatible.empty()) {
         all.outcome = StartPrediction::Outcome::StartAborted;
         all.failure = StartFailure{StartFailure::Effect::AbortStart, all.incompatible, "2.8"};
         all.rootActions.clear();
     }
-    const bool wrongIdentity =
-        all.failure && (all.failure->file == kMetaPropertiesFile || all.failure->section == "2.8");
-    const bool aborted = all.outcome == StartPrediction::Outcome::StartAborted;
-    PredictedStart combined;
-    all.partitions.reserve(partitions.size());
-    for (const auto& partition : partitions) {
-        if (wrongIdentity || (aborted && partition->dir != kClusterMetadataDir)) { // that one is loaded first
-            continue;
-        }
-        const Result<StartHandle> one = ofPartition(*partition, options, context);
+    return CombinedStart(std::move(all));
+}
+
+Result<StartHandle> StartCache::ofLogDir(const PartitionDir& partition, const CheckOptions& options,
+                                         const RunContext& context)
+{
+    Result<CombinedStart> logDir = combined(options, context);
+    if (!logDir) {
+        return logDir.error();
+    }
+    PredictedStart start;
+    if (logDir.value().loads(partition.dir)) {
+        const Result<StartHandle> one = ofPartition(partition, options, context);
         if (!one) {
             return one.error();
         }
-        if (all.partitions.empty()) {
-            combined = *one.value();
-        }
-        combine(all, *one.value()->prediction);
+        start = *one.value();
+        logDir.value().add(*start.prediction);
     }
-    combined.prediction = withoutFiles(std::move(all));
-    return std::make_shared<const PredictedStart>(std::move(combined));
+    StartPrediction all = std::move(logDir).value().take();
+    if (start.prediction != nullptr) {
+        all.partitions = start.prediction->partitions;
+    }
+    start.prediction = std::make_shared<const StartPrediction>(std::move(all));
+    return std::make_shared<const PredictedStart>(std::move(start));
 }
 
 } // namespace core

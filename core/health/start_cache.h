@@ -5,7 +5,6 @@
 #include <atomic>
 #include <map>
 #include <mutex>
-#include <span>
 
 #include "core/health/frame/check_options.h"
 #include "core/segment/partition.h"
@@ -26,6 +25,22 @@ struct PredictedStart {
 };
 using StartHandle = std::shared_ptr<const PredictedStart>;
 
+/// The outcome for a log dir, from that for its root files and those for single partitions.
+class CombinedStart {
+public:
+    explicit CombinedStart(StartPrediction root);
+    /// Whether startup gets as far as loading this partition.
+    bool loads(const std::string& dir) const;
+    /// Takes over a failure, but not the partition itself.
+    void add(const StartPrediction& one);
+    StartPrediction take() && { return std::move(all_); }
+
+private:
+    StartPrediction all_;
+    bool wrongIdentity_;
+    bool aborted_;
+};
+
 /// Thread-safe. Between calls, only the Kafka version, the kind of shutdown and the cluster may differ in the options.
 /// Files that changed are predicted again, and errors are not cached.
 class StartCache {
@@ -39,9 +54,10 @@ public:
     /// As if the partition were alone in the log dir. Without root files the shutdown counts as unclean.
     Result<StartHandle> ofPartition(const PartitionDir& partition, const CheckOptions& options,
                                     const RunContext& context);
-    /// The root and these partitions, combined.
-    Result<StartHandle> ofLogDir(std::span<const std::shared_ptr<const PartitionDir>> partitions,
-                                 const CheckOptions& options, const RunContext& context);
+    /// ofRoot(), to which partitions can be added.
+    Result<CombinedStart> combined(const CheckOptions& options, const RunContext& context) const;
+    /// The root and this partition, combined.
+    Result<StartHandle> ofLogDir(const PartitionDir& partition, const CheckOptions& options, const RunContext& context);
 
     StartOptions startOptions(const CheckOptions& options, const RunContext& context) const;
     /// How often a partition was predicted, and how often a prediction was reused.

@@ -333,8 +333,7 @@ bool FrozenDir::readTxnIndexEnd()
 
 const DirEntry* FrozenDir::find(const std::string& file) const
 {
-    const auto found = std::ranges::lower_bound(entries_, file, {}, &DirEntry::name);
-    return found != entries_.end() && found->name == file ? &*found : nullptr;
+    return entryNamed(entries_, file);
 }
 
 void FrozenDir::resize(const std::string& file, std::uint64_t size)

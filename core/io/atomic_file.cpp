@@ -123,6 +123,23 @@ Result<std::string> finalTarget(const std::string& file)
     return ioError("write", file, errno);
 }
 
+Status replaceWith(const std::string& file, const std::function<Status(const std::string& temporary)>& write)
+{
+    const Result<std::string> target = finalTarget(file);
+    if (!target) {
+        return target.error();
+    }
+    const std::string temporary = target.value() + kTemporarySuffix;
+    if (Status done = write(temporary); !done) {
+        return done;
+    }
+    Status done = renameFile(temporary, target.value());
+    if (!done) {
+        ::unlink(temporary.c_str()); // not there any more when only the directory could not be synced
+    }
+    return done;
+}
+
 } // namespace
 
 Result<FileAttributes> readAttributes(const std::string& file)
@@ -184,20 +201,22 @@ Status renameFile(const std::string& from, const std::string& to)
 
 Status replaceFile(const std::string& file, Bytes content, const FileAttributes& attributes, bool keepTime)
 {
-    const Result<std::string> target = finalTarget(file);
-    if (!target) {
-        return target.error();
-    }
-    const std::string temporary = target.value() + kTemporarySuffix;
-    // The bytes are borrowed for the call.
-    if (Status done = writeTemporary(temporary, FileContent(content, nullptr), attributes, keepTime); !done) {
-        return done;
-    }
-    Status done = renameFile(temporary, target.value());
-    if (!done) {
-        ::unlink(temporary.c_str()); // not there any more when only the directory could not be synced
-    }
-    return done;
+    return replaceWith(file, [&](const std::string& temporary) {
+        // The bytes are borrowed for the call.
+        return writeTemporary(temporary, FileContent(content, nullptr), attributes, keepTime);
+    });
+}
+
+Status replaceFile(const std::string& file, const StreamedContent& source, const FileAttributes& attributes)
+{
+    return replaceWith(file, [&](const std::string& temporary) -> Status {
+        const OpenFile out = createFile(temporary);
+        if (!out) {
+            return ioError("create", temporary, errno);
+        }
+        const Status written = source([&](Bytes bytes) { return writeAll(out.fd(), bytes, temporary); });
+        return finish(out, written, attributes, false, temporary);
+    });
 }
 
 Status removeFile(const std::string& file)

@@ -3,6 +3,7 @@
 // that brokers ignore), is fsynced, gets owner, mode and times, is renamed over FILE, and the directory is fsynced.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -38,6 +39,9 @@ Status renameFile(const std::string& from, const std::string& to);
 /// Replaces or creates `file` with `content`. Owner and mode of `attributes` are applied; its mtime only when
 /// `keepTime`. Nothing is left behind when it fails.
 Status replaceFile(const std::string& file, Bytes content, const FileAttributes& attributes, bool keepTime);
+/// Hands its content to `append` in pieces, and returns the first error of that or its own.
+using StreamedContent = std::function<Status(const std::function<Status(Bytes)>& append)>;
+Status replaceFile(const std::string& file, const StreamedContent& source, const FileAttributes& attributes);
 /// Copies a part of a file into a new one, which is fsynced; holes stay holes, blocks are shared where possible.
 Status copyPart(const std::string& from, std::uint64_t pos, std::uint64_t length, const std::string& to,
                 const FileAttributes& attributes, const RunContext& context);

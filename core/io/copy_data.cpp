@@ -154,4 +154,18 @@ Status copyData(const CopyEnds& ends, const CopyRange& range, const RunContext& 
     return DataCopy(ends, range, context, copied).run();
 }
 
+Status writeAll(int fd, Bytes bytes, const std::string& path)
+{
+    constexpr std::size_t kWriteBlock = std::size_t{1} << 20;
+    while (!bytes.empty()) {
+        const std::size_t length = std::min(bytes.size(), kWriteBlock);
+        const ssize_t written = makeStep("write", path, [&] { return ::write(fd, bytes.data(), length); });
+        if (written < 0) {
+            return ioError("write", path, errno);
+        }
+        bytes = bytes.subspan(static_cast<std::size_t>(written));
+    }
+    return Done{};
+}
+
 } // namespace core

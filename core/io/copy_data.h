@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "core/base/byte_cursor.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
 
@@ -27,5 +28,7 @@ struct CopyRange {
 /// source that ends earlier leaves zeros. `copied` hears of bytes that were not holes.
 Status copyData(const CopyEnds& ends, const CopyRange& range, const RunContext& context,
                 const std::function<void(std::uint64_t)>& copied);
+
+Status writeAll(int fd, Bytes bytes, const std::string& path);
 
 } // namespace core

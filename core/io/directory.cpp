@@ -4,6 +4,13 @@
 
 namespace core {
 
+const DirEntry* entryNamed(std::span<const DirEntry> entries, std::string_view name)
+{
+    const auto found =
+        std::ranges::lower_bound(entries, name, {}, [](const DirEntry& entry) { return std::string_view(entry.name); });
+    return found != entries.end() && found->name == name ? &*found : nullptr;
+}
+
 Result<std::optional<DirEntry>> Directory::find(const std::string& path) const
 {
     const std::size_t nameStart = path.rfind('/') + 1;

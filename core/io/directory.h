@@ -9,7 +9,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/file_content.h"
@@ -32,6 +34,9 @@ struct DirEntry {
     bool readable = true; // by this process
     friend bool operator==(const DirEntry&, const DirEntry&) = default;
 };
+
+/// Searches entries that are sorted by name; null if there is none.
+const DirEntry* entryNamed(std::span<const DirEntry> entries, std::string_view name);
 
 class Directory {
 public:

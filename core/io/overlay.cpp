@@ -2,15 +2,13 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstring>
 #include <fcntl.h>
-#include <new>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/io/copy_data.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -19,95 +17,19 @@ namespace {
 
 constexpr std::uint32_t kNewFileMode = 0644;
 constexpr std::uint32_t kNewDirMode = 0755;
-constexpr std::size_t kWriteBlock = std::size_t{1} << 20;
 
 struct SplitPath {
-    std::string dir;
-    std::string name;
+    std::string_view dir;
+    std::string_view name;
 };
 
-SplitPath split(const std::string& path)
+SplitPath split(std::string_view path)
 {
     const std::size_t slash = path.find('/');
     return slash == std::string::npos ? SplitPath{"", path} : SplitPath{path.substr(0, slash), path.substr(slash + 1)};
 }
 
-class PartBacking : public FileContent::Backing {
-public:
-    PartBacking(FileContent whole, std::uint64_t pos)
-        : whole_(std::move(whole))
-        , pos_(pos)
-    {
-    }
-    void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(pos_ + from, pos_ + to); }
-    bool changed() const override { return whole_.changedWhileReading(); }
-    std::uint64_t skipHole(std::uint64_t pos) const override { return whole_.skipHole(pos_ + pos) - pos_; }
-    void expectScan() const override { whole_.expectScan(); }
-
-private:
-    FileContent whole_;
-    std::uint64_t pos_;
-};
-
-/// Bytes followed by zeros. The zeros are pages that nobody has touched, so they take no memory.
-class ZeroTailBacking : public FileContent::Backing {
-public:
-    ZeroTailBacking(Bytes head, std::size_t size)
-        : size_(size)
-        , headBytes_(head.size())
-        , start_(::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0))
-    {
-        if (start_ == MAP_FAILED) {
-            throw std::bad_alloc();
-        }
-        if (!head.empty()) {
-            std::memcpy(start_, head.data(), head.size());
-        }
-    }
-    ZeroTailBacking(const ZeroTailBacking&) = delete;
-    ZeroTailBacking& operator=(const ZeroTailBacking&) = delete;
-    ~ZeroTailBacking() override { ::munmap(start_, size_); }
-
-    Bytes bytes() const { return {static_cast<const std::byte*>(start_), size_}; }
-    void giveBack(std::uint64_t, std::uint64_t) const override {}
-    bool changed() const override { return false; }
-    std::uint64_t skipHole(std::uint64_t pos) const override { return pos < headBytes_ ? pos : size_; }
-
-private:
-    std::size_t size_;
-    std::size_t headBytes_;
-    void* start_;
-};
-
-Status writeAll(int fd, Bytes bytes, const std::string& path)
-{
-    while (!bytes.empty()) {
-        const std::size_t length = std::min(bytes.size(), kWriteBlock);
-        const ssize_t written = makeStep("write", path, [&] { return ::write(fd, bytes.data(), length); });
-        if (written < 0) {
-            return ioError("write", path, errno);
-        }
-        bytes = bytes.subspan(static_cast<std::size_t>(written));
-    }
-    return Done{};
-}
-
 } // namespace
-
-FileContent partOf(FileContent whole, std::uint64_t pos, std::uint64_t length)
-{
-    const Bytes part = whole.bytes(pos, length);
-    return FileContent(part, std::make_shared<const PartBacking>(std::move(whole), pos));
-}
-
-FileContent withZeroTail(Bytes head, std::uint64_t size)
-{
-    if (size == 0) {
-        return {};
-    }
-    const auto backing = std::make_shared<const ZeroTailBacking>(head, static_cast<std::size_t>(size));
-    return {backing->bytes(), backing};
-}
 
 Overlay::Overlay(std::shared_ptr<const Directory> base)
     : base_(std::move(base))
@@ -115,24 +37,46 @@ Overlay::Overlay(std::shared_ptr<const Directory> base)
     dirs_[""] = Dir{""};
 }
 
-std::string Overlay::inBase(const Dir& dir, const std::string& name)
+std::string Overlay::Dir::inBase(std::string_view name) const
 {
-    return dir.baseDir->empty() ? name : *dir.baseDir + "/" + name;
+    return (baseDir->empty() ? "" : *baseDir + "/").append(name);
 }
 
-const Overlay::Dir* Overlay::dirOf(const std::string& dir) const
+const DirEntry* Overlay::Dir::unchangedEntry(std::string_view name) const
+{
+    return removed.contains(name) ? nullptr : entryNamed(*listed, name);
+}
+
+std::optional<Overlay::Node> Overlay::Dir::node(std::string_view name) const
+{
+    if (const auto at = nodes.find(name); at != nodes.end()) {
+        return at->second;
+    }
+    const DirEntry* const entry = unchangedEntry(name);
+    return entry == nullptr ? std::nullopt : std::optional(Node{*entry, {inBase(name), entry->size}});
+}
+
+void Overlay::Dir::remove(std::string_view name)
+{
+    if (entryNamed(*listed, name) != nullptr) {
+        removed.emplace(name);
+    }
+    nodes.erase(std::string(name));
+}
+
+const Overlay::Dir* Overlay::dirOf(std::string_view dir) const
 {
     const auto at = dirs_.find(dir);
     return at == dirs_.end() ? nullptr : &at->second;
 }
 
-Overlay::Dir* Overlay::dirOf(const std::string& dir)
+Overlay::Dir* Overlay::dirOf(std::string_view dir)
 {
     return const_cast<Dir*>(
         std::as_const(*this).dirOf(dir)); // NOLINT(cppcoreguidelines-pro-type-const-cast): one look-up
 }
 
-Result<Overlay::Dir*> Overlay::readDir(const std::string& name)
+Result<Overlay::Dir*> Overlay::readDir(std::string_view name)
 {
     Dir* dir = dirOf(name);
     if (dir == nullptr) {
@@ -141,72 +85,82 @@ Result<Overlay::Dir*> Overlay::readDir(const std::string& name)
         if (!root) {
             return root.error();
         }
-        const auto entry = root.value()->nodes.find(name);
-        if (entry == root.value()->nodes.end() || entry->second.entry.kind != EntryKind::Directory) {
-            return ioError("list", name, ENOENT);
+        const std::optional<Node> node = root.value()->node(name);
+        if (!node || node->entry.kind != EntryKind::Directory) {
+            return ioError("list", std::string(name), ENOENT);
         }
-        dir = &(dirs_[name] = Dir{entry->second.origin.basePath});
+        dir = &(dirs_[std::string(name)] = Dir{node->origin.basePath});
     }
-    if (dir->read) {
-        return dir;
-    }
-    if (dir->baseDir) {
-        auto entries = base_->list(*dir->baseDir);
+    if (dir->listed == nullptr) {
+        auto entries = dir->baseDir ? base_->list(*dir->baseDir) : std::vector<DirEntry>();
         if (!entries) {
             return entries.error();
         }
-        for (DirEntry& entry : entries.value()) {
-            std::string file = entry.name;
-            Node node{std::move(entry), {inBase(*dir, file), 0}};
-            node.origin.kept = node.entry.size;
-            dir->nodes.emplace_hint(dir->nodes.end(), file, std::move(node));
-            dir->seen.push_back(std::move(file));
-        }
+        entries.value().shrink_to_fit();
+        dir->listed = std::make_shared<const std::vector<DirEntry>>(std::move(entries).value());
     }
-    dir->read = true;
     return dir;
 }
 
-Result<Overlay::Node*> Overlay::nodeOf(const std::string& path)
+Result<Overlay::Node*> Overlay::nodeToChange(const std::string& path)
 {
     const auto [dirName, name] = split(path);
     auto dir = readDir(dirName);
     if (!dir) {
         return dir.error();
     }
-    const auto at = dir.value()->nodes.find(name);
-    return at == dir.value()->nodes.end() ? nullptr : &at->second;
+    std::optional<Node> node = dir.value()->node(name);
+    return node ? &dir.value()->nodes.try_emplace(std::string(name), *std::move(node)).first->second : nullptr;
 }
 
-Result<std::vector<DirEntry>> Overlay::entriesOf(const Dir& dir) const
+const DirEntry* Overlay::entryIn(std::string_view dirName, std::string_view name) const
 {
-    if (!dir.read) {
-        return base_->list(*dir.baseDir);
+    const Dir& dir = *dirOf(dirName);
+    const auto at = dir.nodes.find(name);
+    return at != dir.nodes.end() ? &at->second.entry : dir.unchangedEntry(name);
+}
+
+std::vector<const DirEntry*> Overlay::entriesIn(std::string_view dirName) const
+{
+    const Dir& dir = *dirOf(dirName);
+    std::vector<const DirEntry*> entries;
+    entries.reserve(dir.listed->size() + dir.nodes.size());
+    auto changed = dir.nodes.begin();
+    for (const DirEntry& entry : *dir.listed) {
+        for (; changed != dir.nodes.end() && changed->first <= entry.name; ++changed) {
+            entries.push_back(&changed->second.entry);
+        }
+        if ((entries.empty() || entries.back()->name != entry.name) && !dir.removed.contains(entry.name)) {
+            entries.push_back(&entry);
+        }
     }
-    std::vector<DirEntry> entries;
-    entries.reserve(dir.nodes.size());
-    for (const auto& [name, node] : dir.nodes) {
-        entries.push_back(node.entry);
-        entries.back().mtimeMs = node.given.mtimeMs.value_or(node.entry.mtimeMs);
+    for (; changed != dir.nodes.end(); ++changed) {
+        entries.push_back(&changed->second.entry);
     }
     return entries;
 }
 
 Result<std::vector<DirEntry>> Overlay::list(const std::string& dir) const
 {
+    if (isRead(dir)) {
+        const std::vector<const DirEntry*> held = entriesIn(dir);
+        std::vector<DirEntry> entries(held.size());
+        std::ranges::transform(held, entries.begin(), [](const DirEntry* entry) { return *entry; });
+        return entries;
+    }
     if (const Dir* known = dirOf(dir)) {
-        return entriesOf(*known);
+        return base_->list(*known->baseDir);
     }
     const Dir& root = *dirOf("");
-    if (!root.read) {
+    if (root.listed == nullptr) {
         return base_->list(dir);
     }
-    const std::string top = root.nodes.contains(dir) ? dir : dir.substr(0, dir.find('/'));
-    const auto at = root.nodes.find(top);
-    if (at == root.nodes.end() || at->second.entry.kind != EntryKind::Directory || !at->second.origin.basePath) {
+    const std::string top = root.node(dir) ? dir : dir.substr(0, dir.find('/'));
+    const std::optional<Node> node = root.node(top);
+    if (!node || node->entry.kind != EntryKind::Directory || !node->origin.basePath) {
         return ioError("list", dir, ENOENT);
     }
-    return base_->list(*at->second.origin.basePath + dir.substr(top.size()));
+    return base_->list(*node->origin.basePath + dir.substr(top.size()));
 }
 
 Result<FileContent> Overlay::contentOf(const Node& node) const
@@ -240,21 +194,20 @@ Result<FileContent> Overlay::open(const std::string& path) const
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir != nullptr && dir->read) {
-        const auto at = dir->nodes.find(name);
-        return at == dir->nodes.end() ? Result<FileContent>(ioError("open", path, ENOENT)) : contentOf(at->second);
+    if (dir != nullptr && dir->listed != nullptr) {
+        const std::optional<Node> node = dir->node(name);
+        return node ? contentOf(*node) : ioError("open", path, ENOENT);
     }
     if (dir != nullptr) {
-        return base_->open(inBase(*dir, name));
+        return base_->open(dir->inBase(name));
     }
     const Dir& root = *dirOf("");
-    if (!root.read) {
+    if (root.listed == nullptr) {
         return base_->open(path);
     }
-    const auto at = root.nodes.find(dirName);
-    return at == root.nodes.end() || !at->second.origin.basePath
-               ? Result<FileContent>(ioError("open", path, ENOENT))
-               : base_->open(*at->second.origin.basePath + "/" + name);
+    const std::optional<Node> parent = root.node(dirName);
+    return parent && parent->origin.basePath ? base_->open(*parent->origin.basePath + "/" + std::string(name))
+                                             : ioError("open", path, ENOENT);
 }
 
 std::string Overlay::displayPath(const std::string& path) const
@@ -264,28 +217,22 @@ std::string Overlay::displayPath(const std::string& path) const
     if (dir == nullptr) {
         return base_->displayPath(path);
     }
-    if (!dir->read) {
-        return base_->displayPath(inBase(*dir, name));
+    if (dir->listed == nullptr) {
+        return base_->displayPath(dir->inBase(name));
     }
-    const auto at = dir->nodes.find(name);
-    return at == dir->nodes.end() || !at->second.origin.basePath ? std::string()
-                                                                 : base_->displayPath(*at->second.origin.basePath);
+    const std::optional<Node> node = dir->node(name);
+    return node && node->origin.basePath ? base_->displayPath(*node->origin.basePath) : std::string();
 }
 
 Result<std::optional<DirEntry>> Overlay::find(const std::string& path) const
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir != nullptr && dir->read) {
-        const auto at = dir->nodes.find(name);
-        if (at == dir->nodes.end()) {
-            return std::optional<DirEntry>();
-        }
-        DirEntry entry = at->second.entry;
-        entry.mtimeMs = at->second.given.mtimeMs.value_or(entry.mtimeMs);
-        return std::optional(std::move(entry));
+    if (dir == nullptr || dir->listed == nullptr) {
+        return Directory::find(path);
     }
-    return Directory::find(path);
+    const DirEntry* const entry = entryIn(dirName, name);
+    return entry == nullptr ? std::nullopt : std::optional(*entry);
 }
 
 Status Overlay::hold(const std::string& dir)
@@ -303,9 +250,9 @@ void Overlay::aboutToChange(const std::string& path)
     if (!saved_ || saved_->contains(top)) {
         return;
     }
-    if (const Result<Node*> node = nodeOf(top)) { // otherwise the change fails too
+    if (const Result<Dir*> root = readDir("")) { // otherwise the change fails too
         Saved& saved = (*saved_)[top];
-        saved.node = node.value() != nullptr ? std::optional(*node.value()) : std::nullopt;
+        saved.node = root.value()->node(top);
         saved.dir = dir != nullptr ? std::optional(*dir) : std::nullopt;
     }
 }
@@ -313,7 +260,7 @@ void Overlay::aboutToChange(const std::string& path)
 void Overlay::rollBack()
 {
     for (auto& [name, saved] : saved_.value()) {
-        dirOf("")->nodes.erase(name);
+        dirOf("")->remove(name);
         dirs_.erase(name);
         if (saved.node) {
             dirOf("")->nodes.emplace(name, *std::move(saved.node));
@@ -334,14 +281,12 @@ Status Overlay::makeDirectory(const std::string& name)
     if (!root) {
         return root.error();
     }
-    if (root.value()->nodes.contains(name)) {
+    if (root.value()->node(name)) {
         return ioError("make", name, EEXIST);
     }
     root.value()->nodes[name] = Node{DirEntry{.name = name, .kind = EntryKind::Directory, .mode = kNewDirMode}};
-    Dir dir;
-    dir.read = true;
-    dirs_[name] = std::move(dir);
-    return Done{};
+    dirs_[name] = Dir();
+    return hold(name);
 }
 
 Status Overlay::write(const std::string& path, std::vector<std::byte> content)
@@ -357,23 +302,22 @@ Status Overlay::write(const std::string& path, FileContent content)
     if (!dir) {
         return dir.error();
     }
-    const auto [at, isNew] =
-        dir.value()->nodes.try_emplace(name, Node{DirEntry{.name = name, .mode = kNewFileMode}, {}, {}});
-    if (at->second.entry.kind != EntryKind::File) {
+    Node node = dir.value()->node(name).value_or(Node{DirEntry{.name = std::string(name), .mode = kNewFileMode}});
+    if (node.entry.kind != EntryKind::File) {
         return notRegularFile("write", path);
     }
-    Node& node = at->second;
     node.entry.size = content.size();
     node.entry.allocated = content.size();
     node.origin = {std::nullopt, content.size()};
     node.content = std::move(content);
+    dir.value()->nodes[std::string(name)] = std::move(node);
     return Done{};
 }
 
 Status Overlay::resize(const std::string& path, std::uint64_t size)
 {
     aboutToChange(path);
-    auto found = nodeOf(path);
+    auto found = nodeToChange(path);
     if (!found) {
         return found.error();
     }
@@ -391,7 +335,7 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 {
     aboutToChange(from);
     aboutToChange(to);
-    auto found = nodeOf(from);
+    auto found = nodeToChange(from);
     if (!found) {
         return found.error();
     }
@@ -405,8 +349,8 @@ Status Overlay::rename(const std::string& from, const std::string& to)
     if (!target) {
         return target.error();
     }
-    const auto old = target.value()->nodes.find(toName);
-    if (old != target.value()->nodes.end() && (isDirectory || old->second.entry.kind == EntryKind::Directory)) {
+    const std::optional<Node> old = target.value()->node(toName);
+    if (old && (isDirectory || old->entry.kind == EntryKind::Directory)) {
         return ioError("rename", from, EEXIST);
     }
     if (isDirectory) {
@@ -415,20 +359,20 @@ Status Overlay::rename(const std::string& from, const std::string& to)
             return dir.error();
         }
         Dir moved = std::move(*dir.value());
-        dirs_.erase(fromName);
-        dirs_[toName] = std::move(moved);
+        dirs_.erase(std::string(fromName));
+        dirs_[std::string(toName)] = std::move(moved);
     }
     Node node = std::move(*found.value());
-    dirOf(fromDir)->nodes.erase(fromName);
+    dirOf(fromDir)->remove(fromName);
     node.entry.name = toName;
-    dirOf(toDir)->nodes[toName] = std::move(node);
+    dirOf(toDir)->nodes[std::string(toName)] = std::move(node);
     return Done{};
 }
 
 Status Overlay::unlink(const std::string& path)
 {
     aboutToChange(path);
-    auto found = nodeOf(path);
+    auto found = nodeToChange(path);
     if (!found) {
         return found.error();
     }
@@ -436,14 +380,14 @@ Status Overlay::unlink(const std::string& path)
         return ioError("remove", path, found.value() == nullptr ? ENOENT : EISDIR);
     }
     const auto [dirName, name] = split(path);
-    dirOf(dirName)->nodes.erase(name);
+    dirOf(dirName)->remove(name);
     return Done{};
 }
 
 Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32_t gid, std::uint32_t mode)
 {
     aboutToChange(path);
-    auto found = nodeOf(path);
+    auto found = nodeToChange(path);
     if (!found || found.value() == nullptr) {
         return found ? ioError("set the owner of", path, ENOENT) : found.error();
     }
@@ -458,10 +402,11 @@ Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32
 Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 {
     aboutToChange(path);
-    auto found = nodeOf(path);
+    auto found = nodeToChange(path);
     if (!found || found.value() == nullptr) {
         return found ? ioError("set the modification time of", path, ENOENT) : found.error();
     }
+    found.value()->entry.mtimeMs = mtimeMs;
     found.value()->given.mtimeMs = mtimeMs;
     return Done{};
 }
@@ -469,7 +414,7 @@ Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 Status Overlay::removeDirectory(const std::string& name)
 {
     aboutToChange(name);
-    auto found = nodeOf(name);
+    auto found = nodeToChange(name);
     if (!found) {
         return found.error();
     }
@@ -477,7 +422,7 @@ Status Overlay::removeDirectory(const std::string& name)
         return ioError("remove", name, found.value() == nullptr ? ENOENT : ENOTDIR);
     }
     dirs_.erase(name);
-    dirOf("")->nodes.erase(name);
+    dirOf("")->remove(name);
     return Done{};
 }
 
@@ -485,7 +430,7 @@ Overlay::Given Overlay::givenTo(const std::string& path) const
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir == nullptr || !dir->read) {
+    if (dir == nullptr) {
         return {};
     }
     const auto at = dir->nodes.find(name);
@@ -496,9 +441,9 @@ Result<std::optional<Overlay::Origin>> Overlay::origin(const std::string& path) 
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir != nullptr && dir->read) {
-        const auto at = dir->nodes.find(name);
-        return at == dir->nodes.end() ? std::nullopt : std::optional(at->second.origin);
+    if (dir != nullptr && dir->listed != nullptr) {
+        std::optional<Node> node = dir->node(name);
+        return node ? std::optional(std::move(node->origin)) : std::nullopt;
     }
     const auto entry = find(path);
     if (!entry) {
@@ -507,20 +452,24 @@ Result<std::optional<Overlay::Origin>> Overlay::origin(const std::string& path) 
     if (!entry.value()) {
         return std::optional<Origin>();
     }
-    const std::optional<std::string> baseDir = baseDirOf(dirName);
-    return std::optional(Origin{!baseDir || baseDir->empty() ? name : *baseDir + "/" + name, entry.value()->size});
+    const Dir unread{baseDirOf(std::string(dirName)).value_or("")};
+    return std::optional(Origin{unread.inBase(name), entry.value()->size});
 }
 
 bool Overlay::isRead(const std::string& dir) const
 {
     const Dir* const known = dirOf(dir);
-    return known != nullptr && known->read;
+    return known != nullptr && known->listed != nullptr;
 }
 
-bool Overlay::hasSeen(const std::string& dir, const std::string& name) const
+std::span<const DirEntry> Overlay::entriesBefore(const std::string& dir) const
 {
-    const Dir* const known = dirOf(dir);
-    return known != nullptr && std::ranges::binary_search(known->seen, name);
+    return isRead(dir) ? *dirOf(dir)->listed : std::span<const DirEntry>();
+}
+
+std::size_t Overlay::changesIn(const std::string& dir) const
+{
+    return isRead(dir) ? dirOf(dir)->nodes.size() : 0;
 }
 
 std::optional<std::string> Overlay::baseDirOf(const std::string& name) const

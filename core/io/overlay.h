@@ -8,17 +8,14 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "core/io/content_parts.h"
 #include "core/io/directory.h"
 
 namespace core {
-
-/// A part of another content, which it keeps alive; no bytes are copied.
-FileContent partOf(FileContent whole, std::uint64_t pos, std::uint64_t length);
-/// A copy of `head`, filled up to `size` with zeros that take no memory.
-FileContent withZeroTail(Bytes head, std::uint64_t size);
 
 class Overlay : public Directory {
 public:
@@ -37,6 +34,10 @@ public:
 
     /// Lists a directory of the base once and for all, so that find() and list() cost nothing more.
     Status hold(const std::string& dir);
+
+    /// find() and list() for a directory that is held, without copies. Valid until the next change.
+    const DirEntry* entryIn(std::string_view dir, std::string_view name) const;
+    std::vector<const DirEntry*> entriesIn(std::string_view dir) const;
 
     /// Frees what is known of a directory of the base, and its changes.
     void forget(const std::string& dir) { dirs_.erase(dir); }
@@ -83,8 +84,10 @@ public:
     std::optional<std::string> baseDirOf(const std::string& dir) const;
     /// Whether a directory was read from the base for good; one that was not has not been changed either.
     bool isRead(const std::string& dir) const;
-    /// Whether the base had `name` when that directory was read. What came later nobody has seen.
-    bool hasSeen(const std::string& dir, const std::string& name) const;
+    /// What the base held when that directory was read. What came later nobody has seen.
+    std::span<const DirEntry> entriesBefore(const std::string& dir) const;
+    /// The number of entries in that directory that are new or were changed.
+    std::size_t changesIn(const std::string& dir) const;
 
     /// Writes the log dir into the existing empty directory `path`: names and bytes, holes for zero tails.
     Status writeOut(const std::string& path) const;
@@ -98,9 +101,14 @@ private:
     };
     struct Dir {
         std::optional<std::string> baseDir = {}; // its name there; the entries are the base's until it is read
-        bool read = false;
-        std::map<std::string, Node> nodes = {};
-        std::vector<std::string> seen = {}; // the names in the base when it was read, sorted
+        std::shared_ptr<const std::vector<DirEntry>> listed = {}; // the base's entries; null until it is read
+        std::map<std::string, Node, std::less<>> nodes = {};      // only what is new or changed
+        std::set<std::string, std::less<>> removed = {};          // of `listed`; `nodes` may have the name again
+
+        const DirEntry* unchangedEntry(std::string_view name) const;
+        std::optional<Node> node(std::string_view name) const;
+        void remove(std::string_view name);
+        std::string inBase(std::string_view name) const;
     };
 
     struct Saved {
@@ -109,16 +117,14 @@ private:
     };
 
     void aboutToChange(const std::string& path);
-    Dir* dirOf(const std::string& dir);
-    const Dir* dirOf(const std::string& dir) const;
-    Result<Dir*> readDir(const std::string& dir);
-    Result<Node*> nodeOf(const std::string& path);
-    Result<std::vector<DirEntry>> entriesOf(const Dir& dir) const;
+    Dir* dirOf(std::string_view dir);
+    const Dir* dirOf(std::string_view dir) const;
+    Result<Dir*> readDir(std::string_view dir);
+    Result<Node*> nodeToChange(const std::string& path);
     Result<FileContent> contentOf(const Node& node) const;
-    static std::string inBase(const Dir& dir, const std::string& name);
 
     std::shared_ptr<const Directory> base_;
-    std::map<std::string, Dir> dirs_;                   // "" is the root
+    std::map<std::string, Dir, std::less<>> dirs_;      // "" is the root
     std::optional<std::map<std::string, Saved>> saved_; // by name in the root
     std::set<std::string> changed_;
     std::uint64_t rootVersion_ = 0;

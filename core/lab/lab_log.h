@@ -24,10 +24,7 @@ struct LabWork {
     std::vector<Text>& lines; // what happened, for people
     const RunContext& run;
 
-    void say(const char* english, std::vector<TextArg> args = {}) const
-    {
-        lines.push_back(sentence(english, std::move(args)));
-    }
+    void say(const char* english, TextArgs args = {}) const { lines.push_back(sentence(english, std::move(args))); }
 };
 
 class LabLog {

@@ -105,7 +105,7 @@ bool LabWords::flag(const std::string& name)
     return std::erase_if(words_, [&](const LabWord& word) { return word.syntax == name; }) > 0;
 }
 
-void labMistake(const char* english, std::vector<TextArg> args)
+void labMistake(const char* english, TextArgs args)
 {
     throw makeError(Errc::Malformed, english, std::move(args));
 }

@@ -38,7 +38,7 @@ private:
     std::deque<LabWord> words_;
 };
 
-[[noreturn]] void labMistake(const char* english, std::vector<TextArg> args = {});
+[[noreturn]] void labMistake(const char* english, TextArgs args = {});
 /// `expected` is syntax, such as KEY=VALUE, and is not translated.
 [[noreturn]] void labExpected(const std::string& expected, const std::string& found);
 /// `english` has the limit as %1.

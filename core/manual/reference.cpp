@@ -68,7 +68,7 @@ std::string catalogueText(const char* source, const Translate& translate)
     Text text = sentence(source);
     const auto pieces = piecesOf(source, "{}");
     for (std::size_t i = 1; i < pieces.size(); i += 2) {
-        text.args.push_back({TextArg::Kind::Words, 0, "…", pieces[i]});
+        text.args.append({TextArg{TextArg::Kind::Words, 0, "…", pieces[i]}});
     }
     return markdownEscaped(translate(text));
 }

@@ -216,7 +216,8 @@ private:
         if (known == plan_.notes.end()) {
             plan_.notes.push_back(sentence(reason, {arg::name(key.shown()), arg::count(1)}));
         } else {
-            ++known->args[1].number;
+            const std::vector<TextArg> args = known->args.list();
+            known->args = {args[0], arg::count(args[1].number + 1)};
         }
     }
 

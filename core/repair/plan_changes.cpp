@@ -12,6 +12,7 @@
 #include "core/format/file_name.h"
 #include "core/format/index.h"
 #include "core/repair/handover.h"
+#include "core/start/start_model.h"
 
 namespace core {
 
@@ -44,31 +45,19 @@ public:
         plan_.lost = outcome.lost;
     }
 
-    Result<RepairPlan> run(const std::string& disk)
+    RepairPlan run(const std::string& disk)
     {
         plan_.rootPath = disk;
         plan_.logDirPath = base_.hasRootFiles() ? disk : std::string();
-        if (Status done = outcome_.logChanged ? addHandOver() : Status(Done{}); !done) {
-            return done.error();
-        }
-        if (Status done = compare(); !done) {
-            return done.error();
+        pairDirs();
+        if (outcome_.logChanged) {
+            addHandOver();
         }
         emitSteps();
-        files_.clear();
         orderSteps(plan_.steps);
-        for (const std::vector<RepairNote>* notes : {&std::as_const(handOverNotes_), &outcome_.notes}) {
-            for (const RepairNote& note : *notes) {
-                noteOf_.emplace(note.path, &note); // the first counts
-            }
-        }
-        for (PlanStep& step : plan_.steps) {
-            explain(step);
-        }
+        explainSteps();
         plan_.partitionPath = joinPath(disk, onlyDir());
-        if (Status done = watch(); !done) {
-            return done.error();
-        }
+        watch();
         return std::move(plan_);
     }
 
@@ -83,46 +72,31 @@ private:
         std::string path() const { return joinPath(dir, name); }
     };
 
-    Status addHandOver()
+    void addHandOver()
     {
-        if (Status done = compare(); !done) {
-            return done;
-        }
         std::map<std::string, Offset> changed;
-        const auto note = [&](const std::string& dir, const std::string& file) {
-            const FileName name = parseFileName(file);
-            if (name.kind == FileKind::Log && name.base && !dir.empty()) {
-                const auto [at, isNew] = changed.try_emplace(dirAfter_[dir], *name.base);
-                at->second = std::min(at->second, *name.base);
+        forEachDir([&](const std::string& dir) {
+            const auto note = [&](const std::string& file) {
+                const FileName name = parseFileName(file);
+                if (name.kind == FileKind::Log && name.base && !dir.empty()) {
+                    const auto [at, isNew] = changed.try_emplace(dirAfter_[dir], *name.base);
+                    at->second = std::min(at->second, *name.base);
+                }
+            };
+            for (const DirEntry& entry : filesBefore(dir)) {
+                if (!originAfter(dir, entry.name)) {
+                    note(entry.name);
+                }
             }
-        };
-        for (const auto& [path, entry] : before_) {
-            const auto at = after(path);
-            if (at == nullptr || at->origin != Overlay::Origin{path, entry.size} || at->entry.size != entry.size) {
-                note(parentOf(path), nameOf(path));
-            }
-        }
-        for (const auto& [path, file] : files_) {
-            if (!before_.contains(path)) {
-                note(file.dir, file.name);
-            }
-        }
-        if (Status done = handOver(*stage_, changed, handOverNotes_, plan_.omissions); !done) {
-            return done;
-        }
-        before_.clear();
-        files_.clear();
-        dirAfter_.clear();
-        newDirs_.clear();
-        goneDirs_.clear();
-        dirOwners_.clear();
-        return Done{};
-    }
-
-    const File* after(const std::string& path) const
-    {
-        const auto at = files_.find(path);
-        return at == files_.end() ? nullptr : &at->second;
+            forEachFile(dir, [&](const File& file) {
+                const DirEntry* const old = before(file.path());
+                if (old == nullptr || file.origin != Overlay::Origin{file.path(), old->size} ||
+                    file.entry.size != old->size) {
+                    note(file.name);
+                }
+            });
+        });
+        orThrow(handOver(*stage_, changed, handOverNotes_, plan_.omissions));
     }
 
     static std::string parentOf(const std::string& path)
@@ -136,58 +110,54 @@ private:
         return slash == std::string::npos ? path : path.substr(slash + 1);
     }
 
-    /// Lists both sides of what the overlay has read; the rest is as it was.
-    Status compare()
+    void pairDirs()
     {
-        auto rootAfter = after_.list("");
-        if (!rootAfter) {
-            return rootAfter.error();
-        }
+        const std::vector<DirEntry> rootAfter = orThrow(after_.list(""));
         if (after_.isRead("")) {
-            const auto root = base_.list("");
-            if (!root) {
-                return root.error();
-            }
-            compareDirs(root.value(), rootAfter.value());
+            compareDirs(orThrow(base_.list("")), rootAfter);
         }
-        std::vector<std::pair<std::string, std::string>> dirs = {{"", ""}}; // before, after
-        for (const DirEntry& entry : rootAfter.value()) {
+        dirAfter_[""] = "";
+        for (const DirEntry& entry : rootAfter) {
             if (entry.kind == EntryKind::Directory) {
                 const std::optional<std::string> was = after_.baseDirOf(entry.name);
-                dirs.emplace_back(was.value_or(entry.name), entry.name);
+                dirAfter_[was.value_or(entry.name)] = entry.name;
                 if (!was) {
                     newDirs_.insert(entry.name);
                 }
             }
         }
-        for (const auto& [was, now] : dirs) {
-            dirAfter_[was] = now;
-            if (!after_.isRead(now)) {
-                continue;
-            }
-            if (Status done = newDirs_.contains(now) ? Status(Done{}) : addFilesBefore(was); !done) {
-                return done;
-            }
-            if (Status done = addFiles(was, now); !done) {
-                return done;
-            }
-        }
-        return Done{};
     }
 
-    Status addFilesBefore(const std::string& dir)
+    /// Those that the overlay has read; the rest is as it was. Only one is held in memory at a time.
+    template <class Visit>
+    void forEachDir(const Visit& visit)
     {
-        auto entries = base_.list(dir);
-        if (!entries) {
-            return entries.error();
-        }
-        for (DirEntry& entry : entries.value()) {
-            if (entry.kind != EntryKind::Directory) {
-                const std::string path = joinPath(dir, entry.name);
-                before_.emplace(path, std::move(entry));
+        for (const auto& [was, now] : dirAfter_) {
+            if (after_.isRead(now)) {
+                visit(was);
+                before_.clear();
             }
         }
-        return Done{};
+    }
+
+    /// As they are on disk now, which the overlay may not know.
+    const std::vector<DirEntry>& filesBefore(const std::string& dir)
+    {
+        const auto [at, isNew] = before_.try_emplace(dir);
+        if (isNew && !newDirs_.contains(dir)) {
+            at->second = orThrow(base_.list(dir));
+            std::erase_if(at->second, [](const DirEntry& entry) { return entry.kind == EntryKind::Directory; });
+        }
+        return at->second;
+    }
+
+    const DirEntry* before(const std::string& path) { return entryNamed(filesBefore(parentOf(path)), nameOf(path)); }
+
+    std::optional<Overlay::Origin> originAfter(const std::string& dir, const std::string& file) const
+    {
+        const std::string display = joinPath(dirAfter_.at(dir), file);
+        const std::optional<DirEntry> entry = orThrow(after_.find(display));
+        return entry && entry->kind != EntryKind::Directory ? orThrow(after_.origin(display)) : std::nullopt;
     }
 
     void compareDirs(const std::vector<DirEntry>& before, const std::vector<DirEntry>& after)
@@ -199,7 +169,7 @@ private:
             }
         }
         for (const DirEntry& entry : before) {
-            if (entry.kind != EntryKind::Directory || !after_.hasSeen("", entry.name)) {
+            if (entry.kind != EntryKind::Directory || entryNamed(after_.entriesBefore(""), entry.name) == nullptr) {
                 continue;
             }
             const auto at = now.find(entry.name);
@@ -213,62 +183,43 @@ private:
 
     static FileOwner ownerOf(const DirEntry& entry) { return {entry.uid, entry.gid, entry.mode}; }
 
-    Status addFiles(const std::string& was, const std::string& now)
+    template <class Visit>
+    void forEachFile(const std::string& dir, const Visit& visit) const
     {
-        const auto entries = after_.list(now);
-        if (!entries) {
-            return entries.error();
-        }
-        for (const DirEntry& entry : entries.value()) {
+        const std::string& now = dirAfter_.at(dir);
+        for (const DirEntry& entry : orThrow(after_.list(now))) {
             if (context_.stopRequested()) {
-                return Error{Errc::Cancelled, "cancelled while planning"};
+                throw Error{Errc::Cancelled, "cancelled while planning"};
             }
-            if (entry.kind == EntryKind::Directory) {
-                continue;
+            if (entry.kind != EntryKind::Directory) {
+                const std::string display = joinPath(now, entry.name);
+                visit(File{dir, entry.name, display, entry, orThrow(after_.origin(display)).value_or(Overlay::Origin{}),
+                           after_.givenTo(display).mtimeMs ? 0 : entry.mtimeMs});
             }
-            const std::string display = joinPath(now, entry.name);
-            const auto origin = after_.origin(display);
-            if (!origin) {
-                return origin.error();
-            }
-            File file{was,
-                      entry.name,
-                      display,
-                      entry,
-                      origin.value().value_or(Overlay::Origin{}),
-                      after_.givenTo(display).mtimeMs ? 0 : entry.mtimeMs};
-            const std::string path = file.path();
-            files_.emplace(path, std::move(file));
         }
-        return Done{};
     }
 
-    // What follows works on before_ and files_ alone; directories have the names of before.
+    // Directories have the names of before.
     void emitSteps()
     {
+        std::size_t changes = 0;
+        forEachDir([&](const std::string& dir) {
+            changes += after_.changesIn(dirAfter_[dir]);
+            forEachFile(dir, [this](const File& file) {
+                if (file.origin.basePath && *file.origin.basePath != file.path()) {
+                    moved_.insert(*file.origin.basePath);
+                }
+            });
+        });
+        plan_.steps.reserve(changes);
         for (const std::string& dir : newDirs_) {
             add(StepKind::MakeDir, dir, "");
         }
-        for (const auto& [path, file] : files_) {
-            if (file.origin.basePath && *file.origin.basePath != path) {
-                moved_.insert(*file.origin.basePath);
-            }
-        }
-        for (const auto& [path, entry] : before_) {
-            const File* const now = after(path);
-            if (moved_.contains(path) || (now != nullptr && now->origin.basePath.value_or(path) == path)) {
-                continue;
-            }
-            if (!after_.hasSeen(dirAfter_[parentOf(path)], nameOf(path))) { // nobody has decided that it should go
-                failed_ = makeError(Errc::Refused, CORE_TEXT("core", "%1 was created during planning"),
-                                    {arg::path(joinPath(plan_.rootPath, path))});
-                return;
-            }
-            addUnlink(path, entry);
-        }
-        for (const auto& [path, file] : files_) {
-            addFile(path, file);
-        }
+        forEachDir([this](const std::string& dir) {
+            addUnlinks(dir);
+            forEachFile(dir, [this](const File& file) { addFile(file.path(), file); });
+        });
+        moved_.clear();
         for (const auto& [dir, owner] : dirOwners_) {
             PlanStep& step = add(StepKind::Attributes, dir, "");
             step.basePath = dir;
@@ -281,6 +232,23 @@ private:
         }
         for (const std::string& dir : goneDirs_) {
             add(StepKind::MoveOut, dir, "").basePath = dir;
+        }
+    }
+
+    void addUnlinks(const std::string& dir)
+    {
+        for (const DirEntry& entry : filesBefore(dir)) {
+            const std::string path = joinPath(dir, entry.name);
+            const std::optional<Overlay::Origin> now = originAfter(dir, entry.name);
+            if (moved_.contains(path) || (now && now->basePath.value_or(path) == path)) {
+                continue;
+            }
+            if (entryNamed(after_.entriesBefore(dirAfter_[dir]), entry.name) == nullptr) {
+                // Nobody has decided that it should go.
+                throw makeError(Errc::Refused, CORE_TEXT("core", "%1 was created during planning"),
+                                {arg::path(joinPath(plan_.rootPath, path))});
+            }
+            addUnlink(path, entry);
         }
     }
 
@@ -297,7 +265,7 @@ private:
     void addFile(const std::string& path, const File& file)
     {
         const std::optional<std::string>& from = file.origin.basePath;
-        const auto old = before_.find(from.value_or(path));
+        const DirEntry* const old = before(from.value_or(path));
         if (file.entry.kind != EntryKind::File) {
             return;
         }
@@ -308,24 +276,24 @@ private:
             step.sizeAfter = step.before.size;
         }
         if (!from) {
-            const bool isNew = old == before_.end() || moved_.contains(path);
+            const bool isNew = old == nullptr || moved_.contains(path);
             addWrite(path, file, isNew ? std::string() : path);
             if (!isNew) {
-                addAttributes(file, path, old->second);
+                addAttributes(file, path, *old);
             }
             return;
         }
         addBytes(path, file, old);
-        if (old != before_.end()) {
-            addAttributes(file, *from, old->second);
+        if (old != nullptr) {
+            addAttributes(file, *from, *old);
         }
     }
 
-    void addBytes(const std::string& path, const File& file, std::map<std::string, DirEntry>::const_iterator old)
+    void addBytes(const std::string& path, const File& file, const DirEntry* old)
     {
         const std::optional<std::string>& from = file.origin.basePath;
         const std::uint64_t size = file.entry.size;
-        const std::uint64_t sizeBefore = old == before_.end() ? file.origin.kept : old->second.size;
+        const std::uint64_t sizeBefore = old == nullptr ? file.origin.kept : old->size;
         if (size == sizeBefore && file.origin.kept >= size) {
             return;
         }
@@ -356,12 +324,8 @@ private:
 
     void addWrite(const std::string& path, const File& file, const std::string& basePath)
     {
-        auto content = after_.open(file.display);
-        if (!content) {
-            failed_ = failed_ ? failed_ : content.error();
-            return;
-        }
-        if (!basePath.empty() && basePath == path && sameAsBefore(path, content.value())) {
+        FileContent content = orThrow(after_.open(file.display));
+        if (!basePath.empty() && basePath == path && sameAsBefore(path, content)) {
             return;
         }
         PlanStep& step = add(StepKind::Write, file.dir, file.name);
@@ -369,13 +333,13 @@ private:
             setBefore(step, basePath, file.origin.basePath ? file.mtimeRead : 0);
         }
         step.mtimeMs = basePath.empty() ? file.entry.mtimeMs : 0;
-        step.sizeAfter = content.value().size();
-        step.content = std::move(content).value();
+        step.sizeAfter = content.size();
+        step.content = std::move(content);
     }
 
-    bool sameAsBefore(const std::string& path, const FileContent& content) const
+    bool sameAsBefore(const std::string& path, const FileContent& content)
     {
-        if (before_.at(path).size != content.size()) {
+        if (const DirEntry* const old = before(path); old == nullptr || old->size != content.size()) {
             return false;
         }
         const auto now = base_.open(path);
@@ -406,27 +370,38 @@ private:
         if (!kept && ::stat(onDisk.c_str(), &status) == 0) {
             step.backupBytes = std::min(step.before.size, static_cast<std::uint64_t>(status.st_blocks) * 512);
         }
-        const auto listed = before_.find(path);
+        const DirEntry* const listed = before(path);
         const std::int64_t stampMs = step.before.mtimeSeconds * 1000 + step.before.mtimeNanoseconds / 1'000'000;
-        if (listed == before_.end() || listed->second.size != step.before.size ||
-            (mtimeMs != 0 && stampMs != mtimeMs)) {
-            failed_ =
-                failed_
-                    ? failed_
-                    : std::optional(makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"),
-                                              {arg::path(onDisk)}));
+        if (listed == nullptr || listed->size != step.before.size || (mtimeMs != 0 && stampMs != mtimeMs)) {
+            throw makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"),
+                            {arg::path(onDisk)});
         }
     }
 
-    void explain(PlanStep& step) const
+    using NotesByPath = std::map<std::string_view, const RepairNote*>;
+
+    void explainSteps()
+    {
+        NotesByPath byPath;
+        for (const std::vector<RepairNote>* notes : {&std::as_const(handOverNotes_), &outcome_.notes}) {
+            for (const RepairNote& note : *notes) {
+                byPath.emplace(note.path, &note); // the first counts
+            }
+        }
+        for (PlanStep& step : plan_.steps) {
+            explain(step, byPath);
+        }
+    }
+
+    void explain(PlanStep& step, const NotesByPath& notes) const
     {
         step.entriesBefore = step.before.exists ? entriesIn(nameOf(step.basePath), step.before.size) : std::nullopt;
         step.entriesAfter = step.kind == StepKind::Unlink ? std::nullopt : entriesIn(step.file, step.sizeAfter);
         const auto now = dirAfter_.find(step.dir);
         const std::string display = joinPath(now == dirAfter_.end() ? step.dir : now->second, step.file);
         for (const std::string& path : {step.basePath, step.path(), step.to, display}) {
-            const auto at = path.empty() ? noteOf_.end() : noteOf_.find(path);
-            if (at != noteOf_.end()) {
+            const auto at = path.empty() ? notes.end() : notes.find(path);
+            if (at != notes.end()) {
                 const RepairNote& note = *at->second;
                 step.what = note.what;
                 step.why = note.why;
@@ -442,20 +417,24 @@ private:
         }
     }
 
-    /// Everything else in the changed directories was read, or might have been.
-    Status watch()
+    /// Everything else that the overlay listed in the changed directories was read, or might have been.
+    void watch()
     {
-        std::set<std::string> changed;
+        std::set<std::string_view> changed;
         for (const PlanStep& step : plan_.steps) {
             changed.insert(step.basePath);
         }
-        for (const auto& [path, entry] : before_) {
-            if (touched_.contains(parentOf(path)) && !parentOf(path).empty() && entry.kind == EntryKind::File &&
-                !changed.contains(path)) {
-                plan_.watched.emplace_back(path, stampOf(joinPath(plan_.rootPath, path)));
+        forEachDir([&](const std::string& dir) {
+            if (dir.empty() || !touched_.contains(dir)) {
+                return;
             }
-        }
-        return failed_ ? Status(*failed_) : Status(Done{});
+            for (const DirEntry& entry : after_.entriesBefore(dirAfter_[dir])) {
+                const std::string path = joinPath(dir, entry.name);
+                if (entry.kind == EntryKind::File && !changed.contains(path)) {
+                    plan_.watched.emplace_back(path, stampOf(joinPath(plan_.rootPath, path)));
+                }
+            }
+        });
     }
 
     /// The partition dir where there is but one.
@@ -478,17 +457,14 @@ private:
     const Overlay& after_;
     const Directory& base_;
     std::vector<RepairNote> handOverNotes_;
-    std::map<std::string_view, const RepairNote*> noteOf_; // by path
     RepairPlan plan_;
-    std::map<std::string, DirEntry> before_; // files by "dir/file"
-    std::map<std::string, File> files_;      // after, by the directory names of before
+    std::map<std::string, std::vector<DirEntry>> before_; // by directory
     std::map<std::string, std::string> dirAfter_;
     std::set<std::string> newDirs_;
     std::set<std::string> goneDirs_; // names of before
     std::map<std::string, FileOwner> dirOwners_;
     std::set<std::string> moved_; // files of before that have another name
     std::set<std::string> touched_;
-    std::optional<Error> failed_;
 };
 
 } // namespace
@@ -514,12 +490,14 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
     if (!disk) {
         return makeError(Errc::Unsupported, CORE_TEXT("core", "these files are not on disk and cannot be modified"));
     }
-    Result<RepairPlan> plan = Difference(outcome, context).run(*disk);
-    if (plan) {
-        plan.value().verb = verb;
-        plan.value().command = command;
+    try {
+        RepairPlan plan = Difference(outcome, context).run(*disk);
+        plan.verb = verb;
+        plan.command = command;
+        return plan;
+    } catch (const Error& error) {
+        return error;
     }
-    return plan;
 }
 
 } // namespace core

@@ -36,7 +36,11 @@ using OmissionKey = std::tuple<std::optional<Offset>, std::string, std::string>;
 template <class T>
 void append(std::vector<T>& all, std::vector<T>&& more)
 {
-    std::ranges::move(more, std::back_inserter(all));
+    if (all.empty()) {
+        all = std::move(more);
+    } else {
+        std::ranges::move(more, std::back_inserter(all));
+    }
 }
 
 /// `dir` is put before the file names of omissions. An omission about a root file is kept once.
@@ -167,6 +171,7 @@ private:
         StartOptions options = request_.start;
         options.onlyDir = isSingle() ? std::optional(target_.dirs.front()) : std::nullopt;
         options.checksIdentity = !isSingle();
+        options.predictsNext = false;
         options.place = placeOf(*target_.logDir);
         options.now = options.now.value_or(context_.clock());
         return options;
@@ -176,8 +181,8 @@ private:
     Result<std::map<std::string, std::uint64_t>>
     discardedAtStartup(const std::shared_ptr<const Directory>& logDir) const
     {
-        const Result<StartPrediction> prediction =
-            predictStart(logDir, {.settings = request_.start.settings}, context_);
+        const Result<StartPrediction> prediction = predictStart(
+            logDir, {.settings = request_.start.settings, .keepsFiles = false, .predictsNext = false}, context_);
         if (!prediction) {
             return prediction.error();
         }

@@ -83,18 +83,33 @@ std::vector<std::string> pathsOf(const StartAction& action, const std::string& d
     return paths.empty() ? std::vector{dir} : paths;
 }
 
+/// Most segments have none, before or after.
+bool isAbsentTxnIndex(const Overlay& after, const PartitionStart& partition, const std::string& path)
+{
+    if (!path.ends_with(".txnindex")) {
+        return false;
+    }
+    const std::string file = path.substr(partition.dir.size() + 1);
+    const auto entry = after.find(joinPath(partition.dirAfter, file));
+    return entry && !entry.value() && entryNamed(after.entriesBefore(partition.dirAfter), file) == nullptr;
+}
+
 // The next start has nothing to check: the marker is used up, and what changed was read whole.
-RepairOutcome outcomeOf(const StartPrediction& prediction)
+RepairOutcome outcomeOf(StartPrediction prediction)
 {
     RepairOutcome outcome;
     outcome.after = prediction.after;
     for (const StartAction& action : prediction.rootActions) {
         outcome.notes.push_back({action.file, {}, whatOf(action), action.reason});
     }
-    for (const PartitionStart& partition : prediction.partitions) {
-        for (const StartAction& action : partition.actions) {
+    for (PartitionStart& partition : prediction.partitions) {
+        std::set<std::string> noted; // only the first note on a file counts
+        for (const StartAction& action : std::exchange(partition.actions, {})) {
+            const Text what = whatOf(action);
             for (const std::string& path : pathsOf(action, partition.dir)) {
-                outcome.notes.push_back({path, action.segment, whatOf(action), action.reason});
+                if (noted.insert(path).second && !isAbsentTxnIndex(*outcome.after, partition, path)) {
+                    outcome.notes.push_back({path, action.segment, what, action.reason});
+                }
             }
         }
         outcome.lost.insert(outcome.lost.end(), partition.lost.begin(), partition.lost.end());
@@ -120,6 +135,7 @@ void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, c
 {
     StartOptions unclean = request.options;
     unclean.kind = StartOptions::Kind::Unclean;
+    unclean.keepsFiles = false;
     const Result<StartPrediction> next = predictStart(outcome.after, unclean, context);
     if (!next || next.value().outcome != StartPrediction::Outcome::Started) {
         return;
@@ -151,17 +167,20 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
         return allowed.error();
     }
     if (first.value().outcome == StartPrediction::Outcome::Started) {
-        RepairOutcome outcome = outcomeOf(first.value());
-        if (first.value().clean) {
+        const bool clean = first.value().clean;
+        RepairOutcome outcome = outcomeOf(std::move(first).value());
+        if (clean) {
             tellOfTheNextStart(outcome, request, context);
         }
         return outcome;
     }
     const Text why = first.value().failure->reason;
+    const bool offline = first.value().outcome == StartPrediction::Outcome::DirOffline;
     if (first.value().clean) {
         StartOptions unclean = request.options;
         unclean.kind = StartOptions::Kind::Unclean;
-        const Result<StartPrediction> second = predictStart(logDir, unclean, context);
+        first = StartPrediction();
+        Result<StartPrediction> second = predictStart(logDir, unclean, context);
         if (!second) {
             return second.error();
         }
@@ -169,7 +188,7 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             return allowed.error();
         }
         if (second.value().outcome == StartPrediction::Outcome::Started) {
-            RepairOutcome outcome = outcomeOf(second.value());
+            RepairOutcome outcome = outcomeOf(std::move(second).value());
             outcome.omissions.push_back(
                 {{},
                  {},
@@ -179,7 +198,6 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             return outcome;
         }
     }
-    const bool offline = first.value().outcome == StartPrediction::Outcome::DirOffline;
     return refusalOf({offline ? Sentence{CORE_TEXT("core", "Startup would take the log directory offline: %1")}
                               : Sentence{CORE_TEXT("core", "Startup would fail: %1")},
                       {arg::text(why)}});

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kWarmBytes = 8192; // the broker looks into the last 8 KiB of an index first
 
-Text text(const char* sentence, std::vector<TextArg> args = {})
+Text text(const char* sentence, TextArgs args = {})
 {
     return {{sentence}, std::move(args)};
 }

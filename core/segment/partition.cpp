@@ -138,12 +138,15 @@ void dropOlderCheckpoints(PartitionDir& partition)
     }
 }
 
-/// Asking for two names takes a fraction of the time of a listing, and settles nearly every partition.
+/// Asking for a few names takes a fraction of the time of a listing, and settles nearly every partition.
 bool isOrdinaryPartition(const Directory& directory, const std::string& dir)
 {
     const std::optional<std::string> root = directory.diskPath();
-    return root && statusOf(joinPath(*root, joinPath(dir, kLeaderEpochFile))) &&
-           !statusOf(joinPath(*root, joinPath(dir, kMetaPropertiesFile)));
+    const auto has = [&](const std::string& file) {
+        return statusOf(joinPath(*root, joinPath(dir, file))).has_value();
+    };
+    return root && (has(kLeaderEpochFile) || (has(segmentFileName(Offset{0}, ".log")) && !has(kRecoveryPointFile))) &&
+           !has(kMetaPropertiesFile);
 }
 
 bool holdsSegments(const Directory& directory, const std::string& dir)

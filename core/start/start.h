@@ -60,6 +60,8 @@ struct StartOptions {
     std::shared_ptr<RecoveryCache> recoveries = {};
     /// False: StartPrediction::after stays null, and the rebuilt files of each partition are dropped at once.
     bool keepsFiles = true;
+    /// False: StartPrediction::next stays null.
+    bool predictsNext = true;
 };
 
 enum class StartOp : std::uint8_t {
@@ -98,7 +100,7 @@ struct StartAction {
     std::vector<EpochEntry> epochs = {};
     std::vector<Offset> segments = {}; // Split: the new ones
     Text reason = {};
-    std::string section = {}; // of spec start-up
+    std::string_view section = {}; // of spec start-up; a literal
     friend bool operator==(const StartAction&, const StartAction&) = default;
 };
 
@@ -106,7 +108,7 @@ struct StartFailure {
     enum class Effect : std::uint8_t { AbortStart, DirOffline };
     Effect effect = Effect::AbortStart;
     Text reason = {};
-    std::string section = {};
+    std::string_view section = {};
     std::string file = {}; // name in the partition dir or in the root; empty if no single file is at fault
     std::optional<Offset> segment = {};
 };
@@ -144,7 +146,7 @@ struct StartPrediction {
     Outcome outcome = Outcome::Started;
     std::optional<StartFailure> failure = {}; // why, when it did not start
     std::vector<StartAction> rootActions = {};
-    std::vector<PartitionStart> partitions = {};
+    std::vector<PartitionStart> partitions = {};      // the metadata log, then by name
     std::shared_ptr<Overlay> after = {};              // the log dir when loading has ended
     std::shared_ptr<const StartPrediction> next = {}; // the start after an aborted one
     /// Why this Kafka version cannot run on the log dir. With `onlyDir` that partition is still loaded.

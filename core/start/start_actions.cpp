@@ -32,11 +32,11 @@ bool isTemporary(const std::string& name)
 
 /// Describes only the last segment, because all of them can take tens of megabytes.
 std::optional<Offset> logEndOf(std::shared_ptr<const Directory> logDir, const std::string& dir,
-                               const std::vector<DirEntry>& files, Offset last)
+                               std::span<const DirEntry> files, Offset last)
 {
     const auto entryOf = [&](const char* suffix) {
-        const auto found = std::ranges::find(files, segmentFileName(last, suffix), &DirEntry::name);
-        return found == files.end() ? std::nullopt : std::optional(*found);
+        const DirEntry* const found = entryNamed(files, segmentFileName(last, suffix));
+        return found == nullptr ? std::nullopt : std::optional(*found);
     };
     PartitionDir partition;
     partition.directory = std::move(logDir);
@@ -45,31 +45,61 @@ std::optional<Offset> logEndOf(std::shared_ptr<const Directory> logDir, const st
     return glanceLogEnd(partition);
 }
 
+/// Regular files by name. The names are borrowed from the entries.
+class FileSizes {
+public:
+    using File = std::pair<const std::string&, std::uint64_t>;
+
+    void add(const DirEntry& entry)
+    {
+        if (entry.kind == EntryKind::File) {
+            files_.emplace_back(entry.name, entry.size);
+        }
+    }
+
+    auto begin() const { return files_.begin(); }
+    auto end() const { return files_.end(); }
+    bool contains(const std::string& name) const
+    {
+        const auto found = find(name);
+        return found != end() && found->first == name;
+    }
+    std::uint64_t at(const std::string& name) const { return find(name)->second; }
+
+private:
+    std::vector<File>::const_iterator find(const std::string& name) const
+    {
+        return std::partition_point(begin(), end(), [&](const File& file) { return file.first < name; });
+    }
+
+    std::vector<File> files_;
+};
+
 class Difference {
 public:
     Difference(const StartModel& model, std::string dirBefore)
         : model_(model)
         , dirBefore_(std::move(dirBefore))
     {
-        for (const DirEntry& entry : orThrow(base().list(dirBefore_))) {
-            if (entry.kind == EntryKind::File) {
-                before_.emplace_hint(before_.end(), entry.name, entry.size);
-            }
+        for (const DirEntry& entry : model.overlay().entriesBefore(model.dir())) {
+            before_.add(entry);
         }
-        for (const DirEntry& entry : model.files()) {
-            after_.emplace_hint(after_.end(), entry.name, entry.size);
-            if (const std::optional<Offset> segment = baseOf(entry.name, ".log")) {
+        for (const DirEntry* const entry : model.overlay().entriesIn(model.dir())) {
+            after_.add(*entry);
+        }
+        for (const auto& [name, size] : after_) {
+            if (const std::optional<Offset> segment = baseOf(name, ".log")) {
                 segments_.push_back(*segment);
             }
         }
         std::ranges::sort(segments_); // negative bases come last by name
-        std::set_difference(before_.begin(), before_.end(), after_.begin(), after_.end(),
-                            std::inserter(gone_, gone_.end()), before_.value_comp());
+        std::set_difference(before_.begin(), before_.end(), after_.begin(), after_.end(), std::back_inserter(gone_),
+                            [](const auto& a, const auto& b) { return a.first < b.first; });
     }
 
     std::vector<StartAction> take()
     {
-        actions_.reserve(model_.rebuilds().size() * 2 + 2); // a snapshot for each, and the two active indexes
+        actions_.reserve(model_.rebuilds().size() + model_.overlay().changesIn(model_.dir()));
         temporaryFiles();
         splits();
         goneFiles();
@@ -115,7 +145,7 @@ private:
         action.file = file;
         Note note = model_.noteOf(file);
         action.reason = std::move(note.reason);
-        action.section = std::move(note.section);
+        action.section = note.section;
         actions_.push_back(std::move(action));
         return actions_.back();
     }
@@ -196,16 +226,15 @@ private:
     void truncations()
     {
         for (const auto& [name, size] : before_) {
-            const auto now = name.ends_with(".log") ? after_.find(name) : after_.end();
+            const std::uint64_t sizeAfter = name.ends_with(".log") && after_.contains(name) ? after_.at(name) : size;
             const std::optional<Offset> segment = baseOf(name, ".log");
-            if (now == after_.end() || now->second >= size || isMoved(name) ||
-                (segment && model_.splits().contains(*segment))) {
+            if (sizeAfter >= size || isMoved(name) || (segment && model_.splits().contains(*segment))) {
                 continue;
             }
             StartAction& action = add(StartOp::Truncate, name);
             action.segment = segment;
             action.fromBytes = size;
-            action.toBytes = now->second;
+            action.toBytes = sizeAfter;
             action.offset = endOf(name, segment.value_or(Offset{0}));
         }
     }
@@ -309,9 +338,9 @@ private:
 
     const StartModel& model_;
     std::string dirBefore_;
-    std::map<std::string, std::uint64_t> before_; // name -> size
-    std::map<std::string, std::uint64_t> after_;
-    std::map<std::string, std::uint64_t> gone_;
+    FileSizes before_;
+    FileSizes after_;
+    std::vector<FileSizes::File> gone_;
     std::vector<Offset> segments_; // after
     std::vector<std::string> moved_;
     std::vector<StartAction> actions_;
@@ -381,19 +410,16 @@ std::vector<StartAction> actionsOf(const StartModel& model, const std::string& d
 // The ends of lost ranges: the next segment's base, or the log end as it was.
 std::vector<LostRange> lostOf(const StartModel& model, const std::string& dir, const PartitionStart& start)
 {
-    const Result<std::vector<DirEntry>> files = model.overlay().base().list(dir);
-    if (!files) {
-        return {};
-    }
+    const std::span<const DirEntry> files = model.overlay().entriesBefore(model.dir());
     std::vector<Offset> bases;
-    for (const DirEntry& file : files.value()) {
+    for (const DirEntry& file : files) {
         if (const std::optional<Offset> base = baseOf(file.name, ".log"); base && file.kind == EntryKind::File) {
             bases.push_back(*base);
         }
     }
     std::ranges::sort(bases);
     const std::optional<Offset> end =
-        bases.empty() ? std::nullopt : logEndOf(model.overlay().baseDirectory(), dir, files.value(), bases.back());
+        bases.empty() ? std::nullopt : logEndOf(model.overlay().baseDirectory(), dir, files, bases.back());
     std::vector<LostRange> lost;
     for (auto [base, range] : model.lost()) {
         // Extra bytes after the last batch of a rolled segment start at the next base offset, but hold no records.

@@ -42,8 +42,10 @@ public:
         prediction_.after = overlay_;
     }
 
-    StartPrediction run()
+    /// `previous` is what an aborted startup left. Without StartOptions::keepsFiles its files are dropped too.
+    StartPrediction run(Overlay* previous = nullptr)
     {
+        previous_ = previous;
         orThrow(overlay_->hold(""));
         identity_ = identityOf(*overlay_, prediction_.release);
         const bool marker = exists(kCleanShutdownFile);
@@ -383,9 +385,14 @@ private:
             start.actions.insert(start.actions.begin(), std::move(*renamed));
         }
         start.lost = lostOf(model, dir, start);
-        start.actions.shrink_to_fit();
+        if (start.actions.size() < 1000) { // the spare capacity of a large vector takes no memory, but a copy would
+            start.actions.shrink_to_fit();
+        }
         if (!context_.options.keepsFiles) {
             overlay_->forget(start.dirAfter);
+            if (previous_ != nullptr) {
+                previous_->forget(dir);
+            }
         }
         prediction_.partitions.push_back(std::move(start));
     }
@@ -543,6 +550,7 @@ private:
 
     const ReleaseRules rules_;
     std::shared_ptr<Overlay> overlay_;
+    Overlay* previous_ = nullptr;
     StartContext context_;
     StartPrediction prediction_;
     OffsetCheckpoint recoveryPoints_;
@@ -565,7 +573,7 @@ Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& log
     try {
         StartPrediction prediction = LogDirStart(logDir, options, context).run();
         failures.throwIfAffected(logDir->displayPath(""));
-        if (prediction.outcome == StartPrediction::Outcome::StartAborted) {
+        if (prediction.outcome == StartPrediction::Outcome::StartAborted && options.predictsNext) {
             StartOptions again = options;
             if (!options.keepsFiles) { // the second startup needs them after all
                 again.keepsFiles = true;
@@ -577,8 +585,8 @@ Result<StartPrediction> predictStart(const std::shared_ptr<const Directory>& log
             if (options.kind != StartOptions::Kind::Auto && rulesOf(options.settings.release).markerConsumedFirst) {
                 again.kind = StartOptions::Kind::Auto;
             }
-            prediction.next =
-                std::make_shared<const StartPrediction>(LogDirStart(prediction.after, again, context).run());
+            prediction.next = std::make_shared<const StartPrediction>(
+                LogDirStart(prediction.after, again, context).run(prediction.after.get()));
         }
         if (!options.keepsFiles) {
             prediction.after.reset();

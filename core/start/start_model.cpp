@@ -42,21 +42,27 @@ StartModel::StartModel(StartContext& context, std::string dir)
 
 std::vector<DirEntry> StartModel::files() const
 {
-    std::vector<DirEntry> entries = orThrow(overlay().list(dir_));
-    std::erase_if(entries, [](const DirEntry& entry) { return entry.kind != EntryKind::File; });
-    return entries;
+    const std::vector<const DirEntry*> entries = overlay().entriesIn(dir_);
+    std::vector<DirEntry> files;
+    files.reserve(entries.size());
+    for (const DirEntry* const entry : entries) {
+        if (entry->kind == EntryKind::File) {
+            files.push_back(*entry);
+        }
+    }
+    return files;
 }
 
 bool StartModel::exists(const std::string& file) const
 {
-    const std::optional<DirEntry> entry = orThrow(overlay().find(path(file)));
-    return entry && entry->kind == EntryKind::File;
+    const DirEntry* const entry = overlay().entryIn(dir_, file);
+    return entry != nullptr && entry->kind == EntryKind::File;
 }
 
 std::uint64_t StartModel::size(const std::string& file) const
 {
-    const std::optional<DirEntry> entry = orThrow(overlay().find(path(file)));
-    return entry ? entry->size : 0;
+    const DirEntry* const entry = overlay().entryIn(dir_, file);
+    return entry != nullptr ? entry->size : 0;
 }
 
 FileContent StartModel::open(const std::string& file) const
@@ -79,8 +85,8 @@ void StartModel::requireDirWritable() const
 
 void StartModel::requireWritable(const std::string& file) const
 {
-    const std::optional<DirEntry> entry = orThrow(overlay().find(path(file)));
-    if (!entry) {
+    const DirEntry* const entry = overlay().entryIn(dir_, file);
+    if (entry == nullptr) {
         requireDirWritable();
         return;
     }
@@ -143,7 +149,9 @@ void StartModel::replace(const std::string& file, std::vector<std::byte> content
 
 void StartModel::put(const std::string& file, FileContent content, const Note& note)
 {
-    if (exists(file) && size(file) == content.size() && haveSameBytes(open(file), content)) {
+    const DirEntry* const old = overlay().entryIn(dir_, file);
+    if (old != nullptr && old->kind == EntryKind::File && old->size == content.size() &&
+        haveSameBytes(open(file), content)) {
         return; // so that what comes out the same stays the base's own
     }
     orThrow(overlay().write(path(file), std::move(content)));
@@ -170,7 +178,7 @@ void StartModel::rename(const std::string& from, const std::string& to, const No
 void StartModel::unlink(const std::string& file, const Note& note)
 {
     requireDirWritable();
-    if (const std::optional<DirEntry> entry = orThrow(overlay().find(path(file))); entry && context_.freeBytes) {
+    if (const DirEntry* const entry = overlay().entryIn(dir_, file); entry != nullptr && context_.freeBytes) {
         *context_.freeBytes += entry->allocated;
     }
     orThrow(overlay().unlink(path(file)));

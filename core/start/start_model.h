@@ -37,7 +37,7 @@ struct SegmentOverflow {
 
 struct Note {
     Text reason;
-    std::string section;
+    std::string_view section;
 };
 
 struct StartContext {
@@ -112,7 +112,7 @@ public:
     void renamedTo(std::string dir) { dir_ = std::move(dir); }
 
 private:
-    std::string path(const std::string& file) const { return dir_ + "/" + file; }
+    std::string path(const std::string& file) const { return joinPath(dir_, file); }
     bool may(const DirEntry& entry, Access access) const;
     void requireDirWritable() const;
     /// Room for new content, blocks as file systems have them. Indexes are left out: theirs is allocated later.

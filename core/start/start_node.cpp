@@ -49,7 +49,7 @@ std::optional<NodeFault> levelFault(const ClusterState& cluster, const Release& 
         NodeFault fault{kLevelCheck, "unknown-level", {}, reason(kLevelTooNew, *level, levels.newest)};
         if (const std::optional<Release> needed = firstReleaseWithLevel(*level)) {
             fault.variant = {};
-            fault.reason.args.push_back(keyed("neededRelease", arg::name(releaseText(*needed))));
+            fault.reason.args.append({keyed("neededRelease", arg::name(releaseText(*needed)))});
         }
         return fault;
     }

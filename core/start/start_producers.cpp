@@ -22,9 +22,9 @@ Note outOfRange()
 void SnapshotFiles::list()
 {
     files_.clear();
-    for (const DirEntry& entry : model_->files()) {
-        if (entry.name.ends_with(".snapshot")) {
-            files_[numberOf(entry.name, "3.0")] = entry.name;
+    for (const DirEntry* const entry : model_->overlay().entriesIn(model_->dir())) {
+        if (entry->kind == EntryKind::File && entry->name.ends_with(".snapshot")) {
+            files_[numberOf(entry->name, "3.0")] = entry->name;
         }
     }
 }

@@ -12527,6 +12527,10 @@
         <source>expected a text file of at most 64 MiB and 1 million lines</source>
         <translation>应为不超过 64 MiB 和 100 万行的文本文件</translation>
     </message>
+    <message>
+        <source>Details of %1: %2.</source>
+        <translation>%1 的详情：%2。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>

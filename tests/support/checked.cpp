@@ -151,10 +151,8 @@ core::CheckOptions optionsOf(const std::string& release)
 
 std::string evidence(const core::Finding& finding, const std::string& key)
 {
-    for (const core::Evidence& entry : finding.evidence) {
-        if (key == entry.key) {
-            return core::english(entry.value);
-        }
+    if (const std::optional<core::TextArg> value = finding.evidence.find(key)) {
+        return core::english(*value);
     }
     throw std::runtime_error(finding.id + " has no evidence " + key);
 }

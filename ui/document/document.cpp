@@ -279,10 +279,10 @@ void Document::setStage(Stage stage)
 void Document::fail(const core::Error& error)
 {
     const core::Text message = error.message();
-    const bool namesPath = std::string_view(message.sentence.many) == "cannot open %1: %2" &&
-                           localized(message.args[0]) == shownName(path_);
-    failure_ =
-        tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(message.args[1]) : localized(message));
+    const std::vector<core::TextArg> args = message.args.list();
+    const bool namesPath =
+        std::string_view(message.sentence.many) == "cannot open %1: %2" && localized(args[0]) == shownName(path_);
+    failure_ = tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
     error_ = error;
     checked_.reset();
     findings_.clear(); // they describe files that can no longer be read

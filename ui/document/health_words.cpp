@@ -149,8 +149,7 @@ QString titleOf(const core::Finding& finding)
 
 QString commandOf(const core::Finding& finding)
 {
-    const auto command = std::ranges::find(finding.evidence, std::string_view("command"), &core::Evidence::key);
-    return command == finding.evidence.end() ? QString() : QString::fromStdString(command->value.text);
+    return QString::fromStdString(finding.evidence.find("command").value_or(core::TextArg()).text);
 }
 
 QString headline(const core::Finding& finding)
@@ -180,7 +179,7 @@ QString asPlainText(const core::Finding& finding)
     if (finding.count > 10) {
         fact(HealthText::tr("Occurrences"), formatCount(static_cast<std::int64_t>(finding.count)));
     }
-    for (const core::Evidence& evidence : finding.evidence) {
+    for (const core::Evidence& evidence : core::labelledEvidence(finding)) {
         fact(localized(evidence.label), localized(evidence.value));
     }
     fact(HealthText::tr("Likely cause"), localized(finding.cause));

@@ -50,7 +50,7 @@ RepairRequest rebuildOf(const core::Finding& finding)
 void addBitRestoration(std::vector<RepairRequest>& ways, std::span<const core::Finding> findings)
 {
     for (const core::Finding& finding : findings) {
-        if (std::ranges::count(finding.evidence, std::string_view("flippedBit"), &core::Evidence::key) > 0) {
+        if (finding.evidence.find("flippedBit")) {
             ways.push_back(ownRepair(finding));
             ways.back().restoreBits = true;
             return;
@@ -93,11 +93,9 @@ bool needsTopicId(const RepairRequest& request, std::span<const core::Finding> f
 std::string proposedTopicId(const RepairRequest& request, std::span<const core::Finding> findings)
 {
     for (const core::Finding& finding : findings) {
-        const auto proposed = std::ranges::find_if(finding.evidence, [](const core::Evidence& evidence) {
-            return std::string_view(evidence.key) == "proposedTopicId";
-        });
-        if (asksForId(request, finding) && proposed != finding.evidence.end()) {
-            return core::english(proposed->value);
+        const std::optional<core::TextArg> proposed = finding.evidence.find("proposedTopicId");
+        if (asksForId(request, finding) && proposed) {
+            return core::english(*proposed);
         }
     }
     return {};

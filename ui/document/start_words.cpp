@@ -193,7 +193,9 @@ ActionWords wordAction(const core::StartAction& action, const core::StartLoss& l
 
 QString ruleOf(const core::StartAction& action)
 {
-    return action.section.empty() ? QString() : StartText::tr("startup %1").arg(QString::fromStdString(action.section));
+    return action.section.empty()
+               ? QString()
+               : StartText::tr("startup %1").arg(QLatin1StringView(action.section.data(), std::ssize(action.section)));
 }
 
 } // namespace ui

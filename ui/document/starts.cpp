@@ -165,10 +165,8 @@ void Starts::predictCurrent()
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<StartHandle>(
         this, QStringLiteral("start"), listed ? tr("Predicting the next startup") : QString(),
-        [cache = cache_, partition = document_.sharedPartition(),
-         options = optionsFor(key)](const core::RunContext& context) {
-            return cache->ofLogDir({&partition, 1}, options, context);
-        },
+        [cache = cache_, partition = document_.sharedPartition(), options = optionsFor(key)](
+            const core::RunContext& context) { return cache->ofLogDir(*partition, options, context); },
         [this, key, round = round_](const core::Result<StartHandle>& result) {
             if (round != round_) {
                 return;
@@ -235,7 +233,7 @@ void Starts::predictAll()
             inner.progress = {};
             for (std::size_t i = 0; i < wanted.size(); ++i) {
                 context.report(i, wanted.size());
-                const auto start = cache->ofLogDir({&partition, 1}, wanted[i].options, inner);
+                const auto start = cache->ofLogDir(*partition, wanted[i].options, inner);
                 if (start) {
                     deliver(wanted[i].key, start.value());
                 } else if (start.error().code == core::Errc::Cancelled) {

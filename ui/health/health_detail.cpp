@@ -255,7 +255,7 @@ void FindingDetail::refresh()
         stepper_->setAvailable(place_ > 0, place_ + 1 < finding.places.size());
     }
     addRow(tr("Location"), fullPlace(finding, place_));
-    for (const core::Evidence& evidence : finding.evidence) {
+    for (const core::Evidence& evidence : core::labelledEvidence(finding)) {
         if (std::string_view(evidence.key) != "command") {
             addRow(localized(evidence.label), localized(evidence.value));
         }

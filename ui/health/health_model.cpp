@@ -45,12 +45,9 @@ bool isSame(const core::Finding& a, const core::Finding& b)
 /// The same finding with nothing new to show.
 bool sameContent(const core::Finding& a, const core::Finding& b)
 {
-    const auto sameEvidence = [](const core::Evidence& left, const core::Evidence& right) {
-        return left.value == right.value && left.label == right.label;
-    };
     return a.severity == b.severity && a.count == b.count && a.harmless == b.harmless && a.effect == b.effect &&
            a.sentence == b.sentence && a.broker == b.broker && a.places == b.places &&
-           std::ranges::equal(a.evidence, b.evidence, sameEvidence);
+           a.evidence == b.evidence;
 }
 
 } // namespace

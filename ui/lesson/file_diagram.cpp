@@ -43,9 +43,9 @@ QString fileText(const core::DiagramFile& file, bool shortName)
 /// "zstd 296 B" takes two lines in a narrow box.
 QStringList detailLines(const core::DiagramCell& cell, int width)
 {
-    if (cell.detail.args.size() == 2 &&
-        QFontMetrics(smallFont()).horizontalAdvance(localized(cell.detail)) > width - 8) {
-        return {localized(cell.detail.args[0]), localized(cell.detail.args[1])};
+    const std::vector<core::TextArg> args = cell.detail.args.list();
+    if (args.size() == 2 && QFontMetrics(smallFont()).horizontalAdvance(localized(cell.detail)) > width - 8) {
+        return {localized(args[0]), localized(args[1])};
     }
     return {localized(cell.detail)};
 }

@@ -93,8 +93,8 @@ QString numberText(const core::Field& field, std::int64_t value)
     const core::FieldSpec& spec = *field.spec;
     switch (spec.kind) {
     case core::FieldKind::Crc:
-        if (field.damaged && field.note.args.size() == 2) {
-            return Words::unequal(localized(field.note.args[0]), localized(field.note.args[1]));
+        if (const std::vector<core::TextArg> args = field.note.args.list(); field.damaged && args.size() == 2) {
+            return Words::unequal(localized(args[0]), localized(args[1]));
         }
         return hex32(value);
     case core::FieldKind::Time:

@@ -134,7 +134,7 @@ private:
             if (!finding.harmless) {
                 finding.places.resize(std::min<std::size_t>(finding.places.size(), 1));
                 if (harm_.size() > kMostWithEvidence) {
-                    finding.evidence.clear();
+                    finding.evidence = {};
                 }
                 finding.repair.patches.clear();
                 worst_ = std::min(worst_, finding.severity);

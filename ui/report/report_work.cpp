@@ -148,8 +148,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
         content = core::markdownReport(report.value(), language);
         break;
     case ReportForm::Json:
-        content = core::jsonReport(report.value());
-        break;
+        return core::saveJsonReport(report.value(), file, context);
     }
     if (context.stopRequested()) {
         return core::Error{core::Errc::Cancelled, "cancelled before the report was written"};

@@ -29,13 +29,15 @@ bool isNumber(const core::TextArg& value)
     return value.kind < core::TextArg::Kind::Name;
 }
 
-std::tuple<std::size_t, std::string_view, std::int64_t> sortKeyOf(const core::SheetCell& cell)
+using SortKey = std::tuple<std::size_t, std::string_view, std::int64_t>;
+
+SortKey sortKeyOf(const core::SheetCell& cell)
 {
     if (const auto* value = std::get_if<core::TextArg>(&cell)) {
         return {2, value->text, value->number};
     }
     if (const auto* text = std::get_if<core::Text>(&cell)) {
-        return {1, text->sentence.many, text->args.empty() ? 0 : text->args.front().number};
+        return {1, text->sentence.many, text->args.empty() ? 0 : text->args.list().front().number};
     }
     const auto* share = std::get_if<core::SheetShare>(&cell);
     return {0, {}, share != nullptr ? static_cast<std::int64_t>(std::min(share->fraction, 1e6) * 1e9) : -1};
@@ -172,9 +174,14 @@ void SheetModel::sort(int column, Qt::SortOrder order)
     }
     emit layoutAboutToBeChanged();
     const std::vector<const core::SheetRow*> before = rows_;
-    std::ranges::stable_sort(
-        rows_, [order](const auto& a, const auto& b) { return order == Qt::AscendingOrder ? a < b : b < a; },
-        [column](const core::SheetRow* row) { return sortKeyOf(row->cells[static_cast<std::size_t>(column)]); });
+    std::vector<std::pair<SortKey, const core::SheetRow*>> keyed(rows_.size());
+    std::ranges::transform(rows_, keyed.begin(), [column](const core::SheetRow* row) {
+        return std::pair(sortKeyOf(row->cells[static_cast<std::size_t>(column)]), row);
+    });
+    std::ranges::stable_sort(keyed, [order](const auto& a, const auto& b) {
+        return order == Qt::AscendingOrder ? a.first < b.first : b.first < a.first;
+    });
+    std::ranges::transform(keyed, rows_.begin(), [](const auto& each) { return each.second; });
     for (const QModelIndex& old : persistentIndexList()) {
         const auto moved = std::ranges::find(rows_, before[static_cast<std::size_t>(old.row())]) - rows_.begin();
         changePersistentIndex(old, index(static_cast<int>(moved), old.column()));

@@ -187,7 +187,7 @@ void StartupView::chooseAction(const QModelIndex& index)
     if (action == nullptr || !context_.document.hasGlance()) {
         return;
     }
-    setHelpTopic(table_, QString::fromStdString("startup " + action->section));
+    setHelpTopic(table_, QString::fromStdString("startup " + std::string(action->section)));
     const Selection place = selectionOf(*action, model_->isInPartition(index.row()), context_.document.glance());
     if (!place.file.isEmpty()) {
         context_.selection.select(place, this);

@@ -100,9 +100,7 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
     });
     if (document_.isText()) {
         document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
-        for (const std::string& line : core::planLines(plan)) {
-            document_.line(line);
-        }
+        core::writePlanLines(plan, [this](const std::string& line) { document_.line(line); });
         for (const core::PreflightLine& line : checks) {
             document_.line((line.ok ? "  ok: " : "  failed: ") + core::english(line.text),
                            line.ok ? core::Tone::Plain : core::Tone::Bad);

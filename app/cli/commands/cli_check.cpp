@@ -163,13 +163,17 @@ private:
             settings = core::settingsOfTopic(settings, *wanted_.options.cluster, partition.name->topic,
                                              meta ? core::nodeIdOf(*meta) : std::nullopt);
         }
+        const std::vector<core::SettingValue> values = core::toldSettings(settings);
+        if (values.empty()) {
+            return;
+        }
         core::Finding anyOfIt;
         anyOfIt.dir = partition.dir;
         for (const Path& path : paths_) {
             const core::Opened& opened = path.path.opened;
             if (path.logDir == logDir &&
                 (opened.what == core::Opened::What::LogDir || opened.partitionDir == partition.dir)) {
-                settings_.push_back({originOf(path.path, anyOfIt), core::toldSettings(settings)});
+                settings_.push_back({originOf(path.path, anyOfIt), values});
             }
         }
     }
@@ -325,9 +329,6 @@ private:
     {
         json.beginArray();
         for (const JudgedBy& each : settings_) {
-            if (each.values.empty()) {
-                continue;
-            }
             json.beginObject();
             if (!each.origin.path.empty()) {
                 json.member("path", each.origin.path);
@@ -352,7 +353,7 @@ private:
     CheckWanted wanted_;
     ClusterStates clusters_;
     core::ReplicaCollector replicas_;
-    std::vector<JudgedBy> settings_; // one a partition
+    std::vector<JudgedBy> settings_;
     std::uint64_t left_;
     std::vector<core::Finding> findings_;
     std::vector<core::FindingOrigin> origins_; // one a finding

@@ -96,6 +96,7 @@ struct LogDirPreview {
         note(options.onlyDir ? prediction.incompatible : core::downgradeNote(options.cluster.get()));
         if (const auto writer = core::olderWriterOf(*logDir, options.cluster.get(), prediction.release)) {
             options.settings.release = *writer;
+            options.predictsNext = false;
             if (const auto older = core::predictStart(logDir, options, context)) {
                 note(core::olderWriterNote(*writer, startupResultOf(older.value()), startupResultOf(prediction)));
             }

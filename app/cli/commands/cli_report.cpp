@@ -28,17 +28,10 @@ std::optional<Form> formOf(const std::string& file)
     return extension == ".json" ? std::optional(Form::Json) : std::nullopt;
 }
 
-std::string contentOf(const core::Report& report, Form form, const core::ReportLanguage& language)
+std::string pageOf(const core::Report& report, Form form, const std::string& languageCode)
 {
-    switch (form) {
-    case Form::Html:
-        return core::htmlReport(report, language);
-    case Form::Markdown:
-        return core::markdownReport(report, language);
-    case Form::Json:
-        break;
-    }
-    return core::jsonReport(report);
+    const core::ReportLanguage language = core::reportLanguage(languageCode);
+    return form == Form::Html ? core::htmlReport(report, language) : core::markdownReport(report, language);
 }
 
 std::optional<core::ReportOptions> optionsOf(Session& session)
@@ -96,13 +89,15 @@ void runReport(Session& session)
         session.fail(report.error());
         return;
     }
-    const std::string content =
-        contentOf(report.value(), *form, core::reportLanguage(session.arguments().reportLanguage));
+    const std::string& language = session.arguments().reportLanguage;
     if (file == "-") {
-        session.document().rows(content);
+        session.document().rows(pageOf(report.value(), *form, language));
         return;
     }
-    if (const core::Status written = core::writeUserFile(file, content); !written) {
+    const core::Status written = form == Form::Json
+                                     ? core::saveJsonReport(report.value(), file, session.context())
+                                     : core::writeUserFile(file, pageOf(report.value(), *form, language));
+    if (!written) {
         session.fail(written.error());
         return;
     }

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cassert>
+#include <unordered_map>
 #include <vector>
 
 #include "core/health/catalogue/check_row.h"
@@ -25,6 +26,20 @@ const std::vector<CheckRow>& allRows()
     return rows;
 }
 
+/// In allRows() and allChecks(). Each finding asks several times.
+std::optional<std::size_t> checkIndex(std::string_view id)
+{
+    static const auto indexes = [] {
+        std::unordered_map<std::string_view, std::size_t> all;
+        for (std::size_t i = 0; i < allRows().size(); ++i) {
+            all.emplace(allRows()[i].info.id, i);
+        }
+        return all;
+    }();
+    const auto found = indexes.find(id);
+    return found == indexes.end() ? std::nullopt : std::optional(found->second);
+}
+
 } // namespace
 
 std::span<const CheckInfo> allChecks()
@@ -41,16 +56,15 @@ std::span<const CheckInfo> allChecks()
 
 const CheckInfo* findCheck(std::string_view id)
 {
-    const std::span<const CheckInfo> infos = allChecks();
-    const auto found = std::ranges::find_if(infos, [&](const CheckInfo& info) { return id == info.id; });
-    return found == infos.end() ? nullptr : &*found;
+    const std::optional<std::size_t> index = checkIndex(id);
+    return index ? &allChecks()[*index] : nullptr;
 }
 
 const CheckRow& checkRow(std::string_view id)
 {
-    const auto found = std::ranges::find_if(allRows(), [&](const CheckRow& row) { return id == row.info.id; });
-    assert(found != allRows().end());
-    return *found;
+    const std::optional<std::size_t> index = checkIndex(id);
+    assert(index);
+    return allRows()[*index];
 }
 
 Text findingTitle(const Finding& finding)

@@ -85,7 +85,7 @@ struct Finding {
     std::vector<FindingPlace> places; // may be empty: the file as a whole
     std::uint64_t count = 1;
     Text sentence;
-    std::vector<Evidence> evidence;
+    TextArgs evidence; // by key; labelledEvidence() adds the labels
     Text cause;  // likely cause
     Text broker; // what the broker does about it
     BrokerEffect effect = BrokerEffect::LeavesIt;
@@ -93,6 +93,8 @@ struct Finding {
     bool harmless = false; // a healthy state that looks odd: "Normal"
     bool inferred = false; // a likely loss that the files do not prove; ranks below corruption
 };
+
+std::vector<Evidence> labelledEvidence(const Finding& finding);
 
 inline constexpr std::size_t kMostPlaces = 100;
 

@@ -29,7 +29,24 @@ const char* expectedAtStartup(BrokerEffect effect)
     return CORE_TEXT("core", "This is normal for the broker.");
 }
 
+const FactSpec* factSpec(const CheckRow& row, std::string_view key)
+{
+    const FactSpec* const spec = std::ranges::find_if(row.facts, [&](const FactSpec& each) { return key == each.key; });
+    return spec == row.facts.end() ? nullptr : spec;
+}
+
 } // namespace
+
+std::vector<Evidence> labelledEvidence(const Finding& finding)
+{
+    std::vector<Evidence> labelled;
+    for (const TextArg& value : finding.evidence.list()) {
+        const FactSpec* const spec = factSpec(checkRow(finding.id), value.key);
+        assert(spec != nullptr && "only a draft adds evidence");
+        labelled.push_back({{{spec->label}}, value, spec->key});
+    }
+    return labelled;
+}
 
 std::vector<std::string_view> placeholdersOf(std::string_view pattern)
 {
@@ -57,15 +74,14 @@ FindingDraft::FindingDraft(Finding finished)
 
 FindingDraft& FindingDraft::add(std::string_view key, TextArg value)
 {
-    const FactSpec* const spec =
-        std::ranges::find_if(row_->facts, [&](const FactSpec& each) { return key == each.key; });
-    assert(spec != row_->facts.end() && "the row does not declare this fact");
-    if (spec != row_->facts.end()) {
+    const FactSpec* const spec = factSpec(*row_, key);
+    assert(spec != nullptr && "the row does not declare this fact");
+    if (spec != nullptr) {
         value.kind = spec->kind;
-        if (spec->label != nullptr) {
-            evidence.push_back({{{spec->label}}, value, spec->key});
-        }
         value.key = spec->key;
+        if (spec->label != nullptr) {
+            evidence.append({value});
+        }
         facts_.push_back(std::move(value));
     }
     return *this;
@@ -113,24 +129,26 @@ void FindingDraft::apply(const FindingText& text)
 
 void FindingDraft::bind(Text& text) const
 {
+    std::vector<TextArg> args = text.args.list();
     for (const char* const pattern : {text.sentence.many, text.sentence.one}) {
         for (const std::string_view key : placeholdersOf(pattern)) {
-            if (std::ranges::find(text.args, key, &TextArg::key) != text.args.end()) {
+            if (std::ranges::find(args, key, &TextArg::key) != args.end()) {
                 continue;
             }
             if (const auto given = std::ranges::find(facts_, key, &TextArg::key); given != facts_.end()) {
-                text.args.push_back(*given);
+                args.push_back(*given);
             } else if (key == "segment" && segment) {
-                text.args.push_back(arg::offset(segment->value));
+                args.push_back(arg::offset(segment->value));
             } else if (key == "file" || key == "dir") {
-                text.args.push_back(arg::path(key == "file" ? file : dir.empty() ? lineOf : dir));
+                args.push_back(arg::path(key == "file" ? file : dir.empty() ? lineOf : dir));
             } else {
                 assert(false && "the check did not supply this fact");
                 continue;
             }
-            text.args.back().key = key;
+            args.back().key = key;
         }
     }
+    text.args = args;
 }
 
 Finding FindingDraft::finish() &&
@@ -143,9 +161,7 @@ Finding FindingDraft::finish() &&
     }
     for (Text* const text : {&sentence, &cause, &broker, &repair.how, &repair.loses}) {
         bind(*text);
-        text->args.shrink_to_fit();
     }
-    evidence.shrink_to_fit();
     return std::move(*static_cast<Finding*>(this));
 }
 

@@ -33,7 +33,7 @@ public:
             FindingDraft finding(fault.check, Severity::Fatal);
             finding.dir = fault.file == kBootstrapFile ? "" : kClusterMetadataDir;
             finding.file = fault.file;
-            for (const TextArg& value : fault.reason.args) {
+            for (const TextArg& value : fault.reason.args.list()) {
                 value.kind == FactKind::Name ? finding.fact(value.key, value.text)
                                              : finding.fact(value.key, value.number);
             }

@@ -37,6 +37,7 @@ struct LogDirFacts {
     std::vector<PartitionFacts> partitions = {};           // all of the log dir
     bool whole = true;                                     // all of it is checked
     std::optional<std::uint32_t> brokerUid = {};
+    std::optional<PartitionDir> onlyPartition = {}; // if `dirs` is just that, which saves listing it again
     std::string shownPath() const; // escaped; empty in memory
 };
 

@@ -102,11 +102,14 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "check stopped"};
         }
-        const Result<PartitionDir> partition = glancePartition(directory, dir, facts.root);
+        Result<PartitionDir> partition = glancePartition(directory, dir, facts.root);
         if (partition) { // the check of the partition tells of one that cannot be listed
             facts.partitions.push_back(factsOfPartition(partition.value(), options.settings));
             if (!partition.value().oddEntries.empty()) {
                 toSearch.push_back(dir);
+            }
+            if (facts.dirs.size() == 1 && facts.dirs.front() == dir && partition.value().frozen == nullptr) {
+                facts.onlyPartition = std::move(partition).value();
             }
         }
     }

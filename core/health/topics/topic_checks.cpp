@@ -103,6 +103,8 @@ void TopicChecks::check(const PartitionDir& partition, const CheckOptions& optio
         groups_ = std::make_unique<const GroupTable>(readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context));
         positions_ = positionsOf(*groups_);
     }
+    const auto stored = positions_.find(*key);
+    const GroupPositions::mapped_type none;
     const TopicContext topic{
         .check = checkContext,
         .run = context,
@@ -110,7 +112,7 @@ void TopicChecks::check(const PartitionDir& partition, const CheckOptions& optio
         .groups = *groups_,
         .partition = partition,
         .key = *key,
-        .positions = positions_[*key],
+        .positions = stored != positions_.end() ? stored->second : none,
         .policy = cleanupPolicyOf(partition, options.settings),
         .start = replicas_->fetchableFrom(partition),
         .end = glanceLogEnd(partition),

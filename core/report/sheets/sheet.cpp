@@ -95,7 +95,7 @@ Text offsets(const BatchHeader& batch)
     return sentence("%1–%2", {offset(batch.baseOffset), offset(batch.lastOffset)});
 }
 
-Text counted(Sentence forms, std::uint64_t number, std::vector<TextArg> args)
+Text counted(Sentence forms, std::uint64_t number, TextArgs args)
 {
     return {forms, std::move(args), static_cast<std::int64_t>(number)};
 }

@@ -128,7 +128,7 @@ SheetCell share(std::uint64_t part, std::uint64_t whole);
 /// Its type and what it says.
 Text record(const InternalRecord& decoded);
 Text offsets(const BatchHeader& batch);
-Text counted(Sentence forms, std::uint64_t number, std::vector<TextArg> args = {});
+Text counted(Sentence forms, std::uint64_t number, TextArgs args = {});
 SheetPlace placeOf(const Segment& segment);
 SheetPlace placeOf(const Segment& segment, const BatchHeader& batch);
 

@@ -127,31 +127,27 @@ void writeChange(JsonWriter& json, const ChangeRecord& change)
     json.member("backupBytes", change.backupBytes);
 }
 
-std::vector<std::string> planLines(const RepairPlan& plan)
+void writePlanLines(const RepairPlan& plan, const std::function<void(const std::string&)>& line)
 {
-    std::vector<std::string> lines;
     for (const PlanStep& step : plan.steps) {
-        lines.push_back(fmt::format("  {}: {}. {}", nameIn(plan, step), english(step.what), english(step.why)));
+        line(fmt::format("  {}: {}. {}", nameIn(plan, step), english(step.what), english(step.why)));
         if (!step.file.empty() && step.kind != StepKind::Rename) {
-            lines.push_back(fmt::format("    before: {}; after: {}",
-                                        sizeText("no file", bytesBefore(step), step.entriesBefore),
-                                        sizeText("no file", bytesAfter(step), step.entriesAfter)));
+            line(fmt::format("    before: {}; after: {}", sizeText("no file", bytesBefore(step), step.entriesBefore),
+                             sizeText("no file", bytesAfter(step), step.entriesAfter)));
         }
     }
     for (const LostRange& lost : plan.lost) {
-        lines.push_back(
-            lost.to > lost.from
-                ? fmt::format("  lost: offsets {} to {}, bytes {}", lost.from.value, lost.to.value - 1, lost.bytes)
-                : fmt::format("  lost: bytes {} from offset {} on, containing no complete batch", lost.bytes,
-                              lost.from.value));
+        line(lost.to > lost.from
+                 ? fmt::format("  lost: offsets {} to {}, bytes {}", lost.from.value, lost.to.value - 1, lost.bytes)
+                 : fmt::format("  lost: bytes {} from offset {} on, containing no complete batch", lost.bytes,
+                               lost.from.value));
     }
     for (const PlanOmission& omission : plan.omissions) {
         const std::string what = !omission.file.empty() ? escapeName(omission.file)
                                  : omission.segment     ? fmt::format("segment {}", omission.segment->value)
                                                         : std::string("the partition");
-        lines.push_back(fmt::format("  skipped: {}. {}", what, english(omission.why)));
+        line(fmt::format("  skipped: {}. {}", what, english(omission.why)));
     }
-    return lines;
 }
 
 std::string changeLine(const ChangeRecord& change)

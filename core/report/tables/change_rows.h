@@ -17,7 +17,7 @@ void writePreflight(JsonWriter& json, const std::vector<PreflightLine>& lines);
 /// Members of an object: verb, state, journal, path, time, files, bytes of the backup.
 void writeChange(JsonWriter& json, const ChangeRecord& change);
 
-std::vector<std::string> planLines(const RepairPlan& plan);
+void writePlanLines(const RepairPlan& plan, const std::function<void(const std::string&)>& line);
 std::string changeLine(const ChangeRecord& change);
 
 } // namespace core

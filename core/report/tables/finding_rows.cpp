@@ -107,7 +107,7 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     json.member("title", english(findingTitle(finding)));
     json.member("sentence", english(finding.sentence));
     json.key("evidence").beginObject();
-    for (const Evidence& evidence : finding.evidence) {
+    for (const Evidence& evidence : labelledEvidence(finding)) {
         json.key(evidence.key);
         writeArgument(json, evidence.value);
     }

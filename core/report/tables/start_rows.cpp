@@ -170,15 +170,15 @@ void writeOutcome(JsonWriter& json, const StartPrediction& prediction)
 
 const PartitionStart* nextOf(const StartPrediction& prediction, const PartitionStart& partition)
 {
-    if (prediction.next == nullptr) {
+    if (prediction.next == nullptr || prediction.next->partitions.empty()) {
         return nullptr;
     }
-    for (const PartitionStart& next : prediction.next->partitions) {
-        if (next.dir == partition.dirAfter) {
-            return &next;
-        }
+    const std::span<const PartitionStart> all = prediction.next->partitions;
+    if (all.front().dir == partition.dirAfter) {
+        return &all.front();
     }
-    return nullptr;
+    const auto next = std::ranges::lower_bound(all.subspan(1), partition.dirAfter, {}, &PartitionStart::dir);
+    return next != all.end() && next->dir == partition.dirAfter ? &*next : nullptr;
 }
 
 /// What happens, without why.

@@ -53,7 +53,7 @@ void DocumentWriter::members(const std::function<void(JsonWriter&)>& write)
     }
     const bool lines = format_ == OutputFormat::Jsonl;
     pending_ += lines ? "{" : ",\n";
-    JsonWriter json(pending_);
+    JsonWriter json = streamedJson();
     write(json);
     if (lines) {
         pending_ += "}\n";
@@ -99,7 +99,7 @@ void DocumentWriter::object(const std::function<void(JsonWriter&)>& write)
         pending_ += firstRow_ ? "\n" : ",\n";
         firstRow_ = false;
     }
-    JsonWriter json(pending_);
+    JsonWriter json = streamedJson();
     json.beginObject();
     write(json);
     json.endObject();
@@ -130,6 +130,15 @@ void DocumentWriter::flush()
 {
     gone_ = gone_ || (!pending_.empty() && !write_(pending_));
     pending_.clear();
+}
+
+JsonWriter DocumentWriter::streamedJson()
+{
+    return JsonWriter(pending_, [this] {
+        if (pending_.size() >= kPieceBytes) {
+            flush();
+        }
+    });
 }
 
 void DocumentWriter::flushWhenLong()

@@ -43,6 +43,7 @@ public:
     void flush();
 
 private:
+    JsonWriter streamedJson();
     void flushWhenLong();
 
     OutputFormat format_;

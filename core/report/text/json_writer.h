@@ -4,6 +4,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,8 +19,10 @@ void appendJsonString(std::string& out, std::string_view text);
 
 class JsonWriter {
 public:
-    explicit JsonWriter(std::string& out)
+    /// `drain` is called after each object and array, and may empty `out`.
+    explicit JsonWriter(std::string& out, std::function<void()> drain = {})
         : out_(&out)
+        , drain_(std::move(drain))
     {
     }
 
@@ -87,6 +90,9 @@ private:
     {
         *out_ += bracket;
         comma_ = true;
+        if (drain_) {
+            drain_();
+        }
     }
     void separate()
     {
@@ -97,6 +103,7 @@ private:
     }
 
     std::string* out_;
+    std::function<void()> drain_;
     bool comma_ = false;
 };
 

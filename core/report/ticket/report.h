@@ -59,17 +59,17 @@ struct ReportExcerpt {
 };
 
 struct ReportFinding {
-    Finding finding;
+    const Finding& finding;                    // in Report::findings
     std::optional<ReportExcerpt> excerpt = {}; // not of a log, unless payloads were asked for
 };
 
 /// Findings with one cause.
 struct ReportIncident {
     Severity severity = Severity::Info;
-    ReportFinding cause = {};
-    Finding fix = {}; // the finding whose fix comes first
-    std::vector<Finding> related = {};
-    std::vector<Finding> repeats = {}; // the findings of incidents that differ only in location and numbers
+    ReportFinding cause;
+    const Finding& fix; // the finding whose fix comes first
+    std::vector<const Finding*> related = {};
+    std::vector<const Finding*> repeats = {}; // the findings of incidents that differ only in location and numbers
 };
 
 struct ReportDensity {
@@ -101,16 +101,26 @@ struct ReportLogDir {
     Text versionScope = {};
 };
 
-struct ReportPartition {
-    std::shared_ptr<const PartitionDir> partition;  // named as in the input: "broker-1/orders-0"
-    std::shared_ptr<const PartitionDir> local = {}; // named as in its own log dir
-    std::size_t logDir = 0;
+struct ReportFiles {
+    PartitionDir partition = {};             // named as in the input
     std::vector<SegmentGlance> glances = {}; // one a segment
+    std::optional<Offset> logEnd = {};       // a running broker may have moved it since the check
+};
+
+/// Its files are kept only if it has a section of its own, because a log dir can have millions.
+struct ReportPartition {
+    std::string dir = {};      // as in the input: "broker-1/orders-0"
+    std::string localDir = {}; // as in its own log dir
+    std::size_t logDir = 0;
+    std::optional<Offset> logStart = {};
     std::optional<Offset> logEnd = {};
-    Settings settings = {};
+    std::optional<Offset> recoveryPoint = {};
+    std::optional<Offset> highWatermark = {};
+    std::uint64_t logBytes = 0;
     std::vector<ReportFinding> findings = {}; // worst first
     const PartitionStart* start = nullptr;
     std::shared_ptr<const StartPrediction> prediction = {}; // owns `start`
+    std::shared_ptr<const ReportFiles> files = {};          // null unless `detailed`
     std::vector<ReportDensity> densities = {};
     bool detailed = false; // it gets a section of its own
     bool complete = true;  // Coverage::isComplete()
@@ -119,15 +129,17 @@ struct ReportPartition {
 struct Report {
     std::string title = {}; // "orders-0", escaped
     std::string path = {};  // as it was given, escaped
+    std::shared_ptr<const Directory> input = {};
     std::int64_t madeMs = 0;
     Depth depth = Depth::Walk;
     Settings settings = {};
     PayloadForm payload = PayloadForm::Hidden;
     Verdict verdict = {};
     CheckScanned scanned = {};
+    std::shared_ptr<const std::vector<Finding>> findings = {}; // worst first
     std::vector<ReportFinding> rootFindings = {};
     std::vector<ReportPartition> partitions = {};
-    std::shared_ptr<const StartPrediction> start = {}; // null: it cannot be predicted
+    std::shared_ptr<const StartPrediction> start = {}; // without partitions; null: it cannot be predicted
 
     ReportLength length = ReportLength::Standard;
     std::string ticket = {};
@@ -151,10 +163,10 @@ Result<Report> makeReport(const Opened& opened, const std::string& path, const R
 // Writers. Names and bytes from the files are escaped for the form. An HTML page needs no other file.
 std::string htmlReport(const Report& report, const ReportLanguage& language);
 std::string markdownReport(const Report& report, const ReportLanguage& language);
-/// A whole document, always in English.
-std::string jsonReport(const Report& report);
+/// A whole document, always in English. It lists every file, so the partitions are read again while it is written.
+Status saveJsonReport(const Report& report, const std::string& file, const RunContext& context);
 /// Members of a document.
 class JsonWriter;
-void writeReport(JsonWriter& json, const Report& report);
+void writeReport(JsonWriter& json, const Report& report, const std::function<bool()>& isStopped = {});
 
 } // namespace core

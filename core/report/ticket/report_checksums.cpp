@@ -70,7 +70,8 @@ std::vector<FileToHash> filesToHash(const Report& report)
     }
     for (const ReportPartition& partition : report.partitions) {
         if (partition.detailed) {
-            add(report.logDirs[partition.logDir], partition.local->dir, partition.local->files, partition.findings);
+            add(report.logDirs[partition.logDir], partition.localDir, partition.files->partition.files,
+                partition.findings);
         }
     }
     std::ranges::stable_sort(files, {},

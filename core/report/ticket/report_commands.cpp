@@ -13,8 +13,7 @@ namespace {
 
 std::string evidenceText(const Finding& finding, std::string_view key)
 {
-    const auto found = std::ranges::find(finding.evidence, key, &Evidence::key);
-    return found == finding.evidence.end() ? std::string() : found->value.text;
+    return finding.evidence.find(key).value_or(TextArg()).text;
 }
 
 /// The innermost log dir that contains the finding.
@@ -49,8 +48,7 @@ std::vector<std::string> repairCommands(const Report& report, const Finding& fix
     request.lossless = report.verdict.action.withoutReplica == Advice::Rebuild;
     request.topicId = evidenceText(fix, "proposedTopicId");
     // Salvage would drop a batch that restoring one bit can save.
-    request.restoreBits =
-        fix.count == 1 && std::ranges::count(fix.evidence, std::string_view("flippedBit"), &Evidence::key) > 0;
+    request.restoreBits = fix.count == 1 && fix.evidence.find("flippedBit");
     if (fix.repair.verb == RepairVerb::Salvage && !request.restoreBits) {
         request.verb = RepairRequest::Verb::Salvage;
         request.output = "salvaged-" + partition;

@@ -35,9 +35,10 @@ std::string spacingArea(const ReportDensity& density, std::int64_t MinMax::*valu
 
 } // namespace
 
-std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const RunContext& context)
+std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,
+                                       const RunContext& context)
 {
-    const PartitionDir& files = *partition.local;
+    const PartitionDir& files = partition.files->partition;
     std::set<Offset> bases;
     for (const ReportFinding& each : partition.findings) {
         if (isProblem(each.finding) && each.finding.segment && bases.size() < kChartedSegments) {
@@ -55,7 +56,7 @@ std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const R
             continue;
         }
         // The check reports an unreadable index.
-        if (auto index = indexDensity(files, *segment, partition.settings, kChartColumns, context)) {
+        if (auto index = indexDensity(files, *segment, settings, kChartColumns, context)) {
             densities.push_back({base, segment->log.size, std::move(index).value()});
         }
     }

@@ -8,7 +8,8 @@
 namespace core {
 
 /// Of the first segments with a problem, or else of the largest one.
-std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const RunContext& context);
+std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,
+                                       const RunContext& context);
 std::string densitySvg(const ReportDensity& density, const ReportLanguage& language);
 ReportTable densityTable(std::span<const ReportDensity> densities);
 

@@ -36,6 +36,11 @@ bool liesIn(const std::string& file, const Opened& opened)
 
 Status writeUserFile(const std::string& file, std::string_view content)
 {
+    return writeUserFile(file, [content](const auto& append) { return append(std::as_bytes(std::span(content))); });
+}
+
+Status writeUserFile(const std::string& file, const StreamedContent& source)
+{
     FileAttributes attributes{.uid = ::geteuid(), .gid = ::getegid()};
     struct stat status = {};
     if (::stat(file.c_str(), &status) == 0) {
@@ -44,7 +49,7 @@ Status writeUserFile(const std::string& file, std::string_view content)
         }
         attributes.mode = status.st_mode & 07777U;
     }
-    return replaceFile(file, std::as_bytes(std::span(content.data(), content.size())), attributes, false);
+    return replaceFile(file, source, attributes);
 }
 
 } // namespace core

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "core/io/atomic_file.h"
 #include "core/segment/open.h"
 
 namespace core {
@@ -15,5 +16,6 @@ bool liesIn(const std::string& file, const Opened& opened);
 
 /// Writes `file` whole or not at all, in place of one that is there. Error: Io.
 Status writeUserFile(const std::string& file, std::string_view content);
+Status writeUserFile(const std::string& file, const StreamedContent& source);
 
 } // namespace core

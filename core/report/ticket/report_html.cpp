@@ -104,7 +104,7 @@ public:
             writeBlock(block);
             out_ += '\n';
         }
-        return out_ + "</main>\n</body></html>\n";
+        return std::move(out_ += "</main>\n</body></html>\n");
     }
 
 private:

@@ -5,6 +5,8 @@
 #include "core/report/tables/start_rows.h"
 #include "core/report/text/document.h"
 #include "core/report/text/json_writer.h"
+#include "core/report/ticket/report_file.h"
+#include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 
 namespace core {
@@ -77,8 +79,10 @@ void writeReportIncident(JsonWriter& json, const ReportIncident& incident)
     writeFindingReference(json, incident.cause.finding);
     json.member("severity", severityName(incident.severity));
     json.member("fix", english(incident.fix.repair.how));
-    writeObjects(json, "related", incident.related, writeFindingReference);
-    writeObjects(json, "similar", incident.repeats, writeFindingReference);
+    const auto reference =
+        +[](JsonWriter& out, const Finding* const& finding) { writeFindingReference(out, *finding); };
+    writeObjects(json, "related", incident.related, reference);
+    writeObjects(json, "similar", incident.repeats, reference);
 }
 
 void writeVersion(JsonWriter& json, const ReportVersion& version)
@@ -167,17 +171,44 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     json.endArray();
 }
 
+void writeReportPartition(JsonWriter& json, const Report& report, const ReportPartition& partition)
+{
+    json.beginObject();
+    json.member("dir", escapeName(partition.dir));
+    if (const auto files = partition.files != nullptr ? partition.files : readFiles(report, partition)) {
+        json.key("info").beginObject();
+        writePartitionInfo(json, {&files.value()->partition, files.value()->glances, files.value()->logEnd});
+        json.endObject();
+    } else {
+        json.key("info").null();
+        json.member("error", files.error().detail);
+    }
+    json.key("settings");
+    writeSettings(json, settingValues(settingsOf(report, partition)));
+    writeObjects(json, "density", partition.densities, writeDensity);
+    json.key("findings");
+    writeFindings(json, partition.findings, report.payload);
+    json.key("start");
+    if (partition.start != nullptr) {
+        json.beginObject();
+        writePartitionStart(json, report.start != nullptr ? *report.start : *partition.prediction, *partition.start);
+        json.endObject();
+    } else {
+        json.null();
+    }
+    json.endObject();
+}
+
 } // namespace
 
-void writeReport(JsonWriter& json, const Report& report)
+void writeReport(JsonWriter& json, const Report& report, const std::function<bool()>& isStopped)
 {
     json.member("title", report.title);
     json.member("path", report.path);
     json.member("madeMs", report.madeMs);
     json.member("depth", depthName(report.depth));
     json.key("settings");
-    writeSettings(json,
-                  settingValues(report.partitions.size() == 1 ? report.partitions.front().settings : report.settings));
+    writeSettings(json, settingValues(settingsOf(report)));
     json.key("verdict");
     writeVerdict(json, report.verdict);
     json.key("scanned").beginObject();
@@ -203,36 +234,29 @@ void writeReport(JsonWriter& json, const Report& report)
     writeTicketMembers(json, report);
     json.key("partitions").beginArray();
     for (const ReportPartition& partition : report.partitions) {
-        json.beginObject();
-        json.key("info").beginObject();
-        writePartitionInfo(json, {partition.partition.get(), partition.glances, partition.logEnd});
-        json.endObject();
-        json.key("settings");
-        writeSettings(json, settingValues(partition.settings));
-        writeObjects(json, "density", partition.densities, writeDensity);
-        json.key("findings");
-        writeFindings(json, partition.findings, report.payload);
-        json.key("start");
-        if (partition.start) {
-            json.beginObject();
-            writePartitionStart(json, *partition.prediction, *partition.start);
-            json.endObject();
-        } else {
-            json.null();
+        if (!isStopped || !isStopped()) {
+            writeReportPartition(json, report, partition);
         }
-        json.endObject();
     }
     json.endArray();
 }
 
-std::string jsonReport(const Report& report)
+Status saveJsonReport(const Report& report, const std::string& file, const RunContext& context)
 {
-    return jsonDocument("report", [&report](DocumentWriter& document) {
-        document.member("report", [&report](JsonWriter& json) {
+    return writeUserFile(file, [&](const auto& append) {
+        Status written = Done{};
+        DocumentWriter document(OutputFormat::Json, false, "report", [&](std::string_view text) {
+            written = append(std::as_bytes(std::span(text)));
+            return static_cast<bool>(written);
+        });
+        document.begin();
+        document.member("report", [&](JsonWriter& json) {
             json.beginObject();
-            writeReport(json, report);
+            writeReport(json, report, [&] { return !written || context.stopRequested(); });
             json.endObject();
         });
+        document.end();
+        return context.stopRequested() ? Status(Error{Errc::Cancelled, "the report was cancelled"}) : written;
     });
 }
 

@@ -1,12 +1,14 @@
 #include <algorithm>
 #include <map>
 #include <span>
+#include <utility>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/health/check_log_dir.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
-#include "core/payload/cluster_settings.h"
+#include "core/payload/cluster_state.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_density.h"
 #include "core/report/ticket/report_parts.h"
@@ -53,6 +55,7 @@ public:
     Result<Report> make(const std::string& path)
     {
         report_.path = escapeName(path);
+        report_.input = opened_.directory;
         report_.madeMs = context_.clock().value;
         report_.depth = options_.check.depth;
         report_.settings = options_.check.settings;
@@ -90,7 +93,9 @@ private:
                 return root.error();
             }
             for (const std::string& dir : member.partitions) {
-                homes_[joinPath(member.path, dir)] = {report_.logDirs.size(), dir};
+                if (members.size() > 1 || !member.path.empty()) {
+                    homes_[joinPath(member.path, dir)] = {report_.logDirs.size(), dir};
+                }
             }
             report_.logDirs.push_back(
                 {member.path.empty() ? member.directory->displayPath({}) : member.path, member.path, member.directory,
@@ -142,45 +147,41 @@ private:
                             ? report_.path.substr(report_.path.rfind('/', report_.path.size() - 2) + 1)
                             : escapeName(opened_.partitionDir);
         report_.partitions.reserve(dirs.size());
-        for (const std::string& dir : dirs) {
-            readPartition(dir);
-        }
         return check(dirs);
     }
 
-    Settings topicSettings(const PartitionDir& partition, const ClusterState* cluster) const
+    /// The steps of a startup belong to one log dir; the verdict covers all.
+    bool hasOneStartup() const { return opened_.logDirs == nullptr || opened_.what != Opened::What::LogDir; }
+
+    void addPartition(const PartitionDir& files, const PartitionChecked& checked)
     {
-        const Settings& given = options_.check.settings;
-        const std::optional<MetaProperties>& meta = partition.root->meta;
-        const std::string topic = partition.name ? partition.name->topic : "";
-        return cluster == nullptr ? withDescribedTopic(given, topic)
-                                  : settingsOfTopic(given, *cluster, topic, meta ? nodeIdOf(*meta) : std::nullopt);
+        const auto home = homes_.find(files.dir);
+        ReportPartition partition{.dir = files.dir,
+                                  .localDir = home == homes_.end() ? files.dir : home->second.second,
+                                  .logDir = home == homes_.end() ? 0 : home->second.first,
+                                  .logStart = files.logStart(),
+                                  .logEnd = glanceLogEnd(files),
+                                  .recoveryPoint = files.recoveryPoint,
+                                  .highWatermark = files.highWatermark,
+                                  .logBytes = files.logBytes(),
+                                  .complete = checked.coverage.isComplete()};
+        if (!hasOneStartup()) {
+            partition.prediction = checked.start != nullptr ? checked.start->prediction : nullptr;
+        } else if (const Result<StartHandle> start = starts_->ofPartition(files, checkOptions_, context_)) {
+            partition.prediction = start.value()->prediction;
+        } else {
+            unpredicted_.try_emplace(files.dir, start.error());
+        }
+        if (partition.prediction != nullptr && !partition.prediction->partitions.empty()) {
+            partition.start = &partition.prediction->partitions.front();
+        }
+        report_.partitions.push_back(std::move(partition));
     }
 
-    void readPartition(const std::string& dir)
+    ReportPartition* partitionNamed(const std::string& dir)
     {
-        const auto [index, name] = homes_.try_emplace(dir, std::size_t{0}, dir).first->second;
-        const ReportLogDir& logDir = report_.logDirs.at(index);
-        Result<PartitionDir> glanced = glancePartition(logDir.directory, name, logDir.root);
-        if (!glanced) {
-            return; // the check lists it as unreadable
-        }
-        const auto local = std::make_shared<const PartitionDir>(std::move(glanced).value());
-        ReportPartition partition{local, local, index};
-        if (name != dir) {
-            const auto renamed = std::make_shared<PartitionDir>(*local);
-            renamed->dir = dir;
-            renamed->directory = opened_.directory;
-            partition.partition = renamed;
-        }
-        const PartitionDir& files = *local;
-        for (const Segment& segment : files.segments) {
-            partition.glances.push_back(glanceSegment(files, segment));
-        }
-        partition.logEnd = glanceLogEnd(files);
-        partition.settings = topicSettings(files, logDir.cluster.get());
-        places_[dir] = report_.partitions.size();
-        report_.partitions.push_back(std::move(partition));
+        const auto found = std::ranges::lower_bound(report_.partitions, dir, {}, &ReportPartition::dir);
+        return found != report_.partitions.end() && found->dir == dir ? &*found : nullptr;
     }
 
     Status check(const std::vector<std::string>& dirs)
@@ -189,38 +190,28 @@ private:
         if (opened_.what != Opened::What::LogDir || options_.onlyDirs) {
             logDir.onlyDirs = dirs;
         }
-        std::vector<Finding> all;
+        const auto all = std::make_shared<std::vector<Finding>>();
         LogDirEvents events;
-        events.finding = [&all](std::size_t, Finding finding) { all.push_back(std::move(finding)); };
-        events.summary = [this](const PartitionDir& partition, const PartitionChecked& one) {
-            if (const auto place = places_.find(partition.dir); place != places_.end()) {
-                ReportPartition& own = report_.partitions[place->second];
-                own.complete = one.coverage.isComplete();
-                if (report_.logDirs.size() > 1 && one.start != nullptr && one.start->partition() != nullptr) {
-                    own.start = one.start->partition();
-                    own.prediction = one.start->prediction;
-                }
-            }
+        std::size_t summarized = 0;
+        events.finding = [&all](std::size_t, Finding finding) { all->push_back(std::move(finding)); };
+        events.summary = [&](const PartitionDir& files, const PartitionChecked& one) {
+            addPartition(files, one);
+            keepLiveExcerpts(files, std::span(*all).subspan(std::exchange(summarized, all->size())));
         };
         const LogDirsChecked checked = checkLogDirs(std::span(&logDir, 1), checkOptions_, context_, events);
         if (checked.error && checked.error->code == Errc::Cancelled) {
             return *checked.error;
         }
+        std::ranges::sort(report_.partitions, {}, &ReportPartition::dir);
         report_.scanned = checked.scanned;
-        sortFindings(all);
-        report_.verdict = verdictOf(all, checked.outlook, checked.coverage);
-        addIncidents(all);
-        addCommands(report_, all, input_);
-        for (Finding& finding : all) {
-            const auto place = places_.find(finding.dir);
-            if (place == places_.end()) {
-                report_.rootFindings.push_back({std::move(finding)});
-                continue;
-            }
-            ReportPartition& partition = report_.partitions[place->second];
-            ReportFinding told{std::move(finding)};
-            told.excerpt = excerptOf(*partition.partition, told.finding);
-            partition.findings.push_back(std::move(told));
+        sortFindings(*all);
+        report_.findings = all;
+        report_.verdict = verdictOf(*all, checked.outlook, checked.coverage);
+        addIncidents(*all);
+        addCommands(report_, *all, input_);
+        for (const Finding& finding : *all) {
+            ReportPartition* const partition = partitionNamed(finding.dir);
+            (partition != nullptr ? partition->findings : report_.rootFindings).push_back(withExcerpt(finding));
         }
         return Done{};
     }
@@ -229,20 +220,43 @@ private:
     {
         for (const Repeats& repeats : repeatsOf(report_.verdict.incidents, findings)) {
             const Incident& first = *repeats.front();
-            ReportIncident incident{first.severity, {findings[first.cause]}, findings[first.fix]};
-            if (const auto place = places_.find(findings[first.cause].dir); place != places_.end()) {
-                incident.cause.excerpt = excerptOf(*report_.partitions[place->second].partition, findings[first.cause]);
-            }
+            ReportIncident incident{first.severity, withExcerpt(findings[first.cause]), findings[first.fix]};
             for (const Incident* const each : repeats) {
                 if (each != &first) {
-                    incident.repeats.push_back(findings[each->cause]);
+                    incident.repeats.push_back(&findings[each->cause]);
                 }
                 for (const std::size_t i : each->related) {
-                    (each == &first ? incident.related : incident.repeats).push_back(findings[i]);
+                    (each == &first ? incident.related : incident.repeats).push_back(&findings[i]);
                 }
             }
             report_.incidents.push_back(std::move(incident));
         }
+    }
+
+    static auto excerptKey(const Finding& finding)
+    {
+        return std::pair(joinPath(finding.dir, finding.file), finding.places.front().filePos);
+    }
+
+    /// A running broker may have replaced the file by the end of the check.
+    void keepLiveExcerpts(const PartitionDir& files, std::span<const Finding> findings)
+    {
+        for (const Finding& finding : findings) {
+            if (files.frozen != nullptr && finding.dir == files.dir && hasExcerpt(finding)) {
+                liveExcerpts_[excerptKey(finding)] = excerptOf(openFile(files, finding.file), finding);
+            }
+        }
+    }
+
+    ReportFinding withExcerpt(const Finding& finding)
+    {
+        const ReportPartition* const partition = partitionNamed(finding.dir);
+        if (partition == nullptr || !hasExcerpt(finding)) {
+            return {finding};
+        }
+        const bool live = report_.logDirs.at(partition->logDir).root->lock == LockState::Held;
+        return {finding, live ? liveExcerpts_[excerptKey(finding)]
+                              : excerptOf(opened_.directory->open(excerptKey(finding).first), finding)};
     }
 
     /// Those that get a section of their own, worst first.
@@ -270,28 +284,43 @@ private:
 
     void addDetails()
     {
-        for (ReportPartition* const partition : detailedPartitions()) {
+        const std::vector<ReportPartition*> detailed = detailedPartitions();
+        for (ReportPartition* const partition : detailed) {
             partition->detailed = true;
-            partition->densities = densitiesOf(*partition, context_);
         }
-        if (report_.depth == Depth::Glance) {
-            return; // the rest reads logs
-        }
-        if (opened_.what != Opened::What::File) {
+        const bool readsLogs = report_.depth != Depth::Glance;
+        if (readsLogs && opened_.what != Opened::What::File) {
             addVersionOutcomes(report_, input_);
         }
-        addFileChecksums(report_, input_);
+        for (ReportPartition* const partition : detailed) {
+            addFiles(*partition);
+        }
+        if (readsLogs) {
+            addFileChecksums(report_, input_);
+        }
     }
 
-    std::optional<ReportExcerpt> excerptOf(const PartitionDir& partition, const Finding& finding) const
+    void addFiles(ReportPartition& partition)
     {
-        if (finding.places.empty() || finding.file.empty()) {
-            return std::nullopt;
+        const auto files = readFiles(report_, partition);
+        partition.detailed = static_cast<bool>(files);
+        if (!files) {
+            report_.omitted.push_back(sentence(CORE_TEXT("core", "Details of %1: %2."),
+                                               {arg::path(partition.dir), arg::error(files.error())}));
+            return;
         }
-        if (holdsPayloads(parseFileName(finding.file).kind) && options_.payload == PayloadForm::Hidden) {
-            return std::nullopt;
-        }
-        const Result<FileContent> content = openFile(partition, finding.file);
+        partition.files = files.value();
+        partition.densities = densitiesOf(partition, settingsOf(report_, partition), context_);
+    }
+
+    bool hasExcerpt(const Finding& finding) const
+    {
+        return !finding.places.empty() && !finding.file.empty() &&
+               (!holdsPayloads(parseFileName(finding.file).kind) || options_.payload != PayloadForm::Hidden);
+    }
+
+    static std::optional<ReportExcerpt> excerptOf(const Result<FileContent>& content, const Finding& finding)
+    {
         const std::uint64_t from = finding.places.front().filePos;
         if (!content || from >= content.value().bytes().size()) {
             return std::nullopt;
@@ -303,49 +332,73 @@ private:
 
     Status predict()
     {
-        if (opened_.logDirs != nullptr && opened_.what == Opened::What::LogDir) {
-            return Done{}; // the steps of a startup belong to one log dir; the verdict covers all
-        }
-        const auto prediction = combinedStart();
-        if (!prediction) {
-            if (prediction.error().code == Errc::Cancelled) {
-                return prediction.error();
-            }
-            report_.verdict.notChecked.push_back(sentence(
-                CORE_TEXT("core", "The next startup cannot be predicted: %1."), {arg::error(prediction.error())}));
+        if (!hasOneStartup()) {
             return Done{};
         }
-        report_.start = prediction.value();
-        for (const PartitionStart& start : report_.start->partitions) {
-            if (const auto place = places_.find(start.dir); place != places_.end()) {
-                report_.partitions[place->second].start = &start;
-                report_.partitions[place->second].prediction = report_.start;
-            }
+        Result<StartPrediction> prediction = combinedStart();
+        if (prediction) {
+            report_.start = std::make_shared<const StartPrediction>(std::move(prediction).value());
+            return Done{};
         }
+        std::ranges::for_each(report_.partitions, forgetStart);
+        if (prediction.error().code == Errc::Cancelled) {
+            return prediction.error();
+        }
+        report_.verdict.notChecked.push_back(
+            sentence(CORE_TEXT("core", "The next startup cannot be predicted: %1."), {arg::error(prediction.error())}));
         return Done{};
     }
 
-    Result<std::shared_ptr<const StartPrediction>> combinedStart() const
+    static void forgetStart(ReportPartition& partition)
     {
-        std::vector<std::shared_ptr<const PartitionDir>> partitions;
-        std::ranges::transform(report_.partitions, std::back_inserter(partitions), &ReportPartition::partition);
-        const Result<StartHandle> start = starts_->ofLogDir(partitions, checkOptions_, context_);
-        if (!start) {
-            return start.error();
+        partition.start = nullptr;
+        partition.prediction.reset();
+    }
+
+    Result<StartPrediction> combinedStart()
+    {
+        const StartOptions options = starts_->startOptions(checkOptions_, context_);
+        Result<CombinedStart> combined = std::exchange(starts_, nullptr)->combined(checkOptions_, context_);
+        if (!combined) {
+            return combined.error();
         }
-        const std::shared_ptr<const StartPrediction>& all = start.value()->prediction;
-        if (all->next == nullptr || all->partitions.size() < 2 || options_.onlyDirs) {
-            return all;
+        std::size_t loaded = 0;
+        for (ReportPartition& partition : report_.partitions) {
+            if (!combined.value().loads(partition.dir)) {
+                forgetStart(partition);
+            } else if (partition.prediction == nullptr) {
+                return unpredicted_.at(partition.dir);
+            } else {
+                combined.value().add(*partition.prediction);
+                loaded += partition.prediction->partitions.size();
+            }
         }
-        // A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
-        const auto whole =
-            predictStart(frozenIfRunning(opened_.directory), starts_->startOptions(checkOptions_, context_), context_);
-        if (!whole) {
-            return whole.error();
+        StartPrediction all = std::move(combined).value().take();
+        return all.next == nullptr || loaded < 2 || options_.onlyDirs ? all
+                                                                      : withSecondStartup(std::move(all), options);
+    }
+
+    /// A failure in one partition changes the second startup of all others, so that one needs the whole log dir.
+    Result<StartPrediction> withSecondStartup(StartPrediction all, StartOptions options)
+    {
+        const ReportPartition* const metadata = partitionNamed(kClusterMetadataDir);
+        if (metadata == nullptr || !metadata->prediction->failure) { // all are loaded again, so free the memory
+            std::ranges::for_each(report_.partitions, forgetStart);
         }
-        StartPrediction withNext = *all;
-        withNext.next = whole.value().next;
-        return std::make_shared<const StartPrediction>(std::move(withNext));
+        options.keepsFiles = false;
+        Result<StartPrediction> predicted = predictStart(frozenIfRunning(opened_.directory), options, context_);
+        if (!predicted) {
+            return predicted.error();
+        }
+        const auto whole = std::make_shared<const StartPrediction>(std::move(predicted).value());
+        for (const PartitionStart& start : whole->partitions) {
+            if (ReportPartition* const partition = partitionNamed(start.dir)) {
+                partition->start = &start;
+                partition->prediction = whole;
+            }
+        }
+        all.next = whole->next;
+        return all;
     }
 
     void noteOmittedPartitions()
@@ -366,7 +419,8 @@ private:
     ReportInput input_{opened_, options_, checkOptions_, context_};
     Report report_;
     std::map<std::string, std::pair<std::size_t, std::string>> homes_; // a partition's log dir, and its name there
-    std::map<std::string, std::size_t> places_;                        // of partition dirs, in the report
+    std::map<std::string, Error> unpredicted_;
+    std::map<std::pair<std::string, std::uint64_t>, std::optional<ReportExcerpt>> liveExcerpts_;
     std::size_t inLogDir_ = 0;                                         // partitions, whether in the report or not
 };
 

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_density.h"
+#include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 #include "core/report/ticket/report_timeline.h"
 
@@ -50,8 +51,7 @@ public:
             addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
             section(CORE_TEXT("core", "About this report"));
             pairs(makingOf(report_));
-            table(settingTable(report_.partitions.size() == 1 ? report_.partitions.front().settings : report_.settings),
-                  sentence(CORE_TEXT("core", "Settings used")));
+            table(settingTable(settingsOf(report_)), sentence(CORE_TEXT("core", "Settings used")));
         }
         return std::move(blocks_);
     }
@@ -74,7 +74,7 @@ private:
 
     void row(const std::vector<Text>& cells)
     {
-        std::ranges::transform(cells, std::back_inserter(blocks_.back().rows.emplace_back()), language_.text);
+        std::ranges::transform(cells, blocks_.back().rows.emplace_back(cells.size()).begin(), language_.text);
     }
 
     void pairs(const std::vector<ReportLine>& lines)
@@ -87,12 +87,12 @@ private:
         }
     }
 
-    void table(const ReportTable& content, const Text& caption, const char* style = "plain")
+    void table(ReportTable content, const Text& caption, const char* style = "plain")
     {
         add(Kind::Table, caption).style = style;
         row(content.heads);
-        for (const std::vector<Text>& cells : content.rows) {
-            row(cells);
+        for (std::vector<Text>& cells : content.rows) {
+            row(std::exchange(cells, {}));
         }
     }
 
@@ -128,15 +128,15 @@ private:
         return joinedPlace(parts);
     }
 
-    void findingList(const char* label, std::span<const Finding> findings)
+    void findingList(const char* label, std::span<const Finding* const> findings)
     {
         if (findings.empty()) {
             return;
         }
         heading(4, sentence(label));
         ReportBlock& list = add(Kind::List);
-        for (const Finding& finding : findings.first(listed(findings.size()))) {
-            list.rows.push_back({translated(finding.sentence), location(finding)});
+        for (const Finding* const finding : findings.first(listed(findings.size()))) {
+            list.rows.push_back({translated(finding->sentence), location(*finding)});
         }
         noteUnlisted(findings.size());
     }
@@ -273,10 +273,10 @@ private:
 
     void addNormalStates(const std::vector<ReportFinding>& findings)
     {
-        std::vector<Finding> normal;
+        std::vector<const Finding*> normal;
         for (const ReportFinding& each : findings) {
             if (each.finding.harmless) {
-                normal.push_back(each.finding);
+                normal.push_back(&each.finding);
             }
         }
         findingList(CORE_TEXT("core", "Normal, nothing to do"), normal);
@@ -312,7 +312,7 @@ private:
 
     void addPartition(const ReportPartition& partition)
     {
-        heading(2, valueText(arg::path(partition.partition->dir)));
+        heading(2, valueText(arg::path(partition.dir)));
         picture(timelineSvg(partition, language_));
         pairs(factsOf(partition));
         addNormalStates(partition.findings);

@@ -26,6 +26,12 @@ struct ReportInput {
 };
 
 std::vector<BrokerDirs> brokersOf(const Report& report);
+/// Named as in its own log dir.
+Result<PartitionDir> glancePartition(const Report& report, const ReportPartition& partition);
+Result<std::shared_ptr<const ReportFiles>> readFiles(const Report& report, const ReportPartition& partition);
+Settings settingsOf(const Report& report, const ReportPartition& partition);
+/// Those of the partition if there is only one.
+Settings settingsOf(const Report& report);
 
 /// `findings` are those that the verdict was made from.
 void addCommands(Report& report, std::span<const Finding> findings, const ReportInput& input);

@@ -92,7 +92,7 @@ std::vector<ChangeRecord> changesIn(const Report& report, const ReportInput& inp
 {
     std::set<std::string> dirs;
     for (const ReportPartition& partition : report.partitions) {
-        dirs.insert(partition.local->dir);
+        dirs.insert(partition.localDir);
     }
     std::vector<ChangeRecord> changes;
     for (const ReportLogDir& logDir : report.logDirs) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <set>
 
 #include "core/base/escape.h"
@@ -153,7 +154,8 @@ ReportTable versionTable(const ReportLogDir& logDir)
     ReportTable table = tableWith({CORE_TEXT("core", "Kafka versions"), CORE_TEXT("core", "Next startup")});
     for (const ReportVersion& version : logDir.versions) {
         if (!table.rows.empty() && table.rows.back().back() == version.sentence) {
-            table.rows.back().front().args.front().text += ", " + releaseText(version.release);
+            Text& releases = table.rows.back().front();
+            releases = cellOf(english(releases) + ", " + releaseText(version.release));
         } else {
             table.rows.push_back({cellOf(releaseText(version.release)), version.sentence});
         }
@@ -178,22 +180,19 @@ ReportTable logDirTable(const Report& report)
 
 ReportTable partitionTable(const Report& report)
 {
-    std::vector<const ReportPartition*> sorted(report.partitions.size());
-    std::ranges::transform(report.partitions, sorted.begin(), [](const ReportPartition& each) { return &each; });
-    std::ranges::stable_sort(sorted, {}, [](const ReportPartition* each) {
-        const PartitionDir& files = *each->local;
-        return std::pair<std::string_view, std::int64_t>(files.name ? files.name->topic : files.dir,
-                                                         files.name ? files.name->partition : 0);
-    });
+    std::multimap<std::pair<std::string, std::int64_t>, const ReportPartition*> sorted;
+    for (const ReportPartition& each : report.partitions) {
+        const std::optional<PartitionDirName> name = parsePartitionDirName(each.localDir);
+        sorted.emplace(std::pair(name ? name->topic : each.localDir, name ? name->partition : 0), &each);
+    }
     ReportTable table = tableWith({CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Log start offset"),
                                    CORE_TEXT("core", "Log end offset"), CORE_TEXT("core", "Recovery point"),
                                    CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Log size"),
                                    CORE_TEXT("core", "Worst finding")});
-    for (const ReportPartition* each : sorted) {
-        const PartitionDir& files = *each->partition;
-        table.rows.push_back({valueText(arg::path(files.dir)), offsetCell(files.logStart()), offsetCell(each->logEnd),
-                              offsetCell(files.recoveryPoint), offsetCell(files.highWatermark),
-                              valueText(arg::fileSize(files.logBytes())), worstCell(*each)});
+    for (const auto& [name, each] : sorted) {
+        table.rows.push_back({valueText(arg::path(each->dir)), offsetCell(each->logStart), offsetCell(each->logEnd),
+                              offsetCell(each->recoveryPoint), offsetCell(each->highWatermark),
+                              valueText(arg::fileSize(each->logBytes)), worstCell(*each)});
     }
     return table;
 }

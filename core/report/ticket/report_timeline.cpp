@@ -42,7 +42,7 @@ class TimelineWriter {
 public:
     TimelineWriter(const ReportPartition& partition, const ReportLanguage& language)
         : partition_(partition)
-        , files_(*partition.partition)
+        , files_(partition.files->partition)
         , language_(language)
     {
         from_ = files_.segments.front().base.value;
@@ -53,7 +53,7 @@ public:
                 to_ = std::max(to_, offset->value);
             }
         };
-        reaches(partition.logEnd);
+        reaches(partition.files->logEnd);
         reaches(files_.logStart());
         reaches(files_.segments.back().base);
         for (const ReportFinding& finding : partition.findings) {
@@ -92,7 +92,7 @@ public:
     }
 
 private:
-    std::string said(const char* english, std::vector<TextArg> args = {}) const
+    std::string said(const char* english, TextArgs args = {}) const
     {
         return htmlEscaped(language_.text({{english, ""}, std::move(args), {}}));
     }
@@ -100,7 +100,7 @@ private:
     /// A damaged offset must not stretch the axis until nothing else is seen on it.
     bool isNear(const std::optional<Offset>& offset) const
     {
-        const auto last = static_cast<double>(partition_.logEnd.value_or(files_.segments.back().base).value);
+        const auto last = static_cast<double>(partition_.files->logEnd.value_or(files_.segments.back().base).value);
         const auto first = static_cast<double>(files_.segments.front().base.value);
         const auto at = static_cast<double>(offset.value_or(Offset{}).value);
         return offset && at >= first && at - last <= (last - first) / 10 + 1;
@@ -144,7 +144,7 @@ private:
                                   {files_.recoveryPoint, CORE_TEXT("core", "recovery point"), "6 3"},
                                   {files_.highWatermark, CORE_TEXT("core", "high watermark"), "6 3 1 3"},
                                   {files_.cleanerPoint, CORE_TEXT("core", "cleaner checkpoint"), "2 3"},
-                                  {partition_.logEnd, CORE_TEXT("core", "end"), ""}};
+                                  {partition_.files->logEnd, CORE_TEXT("core", "end"), ""}};
         int line = 0;
         for (const Marker& marker : markers) {
             if (!marker.at || marker.at->value < from_ || marker.at->value > to_) {
@@ -315,7 +315,7 @@ private:
 
 std::string timelineSvg(const ReportPartition& partition, const ReportLanguage& language)
 {
-    return partition.partition->segments.empty() ? "" : TimelineWriter(partition, language).write();
+    return partition.files->partition.segments.empty() ? "" : TimelineWriter(partition, language).write();
 }
 
 } // namespace core

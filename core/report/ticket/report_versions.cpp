@@ -18,9 +18,8 @@ constexpr std::array kComparedVersions = {"4.0", "3.9", "3.6", "3.3", "2.8", "2.
 constexpr std::size_t kComparedPartitions = 200;
 
 /// About what one prediction reads.
-std::uint64_t recoveredBytes(const ReportPartition& partition, bool clean)
+std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDir& files, bool clean)
 {
-    const PartitionDir& files = *partition.local;
     std::set<Offset> suspect;
     for (const ReportFinding& each : partition.findings) {
         if (isProblem(each.finding) && each.finding.segment) {
@@ -84,7 +83,7 @@ public:
         const bool clean = input_.check.cleanStart.value_or(logDir.root->cleanMarker);
         const auto all =
             static_cast<std::size_t>(std::ranges::count(report_.partitions, index, &ReportPartition::logDir));
-        const std::vector<const PartitionDir*> partitions = select(index, clean);
+        const std::vector<PartitionDir> partitions = select(index, clean);
         if (partitions.size() < all) {
             report_.omitted.push_back(sentence(
                 CORE_TEXT("core", "Startup by Kafka version for %1 of %2 partitions in %3. The full report has it."),
@@ -134,17 +133,12 @@ private:
     bool coversRoot(const ReportLogDir& logDir) const { return input_.isWhole() && logDir.root->known; }
 
     /// Within the limits, those with findings first.
-    std::vector<const PartitionDir*> select(std::size_t logDir, bool clean)
+    std::vector<PartitionDir> select(std::size_t logDir, bool clean)
     {
-        std::vector<const PartitionDir*> selected;
+        std::vector<PartitionDir> selected;
         for (const bool detailed : {true, false}) {
             for (const ReportPartition& each : report_.partitions) {
-                const bool room = report_.length == ReportLength::Full || selected.size() < kComparedPartitions;
-                if (room && each.logDir == logDir && each.detailed == detailed &&
-                    recoveredBytes(each, clean) <= leftBytes_) {
-                    leftBytes_ -= recoveredBytes(each, clean);
-                    selected.push_back(each.local.get());
-                } else if (each.logDir == logDir && each.detailed && detailed) {
+                if (each.logDir == logDir && each.detailed == detailed && !take(each, clean, selected) && detailed) {
                     return {}; // without the partition that matters, "starts" would mislead
                 }
             }
@@ -152,7 +146,22 @@ private:
         return selected;
     }
 
-    Result<StartOutlook> predict(const ReportLogDir& logDir, const std::vector<const PartitionDir*>& partitions,
+    bool take(const ReportPartition& partition, bool clean, std::vector<PartitionDir>& selected)
+    {
+        if (report_.length != ReportLength::Full && selected.size() == kComparedPartitions) {
+            return false;
+        }
+        Result<PartitionDir> files = glancePartition(report_, partition);
+        const std::uint64_t bytes = files ? recoveredBytes(partition, files.value(), clean) : 0;
+        if (!files || bytes > leftBytes_) {
+            return false;
+        }
+        leftBytes_ -= bytes;
+        selected.push_back(std::move(files).value());
+        return true;
+    }
+
+    Result<StartOutlook> predict(const ReportLogDir& logDir, const std::vector<PartitionDir>& partitions,
                                  const StartOptions& start, const Release& release) const
     {
         CheckOptions options = input_.check;
@@ -168,17 +177,17 @@ private:
             sum = startOutlook(root.value());
             sum.wholeLogDir = true;
         }
-        for (const PartitionDir* const partition : partitions) {
+        for (const PartitionDir& partition : partitions) {
             if (input_.context.stopRequested() ||
                 (sum.failure && sum.failure->effect == StartFailure::Effect::AbortStart)) {
                 break;
             }
-            const Result<StartHandle> one = starts.ofPartition(*partition, options, input_.context);
+            const Result<StartHandle> one = starts.ofPartition(partition, options, input_.context);
             if (!one) {
                 return one.error();
             }
-            StartOutlook outlook = startOutlook(*one.value(), partition->highWatermark);
-            if (partition->dir == kClusterMetadataDir) {
+            StartOutlook outlook = startOutlook(*one.value(), partition.highWatermark);
+            if (partition.dir == kClusterMetadataDir) {
                 outlook.rebuiltSegments =
                     0; // happens at every startup, and would read as if a corrupt index were repaired
             }

@@ -218,7 +218,7 @@ std::vector<Text> placeOf(const Finding& finding)
 std::vector<ReportLine> evidenceOf(const Finding& finding)
 {
     std::vector<ReportLine> lines;
-    for (const Evidence& evidence : finding.evidence) {
+    for (const Evidence& evidence : labelledEvidence(finding)) {
         lines.push_back({evidence.label, valueText(evidence.value)});
     }
     return lines;
@@ -246,7 +246,7 @@ ReportTable actionTable(const std::vector<StartAction>& actions)
                    CORE_TEXT("core", "Size or offset"), CORE_TEXT("core", "Reason"), CORE_TEXT("core", "Rule")});
     for (const StartAction& action : actions) {
         table.rows.push_back({sentence(deedOf(action)), valueText(arg::name(subjectOf(action))), sizesOf(action),
-                              action.reason, valueText(arg::name(action.section))});
+                              action.reason, valueText(arg::name(std::string(action.section)))});
     }
     return table;
 }
@@ -281,10 +281,10 @@ ReportTable segmentTable(const ReportPartition& partition)
                                    CORE_TEXT("core", "First timestamp"), CORE_TEXT("core", "Last known timestamp"),
                                    CORE_TEXT("core", "Offset index"), CORE_TEXT("core", "Time index"),
                                    CORE_TEXT("core", "Transaction index"), CORE_TEXT("core", "Snapshot")});
-    const std::vector<Segment>& segments = partition.partition->segments;
+    const std::vector<Segment>& segments = partition.files->partition.segments;
     for (std::size_t i = 0; i < segments.size(); ++i) {
         const Segment& segment = segments[i];
-        const SegmentGlance& glance = partition.glances[i];
+        const SegmentGlance& glance = partition.files->glances[i];
         table.rows.push_back({valueText(arg::offset(segment.base.value)), sizeText(segment.log),
                               timeText(glance.firstTimestamp), timeText(glance.lastTimestamp), sizeText(segment.index),
                               sizeText(segment.timeIndex), sizeText(segment.txnIndex), sizeText(segment.snapshot)});
@@ -294,7 +294,7 @@ ReportTable segmentTable(const ReportPartition& partition)
 
 std::vector<ReportLine> factsOf(const ReportPartition& partition)
 {
-    const PartitionDir& files = *partition.partition;
+    const PartitionDir& files = partition.files->partition;
     std::vector<ReportLine> lines;
     if (files.name) {
         lines.push_back(
@@ -305,7 +305,7 @@ std::vector<ReportLine> factsOf(const ReportPartition& partition)
         lines.push_back({sentence(CORE_TEXT("core", "Topic id")), nameText(files.metadata->topicId)});
     }
     lines.push_back({sentence(CORE_TEXT("core", "Log start offset")), offsetText(files.logStart())});
-    lines.push_back({sentence(CORE_TEXT("core", "Log end offset")), offsetText(partition.logEnd)});
+    lines.push_back({sentence(CORE_TEXT("core", "Log end offset")), offsetText(partition.files->logEnd)});
     lines.push_back({sentence(CORE_TEXT("core", "Recovery point")), offsetText(files.recoveryPoint)});
     lines.push_back({sentence(CORE_TEXT("core", "High watermark")), offsetText(files.highWatermark)});
     if (files.cleanerPoint) {

@@ -103,7 +103,7 @@ void TestBaseText::equality()
     const Text text{{"%1 %2"}, {arg::number(1), arg::name("a")}, 3};
     QVERIFY(text == text);
     Text other = text;
-    other.args[0].kind = TextArg::Kind::LogOffset;
+    other.args = {arg::offset(1), arg::name("a")};
     QVERIFY(!(text == other));
     other = text;
     other.count = 4;

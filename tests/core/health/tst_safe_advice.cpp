@@ -60,7 +60,7 @@ FileMap coordinatorLog(int producerId, int epoch, int timeoutMs, int status, int
 
 bool offersAbort(const core::Finding& finding)
 {
-    return std::ranges::count(finding.evidence, std::string_view("command"), &core::Evidence::key) > 0;
+    return finding.evidence.find("command").has_value();
 }
 
 bool mentions(const core::Text& text, const QString& words)

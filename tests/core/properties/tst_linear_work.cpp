@@ -101,10 +101,13 @@ private Q_SLOTS:
         const auto logDir = crashedLogDir(work.path().toStdString(), "a", 40);
         test::writeFiles(work.path().toStdString(), {{"disk-1/meta.properties", {}},
                                                      {"disk-1/leader-epoch-checkpoint", {}},
-                                                     {"disk-1/b-0/leader-epoch-checkpoint", {}}});
+                                                     {"disk-1/b-0/leader-epoch-checkpoint", {}},
+                                                     {"disk-2/recovery-point-offset-checkpoint", {}},
+                                                     {"disk-2/00000000000000000000.log", {}},
+                                                     {"disk-2/b-1/leader-epoch-checkpoint", {}}});
         const core::LogDirListing listing = core::listLogDir(*logDir).value();
         QCOMPARE(listing.partitionDirs.size(), 40U);
-        QCOMPARE(listing.foreignDirs, std::vector<std::string>{"disk-1"});
+        QCOMPARE(listing.foreignDirs, (std::vector<std::string>{"disk-1", "disk-2"}));
         QVERIFY(logDir->entries < 80);
     }
 

@@ -1,0 +1,46 @@
+// What a report does not keep of its partitions.
+
+#include "core/payload/cluster_settings.h"
+#include "core/report/ticket/report_parts.h"
+
+namespace core {
+
+Result<PartitionDir> glancePartition(const Report& report, const ReportPartition& partition)
+{
+    const ReportLogDir& logDir = report.logDirs.at(partition.logDir);
+    return glancePartition(logDir.directory, partition.localDir, logDir.root);
+}
+
+Result<std::shared_ptr<const ReportFiles>> readFiles(const Report& report, const ReportPartition& partition)
+{
+    Result<PartitionDir> glanced = glancePartition(report, partition);
+    if (!glanced) {
+        return glanced.error();
+    }
+    ReportFiles files{std::move(glanced).value()};
+    files.glances.reserve(files.partition.segments.size());
+    for (const Segment& segment : files.partition.segments) {
+        files.glances.push_back(glanceSegment(files.partition, segment));
+    }
+    files.logEnd = glanceLogEnd(files.partition);
+    files.partition.dir = partition.dir;
+    files.partition.directory = report.input;
+    return std::make_shared<const ReportFiles>(std::move(files));
+}
+
+Settings settingsOf(const Report& report, const ReportPartition& partition)
+{
+    const ReportLogDir& logDir = report.logDirs.at(partition.logDir);
+    const std::optional<MetaProperties>& meta = logDir.root->meta;
+    const std::string topic = parsePartitionDirName(partition.localDir).value_or(PartitionDirName{}).topic;
+    return logDir.cluster == nullptr
+               ? withDescribedTopic(report.settings, topic)
+               : settingsOfTopic(report.settings, *logDir.cluster, topic, meta ? nodeIdOf(*meta) : std::nullopt);
+}
+
+Settings settingsOf(const Report& report)
+{
+    return report.partitions.size() == 1 ? settingsOf(report, report.partitions.front()) : report.settings;
+}
+
+} // namespace core
