@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <unordered_map>
 #include <unordered_set>
 
 #include "core/base/escape.h"
 #include "core/health/check.h"
+#include "ui/health/finding_match.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/words.h"
 
@@ -18,69 +20,41 @@ constexpr std::size_t kMostEdits = 64;   // more of them than that: the rows of 
 constexpr std::size_t kMostUnfolded = 3; // incidents of one kind
 constexpr int kMostTitles = 8;           // named behind a folded group
 
-/// Repeats of one id in one file are one finding, but in files of the root, which speak of many partitions: there they
-/// are told apart by their number.
-class Keys {
-public:
-    std::string next(const core::Finding& finding)
-    {
-        std::string key = finding.id;
-        key.push_back('\0');
-        key += finding.dir;
-        key.push_back('\0');
-        key += finding.file;
-        const std::size_t number = seen_[key]++;
-        return number == 0 ? key : key + '\0' + std::to_string(number);
-    }
-
-private:
-    std::unordered_map<std::string, std::size_t> seen_;
-};
-
-bool isSame(const core::Finding& a, const core::Finding& b)
+template <class Items, class Projection>
+std::vector<const core::Finding*> addressesOf(const Items& items, Projection projection)
 {
-    return a.id == b.id && a.file == b.file && a.dir == b.dir;
+    std::vector<const core::Finding*> addresses(std::size(items));
+    std::ranges::transform(items, addresses.begin(), projection);
+    return addresses;
 }
 
 /// The same finding with nothing new to show.
 bool sameContent(const core::Finding& a, const core::Finding& b)
 {
     return a.severity == b.severity && a.count == b.count && a.harmless == b.harmless && a.effect == b.effect &&
-           a.sentence == b.sentence && a.broker == b.broker && a.places == b.places &&
-           a.evidence == b.evidence;
+           a.sentence == b.sentence && a.broker == b.broker && a.places == b.places && a.evidence == b.evidence;
 }
 
 } // namespace
 
 void FindingModel::setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents)
 {
-    const std::vector<Shared> before = std::move(all_);
-    std::unordered_map<std::string, Shared> known; // made when the order differs
-    std::size_t next = 0;                          // findings mostly come in the order of before, with new ones between
-    Keys keys;
-    all_.clear();
-    all_.reserve(findings.size());
-    for (const core::Finding& finding : findings) {
-        Shared kept;
-        const std::string key = keys.next(finding);
-        if (next < before.size() && isSame(*before[next], finding)) {
-            kept = before[next++];
-        } else {
-            if (known.empty()) {
-                Keys old;
-                for (const Shared& each : before) {
-                    known.emplace(old.next(*each), each);
-                }
-            }
-            if (const auto found = known.find(key); found != known.end()) {
-                kept = found->second;
-            }
-        }
-        all_.push_back(kept != nullptr && sameContent(*kept, finding) ? kept
-                                                                      : std::make_shared<const core::Finding>(finding));
+    const auto previous = previousIndexes(addressesOf(all_, &Shared::get),
+                                          addressesOf(findings, [](const core::Finding& each) { return &each; }));
+    std::vector<Shared> shared(findings.size());
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        const bool unchanged = previous[i] && sameContent(*all_[*previous[i]], findings[i]);
+        shared[i] = unchanged ? all_[*previous[i]] : std::make_shared<const core::Finding>(findings[i]);
     }
+    shareFindings(std::move(shared), std::move(incidents));
+}
+
+void FindingModel::shareFindings(std::vector<Shared> findings, std::vector<core::Incident> incidents)
+{
+    all_ = std::move(findings);
     incidents_ = std::move(incidents);
     incidentNumbers_.clear();
+    incidentNumbers_.reserve(all_.size());
     for (std::size_t i = 0; i < incidents_.size(); ++i) {
         incidentNumbers_[all_[incidents_[i].cause].get()] = i;
         for (const std::size_t related : incidents_[i].related) {
@@ -111,7 +85,7 @@ bool FindingModel::isRepeated(const QModelIndex& group) const
 std::vector<FindingModel::Target> FindingModel::incidentTargets() const
 {
     std::vector<Target> out;
-    std::unordered_map<std::string, std::size_t> places;
+    std::map<std::tuple<core::Severity, std::string_view, std::string_view>, std::size_t> places;
     for (const core::Incident& incident : incidents_) {
         std::vector<Shared> findings{all_[incident.cause]};
         for (const std::size_t related : incident.related) {
@@ -122,12 +96,12 @@ std::vector<FindingModel::Target> FindingModel::incidentTargets() const
             continue;
         }
         const core::Finding& cause = *all_[incident.cause];
-        const std::string key = core::findingTitle(cause).sentence.many +
-                                std::string(core::severityName(incident.severity)) +
-                                all_[incident.fix]->repair.how.sentence.many;
-        const auto [place, fresh] = places.emplace(key, out.size());
+        const std::string_view title = core::findingTitle(cause).sentence.many;
+        const std::string_view fix = all_[incident.fix]->repair.how.sentence.many;
+        const auto [place, fresh] = places.try_emplace({incident.severity, title, fix}, out.size());
         if (fresh) {
-            out.push_back({key, harmGroupOf(cause), {}});
+            out.push_back(
+                {std::string(title).append(core::severityName(incident.severity)).append(fix), harmGroupOf(cause), {}});
         }
         Target& target = out[place->second];
         target.findings.insert(target.findings.end(), findings.begin(), findings.end());
@@ -250,19 +224,10 @@ void FindingModel::applyRows(int group, const std::vector<Shared>& wanted)
     if (untouched == rows.size() && untouched == wanted.size()) {
         return;
     }
-    std::unordered_map<std::string, std::size_t> placeOf; // where a finding stood
-    std::unordered_map<std::string, std::size_t> chosen;  // places that somebody stepped to
-    Keys rowKeys;
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        const std::string key = rowKeys.next(*rows[i].finding);
-        placeOf.emplace(key, i);
-        if (rows[i].place > 0) {
-            chosen.emplace(key, rows[i].place);
-        }
-    }
-    std::vector<std::string> wantedKeys;
-    Keys keys;
-    std::ranges::transform(wanted, std::back_inserter(wantedKeys), [&](const Shared& one) { return keys.next(*one); });
+    const auto previous = previousIndexes(addressesOf(rows, [](const Row& row) { return row.finding.get(); }),
+                                          addressesOf(wanted, &Shared::get));
+    std::vector<std::size_t> chosen(wanted.size()); // places that somebody stepped to
+    std::ranges::transform(previous, chosen.begin(), [&](const auto& row) { return row ? rows[*row].place : 0; });
     // Rows that stay are those that are met in their old order.
     std::vector<std::optional<std::size_t>> old(wanted.size());
     std::vector<bool> stays(rows.size(), false);
@@ -274,12 +239,11 @@ void FindingModel::applyRows(int group, const std::vector<Shared>& wanted)
     std::size_t next = untouched;
     bool inserting = false;
     for (std::size_t i = untouched; i < wanted.size(); ++i) {
-        const auto found = placeOf.find(wantedKeys[i]);
-        if (found != placeOf.end() && found->second >= next) {
-            edits += found->second > next ? 1U : 0U;
-            old[i] = found->second;
-            stays[found->second] = true;
-            next = found->second + 1;
+        if (const std::optional<std::size_t> found = previous[i]; found && *found >= next) {
+            edits += *found > next ? 1U : 0U;
+            old[i] = found;
+            stays[*found] = true;
+            next = *found + 1;
             inserting = false;
         } else {
             edits += inserting ? 0U : 1U;
@@ -287,9 +251,7 @@ void FindingModel::applyRows(int group, const std::vector<Shared>& wanted)
         }
     }
     const auto made = [&](std::size_t i) {
-        const auto place = chosen.find(wantedKeys[i]);
-        const bool kept = place != chosen.end() && place->second < wanted[i]->places.size();
-        return Row{wanted[i], kept ? place->second : std::size_t{0}};
+        return Row{wanted[i], chosen[i] < wanted[i]->places.size() ? chosen[i] : std::size_t{0}};
     };
     if (edits > kMostEdits) {
         if (!rows.empty()) {

@@ -39,10 +39,13 @@ public:
         kCount       // of a group: findings in it
     };
 
+    using Shared = std::shared_ptr<const core::Finding>;
     using QAbstractItemModel::QAbstractItemModel;
 
     /// Worst first, as Document::findings(), with their incidents.
     void setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents = {});
+    /// The same without copying and comparing them, for tens of thousands.
+    void shareFindings(std::vector<Shared> findings, std::vector<core::Incident> incidents);
     /// Rows name their partition, for a list that covers several.
     void showPartitions() { showsPartitions_ = true; }
     void setFilter(const FindingFilter& filter);
@@ -96,7 +99,6 @@ private:
         std::vector<Row> rows;
         std::size_t incidents = 0; // 0: grouped by severity or file
     };
-    using Shared = std::shared_ptr<const core::Finding>;
     struct Target { // what a group is to hold
         std::string key;
         HarmGroup harm = HarmGroup::Info;

@@ -72,11 +72,12 @@ void LogDirPanel::applyPreferences()
     refresh();
 }
 
-void LogDirPanel::setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents)
+void LogDirPanel::setFindings(std::vector<std::shared_ptr<const core::Finding>> findings,
+                              std::vector<core::Incident> incidents)
 {
     updating_ = true;
-    model_->setFindings(findings, std::move(incidents));
-    if (findings.empty()) {
+    model_->shareFindings(std::move(findings), std::move(incidents));
+    if (model_->allCount() == 0) {
         touched_ = false;
     }
     if (!touched_ || model_->finding(list_->currentIndex()) == nullptr) {

@@ -28,7 +28,7 @@ public:
     LogDirPanel(const Preferences& preferences, QWidget* parent);
 
     /// Worst first. Until somebody chooses one, the worst is shown.
-    void setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents);
+    void setFindings(std::vector<std::shared_ptr<const core::Finding>> findings, std::vector<core::Incident> incidents);
     /// Partition dirs that can be opened.
     void setPartitions(std::set<std::string> dirs) { partitions_ = std::move(dirs); }
     /// It takes no more than so many pixels.

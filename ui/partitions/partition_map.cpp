@@ -94,11 +94,12 @@ void PartitionMap::regroup()
     QHash<QString, std::size_t> numbers;
     for (const int row : order) {
         const QString name = groupName(partition(row));
-        if (!numbers.contains(name)) {
-            numbers.insert(name, groups_.size());
+        std::size_t& number = numbers[name]; // from 1
+        if (number == 0) {
             groups_.push_back({name});
+            number = groups_.size();
         }
-        groups_[numbers.value(name)].rows.push_back(row);
+        groups_[number - 1].rows.push_back(row);
         largestBytes_ = std::max(largestBytes_, partition(row).bytes);
     }
 }

@@ -280,10 +280,10 @@ void PartitionsView::takeNews()
         verdict_ = std::move(*news.verdict);
     }
     if (news.logDir) {
-        for (const core::Finding& finding : news.logDir->findings) {
-            logDirIds_.insert(finding.id);
+        for (const auto& finding : news.logDir->findings) {
+            logDirIds_.insert(finding->id);
         }
-        panel_->setFindings(news.logDir->findings, std::move(news.logDir->incidents));
+        panel_->setFindings(std::move(news.logDir->findings), std::move(news.logDir->incidents));
     }
     fit();
     refreshSummary();

@@ -20,8 +20,6 @@ namespace ui {
 
 namespace {
 
-constexpr std::size_t kMostWithEvidence = 1000;
-
 bool isOfLogDir(const core::Finding& finding)
 {
     return finding.dir.empty() || finding.file.empty() || core::isTopicFinding(finding);
@@ -63,7 +61,7 @@ public:
             }
         };
         const core::LogDirsChecked checked = core::checkLogDirs(logDirs, work_.options, inner_, events);
-        publishFindings(std::move(ofLogDir_));
+        publishFindings();
         if (context_.stopRequested()) {
             return stopped();
         }
@@ -89,13 +87,20 @@ private:
         work_.inbox->news.rows.emplace_back(i, rows_[i]);
     }
 
-    void publishFindings(std::vector<core::Finding> findings)
+    void addOfLogDir(const core::Finding& finding)
     {
-        listed_ = findings.size();
-        core::sortFindings(findings);
-        std::vector<core::Incident> incidents = core::incidentsOf(findings);
+        ofLogDir_.push_back(std::make_shared<const core::Finding>(finding));
+    }
+
+    void publishFindings()
+    {
+        listed_ = ofLogDir_.size();
+        std::ranges::stable_sort(ofLogDir_, [](const auto& a, const auto& b) { return core::isListedBefore(*a, *b); });
+        std::vector<core::Finding> findings(ofLogDir_.size());
+        std::ranges::transform(ofLogDir_, findings.begin(), [](const auto& finding) { return *finding; });
+        LogDirFindings news{ofLogDir_, core::incidentsOf(findings)};
         const std::scoped_lock lock(work_.inbox->mutex);
-        work_.inbox->news.logDir = LogDirFindings{std::move(findings), std::move(incidents)};
+        work_.inbox->news.logDir = std::move(news);
     }
 
     core::Error stopped()
@@ -133,9 +138,6 @@ private:
         for (core::Finding finding : found_) {
             if (!finding.harmless) {
                 finding.places.resize(std::min<std::size_t>(finding.places.size(), 1));
-                if (harm_.size() > kMostWithEvidence) {
-                    finding.evidence = {};
-                }
                 finding.repair.patches.clear();
                 worst_ = std::min(worst_, finding.severity);
                 harm_.push_back(finding); // a copy has no spare capacity
@@ -156,9 +158,9 @@ private:
             if (places_.contains(dir)) {
                 fromRoot_[dir].push_back(finding); // told when the partition is checked
             }
+            addOfLogDir(finding);
         }
-        std::ranges::move(found_, std::back_inserter(ofLogDir_));
-        publishFindings(ofLogDir_);
+        publishFindings();
         found_.clear();
     }
 
@@ -171,14 +173,18 @@ private:
             return;
         }
         PartitionRow& row = rows_[place->second];
-        std::ranges::copy_if(found_, std::back_inserter(ofLogDir_), isOfLogDir);
+        for (const core::Finding& finding : found_) {
+            if (isOfLogDir(finding)) {
+                addOfLogDir(finding);
+            }
+        }
         std::ranges::move(fromRoot_[partition.dir], std::back_inserter(found_));
         row.setVerdict(core::verdictOf(found_, one.outlook, one.coverage));
         row.undecoded = one.coverage.depth != core::Depth::Decode;
         done_ += partition.logBytes();
         found_.clear();
         if (ofLogDir_.size() > listed_ + listed_ / 2) { // each time costs as much as there are findings
-            publishFindings(ofLogDir_);
+            publishFindings();
         }
         publishRow(place->second);
         context_.report(std::max(reached_, done_), total_);
@@ -193,7 +199,7 @@ private:
     std::vector<core::Finding> harm_;                            // of all, as far as remember() keeps them
     std::map<std::string, std::vector<core::Finding>> fromRoot_; // by the partition dir that they are about
     std::size_t judged_ = 0;                                     // problems in the last verdict
-    std::vector<core::Finding> ofLogDir_;
+    std::vector<std::shared_ptr<const core::Finding>> ofLogDir_;
     std::size_t listed_ = 0; // of those
     core::Severity worst_ = core::Severity::Info;
     std::uint64_t total_ = 0;

@@ -16,7 +16,7 @@ struct Glance;
 
 /// What is about the log dir itself: root files, and directories as a whole. Worst first.
 struct LogDirFindings {
-    std::vector<core::Finding> findings = {};
+    std::vector<std::shared_ptr<const core::Finding>> findings = {};
     std::vector<core::Incident> incidents = {};
 };
 
