@@ -126,8 +126,11 @@ void NodeOutlook::addPartition(const PartitionDir& partition, const Settings& se
         return;
     }
     const bool unchanged = !predicted.failure && predicted.lostRecords == 0 && predicted.stray.empty();
-    // Every version loads a healthy partition, so only the others are read again.
-    if (writer_ && (!unchanged || std::ranges::any_of(findings, isProblem))) {
+    // Every version loads a healthy partition and replaces missing indexes, so only the others are read again.
+    const auto mayDiffer = [](const Finding& finding) {
+        return isProblem(finding) && finding.id != "idx-missing" && finding.id != "tidx-missing";
+    };
+    if (writer_ && (!unchanged || std::ranges::any_of(findings, mayDiffer))) {
         if (const auto start = StartCache(partition.directory).ofPartition(partition, writerOptions(), context_)) {
             withWriter_.add(startOutlook(*start.value(), partition.highWatermark));
         } else {
