@@ -176,7 +176,18 @@ std::vector<Text> predictFirstMinutes(const std::shared_ptr<const Directory>& lo
             addRetention(outlook, partition.value(), start.settings, retention, context);
         }
     }
-    return firstMinutesNotes(outlook);
+    std::vector<Text> notes = firstMinutesNotes(outlook);
+    for (const auto& [file, checkpoint] : {std::pair(kHighWatermarkFile, &root.value()->highWatermarks),
+                                           std::pair(kCleanerPointFile, &root.value()->cleanerPoints)}) {
+        if (checkpoint->fault && rulesOf(prediction.release).ioTakesDirOffline) {
+            notes.push_back(sentence(CORE_TEXT("core", "Line %1 of %2 is malformed."),
+                                     {arg::number(checkpoint->fault->line), arg::name(file)}));
+            notes.push_back(sentence(CORE_TEXT(
+                "core",
+                "The log dir goes offline when the broker first reads the file, after it has loaded the logs.")));
+        }
+    }
+    return notes;
 }
 
 } // namespace core

@@ -2292,8 +2292,8 @@
         <translation>关闭后文件被修改或恢复，正常关闭文件是手动创建的，或 Kafka 2.7 及更早版本在加载日志时停止。</translation>
     </message>
     <message>
-        <source>Delete the clean shutdown file so that the broker runs log recovery. Startup will take longer.</source>
-        <translation>删除正常关闭文件，让 broker 执行日志恢复。启动时间会变长。</translation>
+        <source>Delete the clean shutdown file so that the broker runs log recovery. That takes longer and truncates corrupt logs, so first preview a startup after an unclean shutdown.</source>
+        <translation>删除正常关闭文件，让 broker 执行日志恢复。这会延长启动时间，并截断损坏的日志，因此请先预览非正常关闭后的启动。</translation>
     </message>
     <message>
         <source>The clean shutdown file is present, but the active segment of {partition} still has a preallocated index.</source>

@@ -156,6 +156,15 @@ private Q_SLOTS:
         }
     }
 
+    void previewNamesACheckpointThatIsReadAfterLoading()
+    {
+        const ScratchCopy copy(demo());
+        copy.write("replication-offset-checkpoint", "0\n1\norders\n");
+        const char* const offline = "The log dir goes offline when the broker first reads the file";
+        QVERIFY(mentions(check({copy.path}).out, offline));
+        QVERIFY(mentions(runCli({"preview", copy.path}).out, offline));
+    }
+
     void zipLeftoverIsExplained()
     {
         const ScratchCopy copy(littleLog("clean"));

@@ -192,18 +192,17 @@ const CheckRow kRootRows[] = {
                {"log", FactKind::Name},
                {"modified", FactKind::Time},
                {"shutdown", FactKind::Time}},
-     .text =
-         {.message = {CORE_TEXT(
-              "core",
-              "The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.")},
-          .cause = CORE_TEXT("core", "Files were changed or restored after shutdown, the clean shutdown file was "
-                                     "created by hand, or Kafka 2.7 or older stopped while loading logs."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .fix =
-              {RepairVerb::HandOver, true,
-               CORE_TEXT(
-                   "core",
-                   "Delete the clean shutdown file so that the broker runs log recovery. Startup will take longer.")}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.")},
+              .cause = CORE_TEXT("core", "Files were changed or restored after shutdown, the clean shutdown file was "
+                                         "created by hand, or Kafka 2.7 or older stopped while loading logs."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .fix = {RepairVerb::HandOver, true,
+                      CORE_TEXT("core",
+                                "Delete the clean shutdown file so that the broker runs log recovery. That takes "
+                                "longer and truncates corrupt logs, so first preview a startup after an unclean "
+                                "shutdown.")}},
      .variants = {{.variant = "preallocated",
                    .message = {CORE_TEXT("core",
                                          "The clean shutdown file is present, but the active segment of {partition} "
