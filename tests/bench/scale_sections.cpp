@@ -26,10 +26,25 @@ ChildRun runCommand(const Options& options, std::string command, const std::stri
     return run;
 }
 
+/// Log recovery deletes all segments but the first.
+void writeTruncated(const std::string& dir, std::uint64_t count)
+{
+    std::filesystem::resize_file(writeSegments(dir, "orders", count, kSegmentBytes).logs.front(), kSegmentBytes / 2);
+}
+
+/// Startup fails, so a second one is predicted.
+void abortStartup(const std::string& logDir)
+{
+    std::ofstream(logDir + "/orders-0/partition.metadata") << "version: 0\n";
+}
+
 void writeScaled(const std::string& dir, std::uint64_t count)
 {
     writeSegments(dir + "/segments", "orders", count, kSegmentBytes);
     writeLogDir(dir + "/partitions", count);
+    writeLogDir(dir + "/unloadable", count);
+    abortStartup(dir + "/unloadable");
+    writeTruncated(dir + "/deletions", count);
     writeProducers(dir + "/producers", count * 20);
     for (std::filesystem::path log : writeSegments(dir + "/findings", "orders", count, kSegmentBytes).logs) {
         std::filesystem::resize_file(log, kSegmentBytes * 2);
@@ -46,11 +61,9 @@ void measureGrowth(const Options& options, const std::string& root)
     const std::uint64_t count = scaled(options, 200);
     writeScaled(root + "/1", count);
     writeScaled(root + "/10", count * 10);
-    const std::map<std::string, std::uint64_t> kinds = {{"segments", count},
-                                                        {"partitions", count},
-                                                        {"producers", count * 20},
-                                                        {"findings", count * 2},
-                                                        {"headers", count}};
+    const std::map<std::string, std::uint64_t> kinds = {
+        {"segments", count},       {"partitions", count},   {"unloadable", count}, {"deletions", count},
+        {"producers", count * 20}, {"findings", count * 2}, {"headers", count}};
     for (const auto& [kind, few] : kinds) {
         printHeading(fmt::format("{} {} over {}; goal 10x", few * 10, kind, few));
         for (const std::string command : {"info DIR",
@@ -98,20 +111,23 @@ void measureLargest(const Options& options, const std::string& root)
             std::filesystem::resize_file(file, 10'485'744); // a whole number of entries of either kind
         }
     }
-    printHeading(fmt::format(
-        "{0} segments (goal: checked in 2 s), {0} partitions, {1} GiB sparse, {2} partitions of a crashed broker",
-        count, sparseLogs * 2, crashed));
+    printHeading(fmt::format("{0} segments, {0} partitions, {1} GiB sparse, {2} partitions of a crashed broker", count,
+                             sparseLogs * 2, crashed));
+    printTime("check, segments", 2, options.repeats, [&] { runCommand(options, "check DIR", root + "/segments"); });
     for (const std::string kind : {"segments", "partitions", "sparse", "crashed"}) {
         const std::string dir = fmt::format("{}/{}", root, kind);
         printTime("first line of info, " + kind, 0.3, options.repeats, [&] {
             runChild({"bash", "-c", R"(read < <(exec "$0" info "$1"); kill -9 $!)", options.seglens, dir});
         });
         for (const std::string command : {"check DIR", "preview DIR", "monitor DIR", "report DIR -o DIR.html",
-                                          "repair DIR --dry-run", "recover DIR --dry-run"}) {
-            printPeak(fmt::format("{}, {}", command.substr(0, command.find(' ')), kind),
+                                          "report DIR -o DIR.json", "repair DIR --dry-run", "recover DIR --dry-run"}) {
+            const char* const form = command.ends_with(".json") ? " as JSON" : "";
+            printPeak(fmt::format("{}{}, {}", command.substr(0, command.find(' ')), form, kind),
                       runCommand(options, command, dir), kMemoryGoal);
         }
     }
+    abortStartup(root + "/partitions");
+    printPeak("preview, failing startup", runCommand(options, "preview DIR", root + "/partitions"), kMemoryGoal);
 }
 
 } // namespace
