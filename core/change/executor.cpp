@@ -1,6 +1,7 @@
 #include "core/change/executor.h"
 
 #include <filesystem>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/change/change_describe.h"

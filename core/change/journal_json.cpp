@@ -124,6 +124,12 @@ std::string withoutLongArrays(std::string_view text, const Take& take)
     std::string_view member;
     std::size_t restFrom = 0;
     std::size_t elementFrom = 0;
+    std::size_t gapFrom = 0; // after the previous element, or after the opening bracket
+    const auto isGap = [&](std::string_view expected, std::size_t to) {
+        std::string gap(text.substr(gapFrom, to - gapFrom));
+        std::erase_if(gap, [](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; });
+        return gap == expected;
+    };
     int depth = 0;
     for (std::size_t at = 0; at < text.size() && depth >= 0 && depth <= kMaxDepth; ++at) {
         const bool isLong = member == R"("dirs")" || member == R"("steps")";
@@ -134,13 +140,26 @@ std::string withoutLongArrays(std::string_view text, const Take& take)
             }
             member = depth == kArrayDepth - 1 ? text.substr(from, at + 1 - from) : member;
         } else if (text[at] == '{' || text[at] == '[') {
-            elementFrom = ++depth == kArrayDepth + 1 ? at : elementFrom;
-            rest += isLong && depth == kArrayDepth ? text.substr(restFrom, at + 1 - restFrom) : "";
+            if (++depth == kArrayDepth && isLong) {
+                rest += text.substr(restFrom, at + 1 - restFrom);
+                gapFrom = at + 1;
+            } else if (depth == kArrayDepth + 1 && isLong) {
+                if (!isGap(text[gapFrom - 1] == '[' ? "" : ",", at)) {
+                    return {};
+                }
+                elementFrom = at;
+            }
         } else if (text[at] == '}' || text[at] == ']') {
-            restFrom = isLong && depth == kArrayDepth ? at : restFrom;
-            if (--depth == kArrayDepth && isLong &&
-                !take(member == R"("steps")", text.substr(elementFrom, at + 1 - elementFrom))) {
-                return {};
+            if (--depth == kArrayDepth && isLong) {
+                if (!take(member == R"("steps")", text.substr(elementFrom, at + 1 - elementFrom))) {
+                    return {};
+                }
+                gapFrom = at + 1;
+            } else if (depth == kArrayDepth - 1 && isLong) {
+                if (!isGap("", at)) {
+                    return {};
+                }
+                restFrom = at;
             }
         }
     }
@@ -252,8 +271,9 @@ public:
             files(change, journal);
         } else {
             journal.rootPath = text(member(change, "root"));
-            array(change, "dirs");
-            array(change, "steps");
+            // Elements that withoutLongArrays() did not see would be lost.
+            const bool taken = array(change, "dirs").empty() && array(change, "steps").empty();
+            failed_ = failed_ || !taken;
             journal.dirs = std::move(dirs_);
             journal.steps = std::move(steps_);
         }
@@ -384,7 +404,8 @@ std::string journalText(const Journal& journal)
     for (const JournalDir& dir : journal.dirs) {
         dirs.add({{"path", nameJson(dir.path)}, {"mtime", timeJson(dir)}});
     }
-    ArrayText steps(journal.steps.size() * 512);
+    constexpr std::size_t kUsualStepBytes = 512;
+    ArrayText steps(journal.steps.size() * kUsualStepBytes);
     for (const JournalStep& step : journal.steps) {
         steps.add(stepJson(step));
     }

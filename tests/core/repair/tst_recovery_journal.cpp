@@ -107,6 +107,16 @@ private Q_SLOTS:
         QVERIFY(core::parseJournal(test::ofText(tree.dump(1))) == journal);
     }
 
+    void nothingBetweenTheStepsIsIgnored()
+    {
+        for (const auto& [from, to] : {std::pair(R"("steps":[)", R"("steps":[1,)"), std::pair("},{", "}{"),
+                                       std::pair(R"(],"verb")", R"(,],"verb")"), std::pair("steps", "st\\u0065ps")}) {
+            std::string text = core::journalText(theJournal());
+            text.replace(text.find(from), std::string_view(from).size(), to);
+            QVERIFY2(!core::parseJournal(test::ofText(text)), to);
+        }
+    }
+
     void damageIsNoticed()
     {
         const std::string text = core::journalText(theJournal());
