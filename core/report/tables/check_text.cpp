@@ -85,10 +85,8 @@ void addExplanationLines(std::vector<TonedLine>& lines, const Finding& finding)
 void addFixLines(std::vector<TonedLine>& lines, const Finding& finding)
 {
     addDetailLine(lines, "fix: ", finding.harmless ? "" : readable(finding.repair.how), Tone::Plain);
-    for (const Evidence& evidence : labelledEvidence(finding)) {
-        if (std::string_view(evidence.key) == "command") {
-            addDetailLine(lines, "", evidence.value.text, Tone::Plain);
-        }
+    if (const std::optional<TextArg> command = finding.evidence.find("command")) {
+        addDetailLine(lines, "", command->text, Tone::Plain);
     }
 }
 

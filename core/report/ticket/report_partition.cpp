@@ -1,6 +1,7 @@
 // What a report does not keep of its partitions.
 
 #include "core/payload/cluster_settings.h"
+#include "core/report/tables/info_rows.h"
 #include "core/report/ticket/report_parts.h"
 
 namespace core {
@@ -17,12 +18,8 @@ Result<std::shared_ptr<const ReportFiles>> readFiles(const Report& report, const
     if (!glanced) {
         return glanced.error();
     }
-    ReportFiles files{std::move(glanced).value()};
-    files.glances.reserve(files.partition.segments.size());
-    for (const Segment& segment : files.partition.segments) {
-        files.glances.push_back(glanceSegment(files.partition, segment));
-    }
-    files.logEnd = glanceLogEnd(files.partition);
+    PartitionInfo info = lookAt(glanced.value());
+    ReportFiles files{std::move(glanced).value(), std::move(info.glances), info.logEnd};
     files.partition.dir = partition.dir;
     files.partition.directory = report.input;
     return std::make_shared<const ReportFiles>(std::move(files));
