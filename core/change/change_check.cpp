@@ -302,6 +302,7 @@ std::optional<Text> objectionToState(const Journal& journal)
     switch (journal.state) {
     case State::Done:
         return Text{kEnded};
+    case State::Unreadable: // never that of a loaded journal
     case State::Undone:
         return Text{kTakenBack};
     case State::Undoing:

@@ -25,7 +25,7 @@ constexpr auto kKinds = std::to_array<StepKind>(
 std::string_view changeStateName(State state)
 {
     const auto* const at = std::ranges::find(kStates, state, &std::pair<State, std::string_view>::first);
-    return at->second;
+    return at == kStates.end() ? "unreadable" : at->second; // no journal has that state
 }
 
 std::optional<State> parseChangeState(std::string_view name)

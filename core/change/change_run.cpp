@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/change/change_check.h"
+#include "core/change/change_store.h"
 #include "core/change/step_work.h"
 #include "core/io/path.h"
 
@@ -99,11 +100,19 @@ Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& jour
 
 Result<std::string> journalFor(const std::string& pathOrJournal, const std::string& backupRoot, bool resumable)
 {
+    const std::string path = realPath(pathOrJournal).value_or(pathOrJournal);
+    const std::string file = isChangeDir(path) ? journalPathIn(path) : path;
     struct stat status = {};
-    if (::stat(pathOrJournal.c_str(), &status) == 0 && S_ISREG(status.st_mode)) {
-        return realPath(pathOrJournal).value_or(pathOrJournal);
+    if (::stat(file.c_str(), &status) == 0 && S_ISREG(status.st_mode)) {
+        return file;
     }
     const std::optional<ChangeRecord> last = lastChange(pathOrJournal, backupRoot);
+    if (last && last->state == ChangeRecord::State::Unreadable) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "cannot read %1, the journal of what may be the last change to %2. To undo "
+                                           "an earlier change, name its journal; seglens history lists them"),
+                         {arg::path(last->journal), arg::path(pathOrJournal)});
+    }
     if (last && (!resumable || last->state != ChangeRecord::State::Done)) {
         return realPath(last->journal).value_or(last->journal);
     }

@@ -12,7 +12,7 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
 /// Takes everything back, and marks the journal undone. Nothing is looked at first (change_check.h).
 Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& journal, const RunContext& context);
 
-/// Turns what a journal and a path mean into a journal's path: itself, or the newest change there that `wanted` takes.
+/// The journal that a path means: itself, the one in a change's directory, or that of the last change to the path.
 Result<std::string> journalFor(const std::string& pathOrJournal, const std::string& backupRoot, bool resumable);
 
 } // namespace core

@@ -1,11 +1,13 @@
 #include "core/change/change_store.h"
 
 #include <algorithm>
+#include <charconv>
 #include <ctime>
 #include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
 #include <pwd.h>
+#include <set>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -37,6 +39,36 @@ std::string timeName(std::int64_t ms)
                        utc.tm_hour, utc.tm_min, utc.tm_sec, ms % 1000);
 }
 
+struct ChangeDirName {
+    std::int64_t startedMs = 0;
+    std::string hash; // of the changed directory's path
+};
+
+std::optional<ChangeDirName> parseChangeDirName(const std::string& name)
+{
+    constexpr std::size_t kHashPos = 21;
+    std::tm utc = {};
+    const char* const rest = ::strptime(name.c_str(), "%Y%m%dT%H%M%S.", &utc);
+    if (rest == nullptr || name.size() < kHashPos) {
+        return std::nullopt;
+    }
+    int ms = 0;
+    std::from_chars(rest, name.data() + name.size(), ms);
+    return ChangeDirName{::timegm(&utc) * 1000 + ms, name.substr(kHashPos, 8)};
+}
+
+/// A change that concerns `path` is named after it, its log dir or one of its partition dirs.
+std::set<std::string> hashesAround(const std::string& path)
+{
+    std::set<std::string> hashes = {hashOf(path), hashOf(parentPath(path))};
+    if (const auto entries = diskDirectory(path, false)->names("")) {
+        for (const DirEntry& entry : entries.value()) {
+            hashes.insert(hashOf(joinPath(path, entry.name)));
+        }
+    }
+    return hashes;
+}
+
 int makeDir(const std::string& path)
 {
     return makeStep("mkdir", path, [&] { return ::mkdir(path.c_str(), kPrivateDir); });
@@ -59,6 +91,11 @@ std::string defaultBackupRoot()
     const std::string base =
         state != nullptr && state[0] == '/' ? std::string(state) : joinPath(homeDir(), ".local/state");
     return joinPath(base, "seglens");
+}
+
+bool isChangeDir(const std::string& path)
+{
+    return parseChangeDirName(std::filesystem::path(path).filename()).has_value();
 }
 
 std::string journalPathIn(const std::string& changeDir)
@@ -162,6 +199,7 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
     if (!entries || wanted.empty()) {
         return changes;
     }
+    std::set<std::string> hashes;
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::Directory) {
             continue;
@@ -169,6 +207,17 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
         const std::string file = journalPathIn(joinPath(backupRoot, entry.name));
         const Result<Journal> journal = loadJournal(file);
         if (!journal) {
+            // Without a journal nothing was changed: it is written first and deleted last.
+            const std::optional<ChangeDirName> name = parseChangeDirName(entry.name);
+            if (!name || (::access(file.c_str(), F_OK) != 0 && errno == ENOENT)) {
+                continue;
+            }
+            if (hashes.empty()) {
+                hashes = hashesAround(wanted);
+            }
+            if (hashes.contains(name->hash)) {
+                changes.push_back({file, {}, {}, name->startedMs, ChangeRecord::State::Unreadable, {}});
+            }
             continue;
         }
         ChangeRecord record = recordOf(file, journal.value());

@@ -18,7 +18,8 @@ std::string defaultBackupRoot();
 
 /// What a journal says about one change.
 struct ChangeRecord {
-    enum class State : std::uint8_t { Started, Done, Undoing, Undone };
+    /// Unreadable: the journal is corrupt or cannot be opened. Only its path and `startedMs` are known.
+    enum class State : std::uint8_t { Started, Done, Undoing, Undone, Unreadable };
     std::string journal; // path of the journal file
     std::string verb;
     std::string partitionPath; // as in RepairPlan
@@ -57,12 +58,12 @@ struct ChangeOutlook {
     std::optional<Text> resume = {};
     bool running = false; // a program of ours is at work on it, so it was not interrupted
 };
-/// Reads what the change has touched, and its backups; writes nothing. Malformed when there is no journal.
+/// Reads what the change has touched, and its backups; writes nothing. An unreadable journal speaks against both.
 Result<ChangeOutlook> outlookOf(const std::string& journalPath, const RunContext& context);
 
-/// All changes of a partition dir, or of a log dir and all in it, that have a readable journal, newest first.
+/// All changes of a partition dir, or of a log dir and all in it, newest first.
 std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& backupRoot);
-/// The newest change there that can still be undone.
+/// The newest change there that is not known to be undone.
 std::optional<ChangeRecord> lastChange(const std::string& path, const std::string& backupRoot);
 
 /// Deletes the journal and the backup of a change that is done or undone; it can't be taken back any more. Refused for

@@ -15,6 +15,7 @@ namespace {
 using State = ChangeRecord::State;
 
 constexpr Sentence kAlreadyUndone{CORE_TEXT("core", "The change has already been undone.")};
+constexpr Sentence kUnreadable{CORE_TEXT("core", "The journal is unreadable: %1.")};
 constexpr Sentence kBusy{CORE_TEXT("core", "Another Seglens process is modifying %1.")};
 
 Result<ChangeLocks> lockFor(const std::string& journalPath, const Journal& journal)
@@ -89,7 +90,8 @@ Result<ChangeOutlook> outlookOf(const std::string& journalPath, const RunContext
     const std::string path = realPath(journalPath).value_or(journalPath);
     const Result<Journal> journal = loadJournal(path);
     if (!journal) {
-        return journal.error();
+        const Text unreadable{kUnreadable, {arg::error(journal.error())}};
+        return ChangeOutlook{unreadable, unreadable};
     }
     if (journal.value().state == State::Undone) {
         return ChangeOutlook{Text{kAlreadyUndone}, Text{kAlreadyUndone}};

@@ -29,6 +29,9 @@ private Q_SLOTS:
     void aFailureOnTheWaySaysWhatToDo();
     void aChangeThatCannotBeEndedBlocksNothing();
     void aRepairOfTheFirstReleaseIsUndone();
+    void aCorruptJournalIsNotSkipped_data();
+    void aCorruptJournalIsNotSkipped();
+    void theDirectoryOfAChangeMeansItsJournal();
     void nothingToEnd();
     void aCopyTakesThePlace();
     void placeNeedsTwo();
@@ -194,6 +197,52 @@ void TestResume::aRepairOfTheFirstReleaseIsUndone()
     QCOMPARE(test::differences(test::treeOf(top + "/before/orders-0"), test::treeOf(top + "/logs/orders-0")),
              std::string());
     QVERIFY(fs::exists(top + "/logs/.kafka_cleanshutdown"));
+}
+
+void TestResume::aCorruptJournalIsNotSkipped_data()
+{
+    QTest::addColumn<bool>("ofLogDir");
+    QTest::newRow("partition") << false;
+    QTest::newRow("log dir") << true;
+}
+
+void TestResume::aCorruptJournalIsNotSkipped()
+{
+    QFETCH(bool, ofLogDir);
+    const std::string path = ofLogDir ? logDir_ : dir_;
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    fs::remove(dir_ + "/00000000000000000388.timeindex");
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    const Json before = run({"history", path, "--json"}).json()["rows"];
+    const std::string last = before[0]["journal"];
+    fs::resize_file(last, fs::file_size(last) / 2);
+
+    const CliRun undone = run({"undo", path, "--yes"});
+    QCOMPARE(undone.exitCode, 4);
+    QVERIFY2(undone.err.find(last) != std::string::npos, undone.err.c_str());
+    QVERIFY(fs::exists(broken_));
+    QCOMPARE(run({"history", path, "--drop", last, "--yes"}).exitCode, 4);
+    const Json after = run({"history", path, "--json"}).json()["rows"];
+    QCOMPARE(after.size(), 2U);
+    QCOMPARE(after[0]["state"], Json("unreadable"));
+    QCOMPARE(after[0]["startedMs"], before[0]["startedMs"]);
+    const std::string report = backup_ + ".json";
+    run({"report", path, "-o", report});
+    QVERIFY(test::asText(test::readFile(report)).find("its journal is unreadable") != std::string::npos);
+
+    const std::string other = temporary_->path().toStdString() + "/other";
+    test::copyTree(logDir_, other);
+    QCOMPARE(run({"history", other, "--json"}).json()["rows"], Json::array());
+    QCOMPARE(run({"undo", before[1]["journal"], "--yes"}).exitCode, 0);
+    QVERIFY(!fs::exists(broken_));
+}
+
+void TestResume::theDirectoryOfAChangeMeansItsJournal()
+{
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    const std::string journal = run({"history", dir_, "--json"}).json()["rows"][0]["journal"];
+    QCOMPARE(run({"undo", fs::path(journal).parent_path(), "--yes"}).exitCode, 0);
+    QVERIFY(!fs::exists(broken_));
 }
 
 void TestResume::nothingToEnd()

@@ -31,6 +31,8 @@ QString wordState(const core::ChangeRecord& change)
         return HistoryDialog::tr("undo interrupted");
     case State::Undone:
         return HistoryDialog::tr("undone");
+    case State::Unreadable:
+        return HistoryDialog::tr("journal unreadable");
     }
     return {};
 }
@@ -98,6 +100,9 @@ void HistoryDialog::fill(std::vector<core::ChangeRecord> changes, const QString&
                                                  formatCount(static_cast<std::int64_t>(change.files.size())),
                                                  formatBytes(change.backupBytes), wordState(change)});
         for (const int column : {2, 3}) {
+            if (change.state == State::Unreadable) {
+                item->setText(column, {});
+            }
             item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
         }
         QStringList files;

@@ -6,6 +6,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
+#include "core/change/change_run.h"
 #include "core/change/executor.h"
 #include "core/change/journal.h"
 #include "core/report/tables/change_rows.h"
@@ -29,19 +30,13 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
             {core::Errc::Refused, core::escapeName(path) + " is an archive, and Seglens never modifies archives"});
         return std::nullopt;
     }
-    if (isFile(path)) {
-        const core::Result<core::Journal> journal = core::loadJournal(path);
-        if (!journal) {
-            session.fail(journal.error());
-            return std::nullopt;
-        }
-        return core::recordOf(path, journal.value());
+    const core::Result<std::string> file = core::journalFor(path, backupRoot, false);
+    const core::Result<core::Journal> journal = file ? core::loadJournal(file.value()) : file.error();
+    if (!journal) {
+        session.fail(journal.error());
+        return std::nullopt;
     }
-    if (std::optional<core::ChangeRecord> last = core::lastChange(path, backupRoot)) {
-        return last;
-    }
-    session.fail({core::Errc::Refused, "there is no change to " + core::escapeName(path) + " that can be undone"});
-    return std::nullopt;
+    return core::recordOf(file.value(), journal.value());
 }
 
 void showChange(core::DocumentWriter& document, const core::ChangeRecord& change, const char* what)
@@ -103,6 +98,11 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
     if (change == changes.end()) {
         session.fail({core::Errc::Refused, core::escapeName(session.arguments().drop) +
                                                " is not the journal of a change to this directory"});
+        return;
+    }
+    if (change->state == core::ChangeRecord::State::Unreadable) {
+        session.fail({core::Errc::Refused, "cannot read " + core::escapeName(change->journal) +
+                                               ", so its backups may be the only copy of the original files"});
         return;
     }
     writeMember(session, "plan", *change);

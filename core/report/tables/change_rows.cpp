@@ -152,6 +152,9 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const std::
 
 std::string changeLine(const ChangeRecord& change)
 {
+    if (change.state == ChangeRecord::State::Unreadable) {
+        return fmt::format("{}  unreadable journal  {}", englishTime(change.startedMs), escapeName(change.journal));
+    }
     return fmt::format("{}  {}  {}  files {}  backup {} bytes  {}", englishTime(change.startedMs), change.verb,
                        changeStateName(change.state), change.files.size(), change.backupBytes,
                        escapeName(change.journal));

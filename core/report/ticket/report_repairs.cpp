@@ -114,14 +114,16 @@ std::vector<ChangeRecord> changesIn(const Report& report, const ReportInput& inp
 
 void addRepairHistory(Report& report, const ReportInput& input)
 {
-    std::string newest;
-    for (const ChangeRecord& change : changesIn(report, input)) {
+    const std::vector<ChangeRecord> changes = changesIn(report, input);
+    for (const ChangeRecord& change : changes) {
         if (Result<Journal> journal = loadJournal(change.journal)) {
-            newest = newest.empty() ? change.journal : newest;
             report.repairs.push_back(std::move(journal).value());
+        } else {
+            report.omitted.push_back(sentence(CORE_TEXT("core", "The repair of %1, because its journal is unreadable."),
+                                              {arg::time(change.startedMs)}));
         }
     }
-    if (newest.empty()) {
+    if (report.repairs.empty() || changes.front().state == ChangeRecord::State::Unreadable) {
         return;
     }
     if (report.scanned.bytes > input.limitBytes()) {
@@ -129,7 +131,7 @@ void addRepairHistory(Report& report, const ReportInput& input)
             "core", "The verdict before the last repair. Only the full report checks this much data twice.")));
         return;
     }
-    report.beforeRepair = problemBefore(report.repairs.front(), newest, input);
+    report.beforeRepair = problemBefore(report.repairs.front(), changes.front().journal, input);
     if (!report.beforeRepair) {
         report.omitted.push_back(sentence(
             CORE_TEXT("core", "The verdict before the last repair, because that state cannot be reconstructed.")));
