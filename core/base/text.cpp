@@ -10,6 +10,20 @@
 
 namespace core {
 
+namespace {
+
+std::string withoutPeriod(std::string text)
+{
+    for (const std::string_view period : {".", "。"}) {
+        if (text.ends_with(period)) {
+            return text.erase(text.size() - period.size());
+        }
+    }
+    return text;
+}
+
+} // namespace
+
 bool operator==(const Text& a, const Text& b)
 {
     return std::string_view(a.sentence.many) == b.sentence.many && a.args == b.args && a.count == b.count;
@@ -73,6 +87,12 @@ TextArg text(Text value)
 {
     TextArg made = words(english(value));
     made.nested = std::make_shared<const Text>(std::move(value));
+    return made;
+}
+TextArg clause(Text value)
+{
+    TextArg made = text(std::move(value));
+    made.clause = true;
     return made;
 }
 } // namespace arg
@@ -146,6 +166,8 @@ std::string english(const TextArg& arg)
 std::string fillIn(std::string_view pattern, const Text& text, const std::function<std::string(const TextArg&)>& format)
 {
     const std::vector<TextArg> args = text.args.list();
+    const auto shown = [&](const TextArg& arg) { return arg.clause ? withoutPeriod(format(arg)) : format(arg); };
+    const std::optional<std::int64_t> count = text.count.value();
     std::string out;
     while (!pattern.empty()) {
         const char next = pattern[0] == '%' && pattern.size() > 1 ? pattern[1] : '\0';
@@ -155,22 +177,17 @@ std::string fillIn(std::string_view pattern, const Text& text, const std::functi
                                : std::ranges::find(args, pattern.substr(1, close - 1), &TextArg::key);
         std::size_t used = 2;
         if (named != args.end()) {
-            out += format(*named);
+            out += shown(*named);
             used = close + 1;
-        } else if (next == 'n' && text.count) {
-            out += format(arg::count(*text.count));
+        } else if (next == 'n' && count) {
+            out += format(arg::count(*count));
         } else if (next >= '1' && next <= '9' && static_cast<std::size_t>(next - '1') < args.size()) {
-            out += format(args[static_cast<std::size_t>(next - '1')]);
+            out += shown(args[static_cast<std::size_t>(next - '1')]);
         } else {
             out += pattern[0];
             used = 1;
         }
         pattern.remove_prefix(used);
-    }
-    for (const std::string_view period : {".", "。"}) {
-        if (text.clause && out.ends_with(period)) {
-            out.erase(out.size() - period.size());
-        }
     }
     return out;
 }

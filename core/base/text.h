@@ -17,6 +17,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/byte_cursor.h"
+
 #define CORE_TEXT(context, sentence) sentence
 #define CORE_TEXT_N(context, sentence) sentence
 
@@ -45,12 +47,13 @@ struct TextArg {
     Kind kind = Kind::Number;
     std::int64_t number = 0;
     std::string text = {};
-    std::string_view key = {};               // of a named placeholder; a literal
+    std::string_view key = {};               // of a named placeholder; a literal of at most 255 bytes
     std::shared_ptr<const Text> nested = {}; // set by arg::text(): the translatable source of `text`
+    bool clause = false;                     // set by arg::clause()
     friend bool operator==(const TextArg& a, const TextArg& b);
 };
 
-/// A check of a large broker holds hundreds of thousands of texts. So their arguments are packed into a third of the
+/// A check of a large broker holds hundreds of thousands of texts. So their arguments are packed into a fifth of the
 /// space, and copies share them.
 class TextArgs {
 public:
@@ -58,8 +61,7 @@ public:
     TextArgs() noexcept;
     TextArgs(const TextArgs& other) noexcept;
     TextArgs(TextArgs&& other) noexcept;
-    TextArgs& operator=(const TextArgs& other) noexcept;
-    TextArgs& operator=(TextArgs&& other) noexcept;
+    TextArgs& operator=(TextArgs other) noexcept;
     ~TextArgs();
     TextArgs(std::initializer_list<TextArg> args)
         : TextArgs(std::span(args))
@@ -78,17 +80,37 @@ public:
 
 private:
     explicit TextArgs(std::span<const TextArg> args);
-    void store(std::string_view packed);
-    std::string_view bytes() const;
+    void store(Bytes packed);
+    Bytes bytes() const;
 
-    std::shared_ptr<char[]> packed_; // the size, then the bytes; never changed
+    struct Block;
+    Block* packed_ = nullptr; // shared, and never changed
+};
+
+/// Like std::optional<std::int64_t>, in half the space.
+class TextCount {
+public:
+    TextCount() = default;
+    TextCount(std::int64_t value)
+        : value_(value == kNone ? kNone + 1 : value)
+    {
+    }
+    TextCount(std::optional<std::int64_t> value)
+        : TextCount(value ? TextCount(*value) : TextCount())
+    {
+    }
+    std::optional<std::int64_t> value() const { return value_ == kNone ? std::nullopt : std::optional(value_); }
+    friend bool operator==(TextCount, TextCount) = default;
+
+private:
+    static constexpr std::int64_t kNone = INT64_MIN;
+    std::int64_t value_ = kNone;
 };
 
 struct Text {
     Sentence sentence = {};
     TextArgs args = {};
-    [[no_unique_address]] std::optional<std::int64_t> count = {}; // fills %n and chooses the form
-    bool clause = false;                    // it continues another sentence, so its final period is dropped
+    TextCount count = {}; // fills %n and chooses the form
     bool empty() const { return sentence.many[0] == '\0'; }
     friend bool operator==(const Text& a, const Text& b);
 };
@@ -114,6 +136,7 @@ TextArg path(const std::string& raw); // a name that is not escaped yet
 TextArg fileSize(std::uint64_t bytes);
 TextArg words(std::string value);
 TextArg text(Text value); // a phrase that is translated with the sentence around it
+TextArg clause(Text value); // a sentence that continues another one, so its final period is dropped
 } // namespace arg
 
 /// `pattern`, the text's sentence in any language, with its placeholders replaced. What is inserted is not scanned

@@ -1,112 +1,163 @@
-// The packed form of TextArgs: a PackedArg for each argument, followed by its text and, if it has one, its nested Text.
+// The packed form of TextArgs. Each argument is a PackedArg, its number and the length of its text as varints, the
+// text, and then its nested Text if it has one.
 
 #include <algorithm>
+#include <atomic>
 #include <cstring>
+#include <new>
 #include <type_traits>
+#include <utility>
 
 #include "core/base/text.h"
+#include "core/base/varint.h"
 
 namespace core {
+
+/// The bytes follow.
+struct TextArgs::Block {
+    std::atomic<std::uint32_t> owners;
+    std::uint32_t size;
+};
 
 namespace {
 
 struct PackedArg {
-    std::int64_t number = 0;
-    const char* key = nullptr;
-    std::uint32_t textBytes = 0;
-    std::uint16_t keyBytes = 0;
     TextArg::Kind kind = TextArg::Kind::Number;
     bool hasNested = false;
+    bool clause = false;
+    std::uint8_t keyBytes = 0; // if not 0, the address of the key follows
 };
 
 /// Its packed arguments follow.
 struct PackedText {
     Sentence sentence = {};
-    std::optional<std::int64_t> count = {};
+    TextCount count = {};
     std::size_t argBytes = 0;
-    bool clause = false;
 };
 
+void appendBytes(std::vector<std::byte>& packed, Bytes bytes)
+{
+    packed.insert(packed.end(), bytes.begin(), bytes.end());
+}
+
 template <class Record>
-void appendRecord(std::string& packed, const Record& record)
+void appendRecord(std::vector<std::byte>& packed, const Record& record)
 {
     static_assert(std::is_trivially_copyable_v<Record>);
-    packed.append(reinterpret_cast<const char*>(&record), sizeof record);
+    packed.resize(packed.size() + sizeof(Record));
+    std::memcpy(&packed[packed.size() - sizeof(Record)], &record, sizeof(Record));
 }
 
-std::string_view takeBytes(std::string_view& packed, std::size_t count)
+Bytes takeBytes(Bytes& packed, std::size_t count)
 {
-    const std::string_view taken = packed.substr(0, count);
-    packed.remove_prefix(count);
-    return taken;
+    return std::exchange(packed, packed.subspan(count)).first(count);
 }
 
 template <class Record>
-Record takeRecord(std::string_view& packed)
+Record takeRecord(Bytes& packed)
 {
-    Record record;
-    std::memcpy(&record, takeBytes(packed, sizeof record).data(), sizeof record);
+    Record record{};
+    std::memcpy(&record, takeBytes(packed, sizeof(Record)).data(), sizeof(Record));
     return record;
+}
+
+std::int64_t takeNumber(Bytes& packed)
+{
+    const auto [value, size] = decodeVarlong(packed).value_or(Varint<std::int64_t>{});
+    takeBytes(packed, size);
+    return value;
 }
 
 } // namespace
 
 TextArgs::TextArgs() noexcept = default;
-TextArgs::TextArgs(const TextArgs& other) noexcept = default;
-TextArgs::TextArgs(TextArgs&& other) noexcept = default;
-TextArgs& TextArgs::operator=(const TextArgs& other) noexcept = default;
-TextArgs& TextArgs::operator=(TextArgs&& other) noexcept = default;
-TextArgs::~TextArgs() = default;
+
+TextArgs::TextArgs(const TextArgs& other) noexcept
+    : packed_(other.packed_)
+{
+    if (packed_ != nullptr) {
+        ++packed_->owners;
+    }
+}
+
+TextArgs::TextArgs(TextArgs&& other) noexcept
+    : packed_(std::exchange(other.packed_, nullptr))
+{
+}
+
+TextArgs& TextArgs::operator=(TextArgs other) noexcept
+{
+    std::swap(packed_, other.packed_);
+    return *this;
+}
+
+TextArgs::~TextArgs()
+{
+    if (packed_ != nullptr && --packed_->owners == 0) {
+        ::operator delete(packed_);
+    }
+}
 
 TextArgs::TextArgs(std::span<const TextArg> args)
 {
-    std::string packed;
+    std::vector<std::byte> packed;
+    packed.reserve(args.size() * 64);
     for (const TextArg& arg : args) {
-        appendRecord(packed, PackedArg{arg.number, arg.key.data(), static_cast<std::uint32_t>(arg.text.size()),
-                                       static_cast<std::uint16_t>(arg.key.size()), arg.kind, arg.nested != nullptr});
-        packed.append(arg.text, 0, static_cast<std::uint32_t>(arg.text.size()));
+        appendRecord(packed,
+                     PackedArg{arg.kind, arg.nested != nullptr, arg.clause, static_cast<std::uint8_t>(arg.key.size())});
+        if (!arg.key.empty()) {
+            appendRecord(packed, arg.key.data());
+        }
+        appendVarlong(packed, arg.number);
+        appendVarlong(packed, std::ssize(arg.text));
+        appendBytes(packed, std::as_bytes(std::span(arg.text)));
         if (const Text* const nested = arg.nested.get()) {
-            appendRecord(packed,
-                         PackedText{nested->sentence, nested->count, nested->args.bytes().size(), nested->clause});
-            packed += nested->args.bytes();
+            appendRecord(packed, PackedText{nested->sentence, nested->count, nested->args.bytes().size()});
+            appendBytes(packed, nested->args.bytes());
         }
     }
     store(packed);
 }
 
-void TextArgs::store(std::string_view packed)
+void TextArgs::store(Bytes packed)
 {
     if (packed.empty()) {
         return;
     }
-    const std::size_t size = packed.size();
-    packed_ = std::make_shared<char[]>(sizeof size + size); // NOLINT(modernize-avoid-c-arrays): one allocation
-    std::memcpy(packed_.get(), &size, sizeof size);
-    std::ranges::copy(packed, packed_.get() + sizeof size);
+    if (packed.size() > UINT32_MAX) {
+        throw std::bad_alloc();
+    }
+    TextArgs stored;
+    stored.packed_ =
+        new (::operator new(sizeof(Block) + packed.size())) Block{1, static_cast<std::uint32_t>(packed.size())};
+    std::ranges::copy(packed, reinterpret_cast<std::byte*>(stored.packed_ + 1));
+    std::swap(packed_, stored.packed_);
 }
 
-std::string_view TextArgs::bytes() const
+Bytes TextArgs::bytes() const
 {
-    if (empty()) {
-        return {};
-    }
-    std::size_t size = 0;
-    std::memcpy(&size, packed_.get(), sizeof size);
-    return {packed_.get() + sizeof size, size};
+    return empty() ? Bytes() : Bytes(reinterpret_cast<const std::byte*>(packed_ + 1), packed_->size);
 }
 
 std::vector<TextArg> TextArgs::list() const
 {
     std::vector<TextArg> args;
-    for (std::string_view rest = bytes(); !rest.empty();) {
-        const auto arg = takeRecord<PackedArg>(rest);
-        args.push_back({arg.kind, arg.number, std::string(takeBytes(rest, arg.textBytes)), {arg.key, arg.keyBytes}});
-        if (arg.hasNested) {
-            const auto nested = takeRecord<PackedText>(rest);
-            Text text{nested.sentence, {}, nested.count, nested.clause};
-            text.args.store(takeBytes(rest, nested.argBytes));
-            args.back().nested = std::make_shared<const Text>(std::move(text));
+    for (Bytes rest = bytes(); !rest.empty();) {
+        const auto packed = takeRecord<PackedArg>(rest);
+        TextArg arg{.kind = packed.kind, .clause = packed.clause};
+        if (packed.keyBytes != 0) {
+            arg.key = {takeRecord<const char*>(rest), packed.keyBytes};
         }
+        arg.number = takeNumber(rest);
+        const Bytes text = takeBytes(rest, static_cast<std::size_t>(takeNumber(rest)));
+        arg.text.assign(reinterpret_cast<const char*>(text.data()), text.size());
+        if (packed.hasNested) {
+            const auto head = takeRecord<PackedText>(rest);
+            Text nested{head.sentence, {}, head.count};
+            nested.args.store(takeBytes(rest, head.argBytes));
+            arg.nested = std::make_shared<const Text>(std::move(nested));
+        }
+        args.push_back(std::move(arg));
     }
     return args;
 }
@@ -121,7 +172,10 @@ std::optional<TextArg> TextArgs::find(std::string_view key) const
 void TextArgs::append(const TextArgs& more)
 {
     if (!more.empty()) {
-        store(std::string(bytes()).append(more.bytes()));
+        std::vector<std::byte> packed;
+        appendBytes(packed, bytes());
+        appendBytes(packed, more.bytes());
+        store(packed);
     }
 }
 

@@ -75,7 +75,7 @@ private:
     {
         switch (step.kind) {
         case StepKind::Write:
-            out.after = fingerprintOf(step.content);
+            out.after = fingerprintOf(step.wholeContent());
             if (step.before.exists) {
                 return print(path, {}, out.before, &out.backup);
             }

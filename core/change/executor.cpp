@@ -144,12 +144,12 @@ private:
             return made.error();
         }
         const StepWork work(journal_, journalPath_);
-        if (Status done =
-                writeTemporary(work.temporaryOf(i), step.content, made.value().attributes, made.value().keepTime);
+        if (Status done = writeTemporary(work.temporaryOf(i), step.wholeContent(), made.value().attributes,
+                                         made.value().keepTime);
             !done) {
             return done;
         }
-        progress(step.content.size());
+        progress(step.sizeAfter);
         return Done{};
     }
 

@@ -66,11 +66,12 @@ struct PlanStep {
     std::optional<std::size_t> entriesBefore = {}; // of an index: slots by file size
     std::optional<std::size_t> entriesAfter = {};
     std::uint64_t backupBytes = 0; // what its backup takes
-    FileContent content = {};      // Write: the whole file afterwards
+    FileContent content = {};      // Write: the file afterwards, but zeros up to sizeAfter may be left out
     std::int64_t mtimeMs = 0;      // Write of a new file, Attributes: the time that it gets; 0: now, or its own
     FileOwner ownerAfter = {};     // Attributes
 
     std::string path() const { return joinPath(dir, file); }
+    FileContent wholeContent() const;
     std::uint64_t bytesChanged() const; // written, cut off or added
 };
 

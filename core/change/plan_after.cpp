@@ -57,7 +57,7 @@ Status take(Overlay& overlay, const PlanStep& step)
     case StepKind::Extend:
         return overlay.resize(step.path(), step.sizeAfter);
     case StepKind::Write:
-        return overlay.write(step.path(), step.content);
+        return overlay.write(step.path(), step.wholeContent());
     case StepKind::RenameDir:
         return overlay.rename(step.dir, step.to);
     case StepKind::MoveOut:

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_order.h"
 #include "core/format/file_name.h"
 
 namespace core {
@@ -80,10 +80,7 @@ StepOrder sortedOrder(const std::vector<PlanStep>& steps)
 {
     std::vector<decltype(keyOf(steps.front()))> keys(steps.size());
     std::ranges::transform(steps, keys.begin(), keyOf);
-    StepOrder order(steps.size());
-    std::iota(order.begin(), order.end(), 0);
-    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return keys[a] < keys[b]; });
-    return order;
+    return stableOrder(keys, std::less());
 }
 
 /// Each rename waits until its new name is free. A ring is broken by a temporary name, which adds a step.
@@ -124,18 +121,6 @@ StepOrder orderRenames(std::vector<PlanStep>& steps, const StepOrder& renames)
     }
     ordered.insert(ordered.end(), lastOfRings.begin(), lastOfRings.end());
     return ordered;
-}
-
-void rearrange(std::vector<PlanStep>& steps, StepOrder order)
-{
-    for (std::size_t start = 0; start < order.size(); ++start) {
-        std::size_t at = start;
-        while (order[at] != start) {
-            std::swap(steps[at], steps[order[at]]);
-            at = std::exchange(order[at], at);
-        }
-        order[at] = at;
-    }
 }
 
 } // namespace

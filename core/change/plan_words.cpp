@@ -1,6 +1,7 @@
 #include "core/change/plan_words.h"
 
 #include "core/base/escape.h"
+#include "core/io/content_parts.h"
 
 namespace core {
 
@@ -113,6 +114,11 @@ std::uint64_t PlanStep::bytesChanged() const
     }
 }
 
+FileContent PlanStep::wholeContent() const
+{
+    return content.size() < sizeAfter ? withZeroTail(content.bytes(), sizeAfter) : content;
+}
+
 std::uint64_t RepairPlan::backupBytes() const
 {
     std::uint64_t bytes = 0;
@@ -126,7 +132,7 @@ std::uint64_t RepairPlan::newBytes() const
 {
     std::uint64_t bytes = 0;
     for (const PlanStep& step : steps) {
-        bytes += step.content.size();
+        bytes += step.kind == StepKind::Write ? step.sizeAfter : 0;
     }
     return bytes;
 }

@@ -400,9 +400,7 @@ Error refusalOf(const PreflightLine& line)
 
 Error refusalOf(const Text& objection)
 {
-    Text reason = objection;
-    reason.clause = true;
-    return makeError(Errc::Refused, "%1", {arg::text(std::move(reason))});
+    return makeError(Errc::Refused, "%1", {arg::clause(objection)});
 }
 
 std::vector<PreflightLine> preflight(const RepairPlan& plan, const std::string& backupRoot)

@@ -155,8 +155,8 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
         if (!made) {
             return made.error();
         }
-        if (Status done =
-                writeTemporary(work.temporaryOf(i), steps[i].content, made.value().attributes, made.value().keepTime);
+        if (Status done = writeTemporary(work.temporaryOf(i), steps[i].wholeContent(), made.value().attributes,
+                                         made.value().keepTime);
             !done) {
             return done;
         }

@@ -1,5 +1,8 @@
 #include <fmt/format.h>
 #include <limits>
+#include <numeric>
+#include <tuple>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/format/java_text.h"
@@ -101,12 +104,47 @@ std::string frameOf(std::size_t entries)
     return fmt::format("0\n{}\n", entries);
 }
 
+auto keyIn(const std::vector<PartitionOffset>& entries)
+{
+    return [&entries](std::uint32_t i) { return std::tie(entries[i].partition, entries[i].topic); };
+}
+
+std::vector<std::uint32_t> lastLinesSorted(const std::vector<PartitionOffset>& entries)
+{
+    std::vector<std::uint32_t> sorted(entries.size());
+    std::iota(sorted.rbegin(), sorted.rend(), 0);
+    std::ranges::stable_sort(sorted, {}, keyIn(entries));
+    const auto isSame = [keyAt = keyIn(entries)](std::uint32_t a, std::uint32_t b) { return keyAt(a) == keyAt(b); };
+    sorted.erase(std::unique(sorted.begin(), sorted.end(), isSame), sorted.end());
+    return sorted;
+}
+
 } // namespace
 
 std::optional<Offset> OffsetCheckpoint::find(const std::string& topic, std::int32_t partition) const
 {
-    const auto found = offsets.find({topic, partition});
-    return found == offsets.end() ? std::nullopt : std::optional(found->second);
+    const auto key = std::tie(std::as_const(partition), topic);
+    const auto at = std::ranges::lower_bound(sorted, key, {}, keyIn(entries));
+    return at != sorted.end() && keyIn(entries)(*at) == key ? std::optional(entries[*at].offset) : std::nullopt;
+}
+
+void OffsetCheckpoint::set(const std::string& topic, std::int32_t partition, std::optional<Offset> offset)
+{
+    const auto at = std::ranges::lower_bound(sorted, std::tie(std::as_const(partition), topic), {}, keyIn(entries));
+    const bool known = find(topic, partition).has_value();
+    if (known && offset) {
+        entries[*at].offset = *offset;
+    } else if (offset) {
+        sorted.insert(at, static_cast<std::uint32_t>(entries.size()));
+        entries.push_back({topic, partition, *offset});
+    } else if (known) {
+        const std::uint32_t removed = *at;
+        entries.erase(entries.begin() + removed);
+        sorted.erase(at);
+        for (std::uint32_t& index : sorted) {
+            index -= index > removed ? 1 : 0;
+        }
+    }
 }
 
 OffsetCheckpoint readOffsetCheckpoint(Bytes file)
@@ -126,9 +164,10 @@ OffsetCheckpoint readOffsetCheckpoint(Bytes file)
             return numberFault(line, parts[2]);
         }
         out.entries.push_back({std::string(parts[0].text), *partition, {*offset}, line.pos});
-        out.offsets[{out.entries.back().topic, *partition}] = {*offset};
         return std::nullopt;
     });
+    out.entries.shrink_to_fit();
+    out.sorted = lastLinesSorted(out.entries);
     return out;
 }
 

@@ -39,9 +39,11 @@ struct PartitionOffset {
 struct OffsetCheckpoint {
     std::vector<PartitionOffset> entries;
     std::optional<TextFileFault> fault;
-    /// By topic and partition. Of several lines, the broker keeps the last.
-    std::map<std::pair<std::string, std::int32_t>, Offset> offsets = {};
+    /// Indexes into `entries`, sorted by partition and topic. Of several lines, the broker keeps the last.
+    std::vector<std::uint32_t> sorted = {};
     std::optional<Offset> find(const std::string& topic, std::int32_t partition) const;
+    /// Changes, adds or removes the entry that find() uses. Positions stay as they are.
+    void set(const std::string& topic, std::int32_t partition, std::optional<Offset> offset);
 };
 OffsetCheckpoint readOffsetCheckpoint(Bytes file);
 std::vector<std::byte> writeOffsetCheckpoint(const std::vector<PartitionOffset>& entries);

@@ -59,6 +59,9 @@ public:
     /// The root and this partition, combined.
     Result<StartHandle> ofLogDir(const PartitionDir& partition, const CheckOptions& options, const RunContext& context);
 
+    /// Only while no other thread uses the cache.
+    void clear() { entries_.clear(); }
+
     StartOptions startOptions(const CheckOptions& options, const RunContext& context) const;
     /// How often a partition was predicted, and how often a prediction was reused.
     std::size_t misses() const { return misses_; }

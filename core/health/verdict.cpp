@@ -4,6 +4,7 @@
 #include <array>
 #include <tuple>
 
+#include "core/base/stable_order.h"
 #include "core/health/catalogue/topic_rows.h"
 
 namespace core {
@@ -461,7 +462,7 @@ bool isListedBefore(const Finding& a, const Finding& b)
 
 void sortFindings(std::vector<Finding>& findings)
 {
-    std::ranges::stable_sort(findings, isListedBefore);
+    rearrange(findings, stableOrder(findings, isListedBefore));
 }
 
 } // namespace core

@@ -68,17 +68,12 @@ std::vector<std::byte> checkpointWithLine(Bytes text, OffsetCheckpoint& checkpoi
     });
     const std::string after = edited(before, checkpoint, entry, name, offset);
     const auto* const at = reinterpret_cast<const std::byte*>(after.data());
-    const bool unique = entry != checkpoint.entries.end() && checkpoint.entries.size() == checkpoint.offsets.size();
+    const bool unique = entry != checkpoint.entries.end() && checkpoint.entries.size() == checkpoint.sorted.size();
     const bool countMoved = lineEnd(before, lineEnd(before, 0)) != lineEnd(after, lineEnd(after, 0));
     if (unique && !countMoved && before.find('\r') == std::string::npos) { // parsing again would cost far more
         std::for_each(entry + 1, checkpoint.entries.end(),
                       [&](PartitionOffset& e) { e.pos += after.size() - before.size(); });
-        if (offset) {
-            checkpoint.offsets[{name.topic, name.partition}] = entry->offset = *offset;
-        } else {
-            checkpoint.offsets.erase({name.topic, name.partition});
-            checkpoint.entries.erase(entry);
-        }
+        checkpoint.set(name.topic, name.partition, offset);
     } else if (after != before) {
         checkpoint = readOffsetCheckpoint({at, after.size()});
     }

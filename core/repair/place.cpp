@@ -150,9 +150,8 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     if (to.value().opened.what == What::PartitionDir) {
         RepairOutcome outcome{std::make_shared<Overlay>(to.value().opened.directory)};
         const std::map<std::string, Offset> changed = {{name, first.value().value_or(Offset{})}};
-        const RepairStage stage(outcome.after);
-        outcome.after = stage.overlay();
-        if (Status done = handOver(stage, changed, outcome.notes, outcome.omissions); !done) {
+        if (Status done = handOver(RepairStage::inPlace(outcome.after), changed, outcome.notes, outcome.omissions);
+            !done) {
             return done.error();
         }
         Result<RepairPlan> handedOver = planChanges(outcome, "place", command, context);

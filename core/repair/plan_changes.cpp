@@ -37,8 +37,7 @@ public:
     Difference(const RepairOutcome& outcome, const RunContext& context)
         : outcome_(outcome)
         , context_(context)
-        , stage_(outcome.logChanged ? std::optional<RepairStage>(outcome.after) : std::nullopt)
-        , after_(stage_ ? *stage_->overlay() : *outcome.after)
+        , after_(*outcome.after)
         , base_(after_.base())
     {
         plan_.omissions = outcome.omissions;
@@ -96,7 +95,7 @@ private:
                 }
             });
         });
-        orThrow(handOver(*stage_, changed, handOverNotes_, plan_.omissions));
+        orThrow(handOver(RepairStage::inPlace(outcome_.after), changed, handOverNotes_, plan_.omissions));
     }
 
     static std::string parentOf(const std::string& path)
@@ -324,7 +323,7 @@ private:
 
     void addWrite(const std::string& path, const File& file, const std::string& basePath)
     {
-        FileContent content = orThrow(after_.open(file.display));
+        const FileContent content = orThrow(after_.open(file.display));
         if (!basePath.empty() && basePath == path && sameAsBefore(path, content)) {
             return;
         }
@@ -334,7 +333,9 @@ private:
         }
         step.mtimeMs = basePath.empty() ? file.entry.mtimeMs : 0;
         step.sizeAfter = content.size();
-        step.content = std::move(content);
+        // A tail of zeros would cost a mapping and a page for each preallocated index.
+        const Bytes head = content.bytes(0, file.origin.kept);
+        step.content = head.size() < content.size() ? FileContent::ofMemory({head.begin(), head.end()}) : content;
     }
 
     bool sameAsBefore(const std::string& path, const FileContent& content)
@@ -453,7 +454,6 @@ private:
 
     const RepairOutcome& outcome_;
     const RunContext& context_;
-    std::optional<RepairStage> stage_; // a copy, where the hand-over changes it
     const Overlay& after_;
     const Directory& base_;
     std::vector<RepairNote> handOverNotes_;

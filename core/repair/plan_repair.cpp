@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -369,13 +370,13 @@ private:
             std::erase_if(findings, [](const Finding& finding) { return finding.id == "pmeta-id-mismatch"; });
         }
         std::map<std::string, std::vector<Finding>> byDir; // "": the root files
-        for (Finding& finding : findings) {
+        for (Finding& finding : std::exchange(findings, {})) {
             std::vector<Finding>& own = byDir[finding.dir.empty() ? finding.lineOf : finding.dir];
             own.push_back(std::move(finding));
         }
         const std::vector<Finding>& ofRoot = byDir[""];
         take(repairFindings(stage_, {}, ofRoot, wanted, context_), {});
-        for (const auto& [dir, settings] : checked_) {
+        for (const auto& [dir, settings] : std::exchange(checked_, {})) {
             if (stopped_) {
                 return;
             }

@@ -54,11 +54,8 @@ bool RepairStage::setCheckpointLine(const std::string& file, const PartitionDirN
         return false;
     }
     orThrow(overlay_->write(file, std::move(after)));
-    auto& offsets = checkpointOf(*root_->state, parseFileName(file).kind)->offsets;
-    offsets.erase({name.topic, name.partition});
-    if (const std::optional<Offset> now = lines.find(name.topic, name.partition)) {
-        offsets[{name.topic, name.partition}] = *now;
-    }
+    checkpointOf(*root_->state, parseFileName(file).kind)
+        ->set(name.topic, name.partition, lines.find(name.topic, name.partition));
     root_->version = overlay_->rootVersion();
     return true;
 }

@@ -16,6 +16,14 @@ public:
     {
     }
 
+    /// Works on `overlay` itself.
+    static RepairStage inPlace(const std::shared_ptr<Overlay>& overlay)
+    {
+        RepairStage stage(overlay->baseDirectory());
+        stage.overlay_ = overlay;
+        return stage;
+    }
+
     const std::shared_ptr<Overlay>& overlay() const { return overlay_; }
 
     // These throw Error.

@@ -55,7 +55,7 @@ QString Wording::word(const char* english) const
 /// would fill %n in by itself: ungrouped, and as an int.
 QString Wording::sentence(const core::Text& text) const
 {
-    const std::int64_t count = text.count.value_or(-1);
+    const std::int64_t count = text.count.value().value_or(-1);
     const int form = static_cast<int>(std::min<std::int64_t>(count, 1'000'000)); // only chooses the form
     if (translator_ != nullptr) {
         const QString found = translator_->translate("core", text.sentence.many, nullptr, form < 0 ? -1 : form);

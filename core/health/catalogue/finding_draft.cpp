@@ -68,7 +68,7 @@ FindingDraft::FindingDraft(std::string_view checkId, Severity level)
 FindingDraft::FindingDraft(Finding finished)
     : Finding(std::move(finished))
     , row_(&checkRow(id))
-    , plural_(sentence.count)
+    , plural_(sentence.count.value())
 {
 }
 

@@ -34,7 +34,7 @@ std::string readable(const Text& text)
 {
     const bool one = text.count == 1 && *text.sentence.one != '\0';
     return fillIn(one ? text.sentence.one : text.sentence.many, text, [](const TextArg& value) {
-        if (value.nested != nullptr && !value.nested->clause) {
+        if (value.nested != nullptr && !value.clause) {
             return readable(*value.nested);
         }
         const auto number = static_cast<std::uint64_t>(value.number);

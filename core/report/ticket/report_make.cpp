@@ -176,6 +176,9 @@ private:
             partition.start = &partition.prediction->partitions.front();
         }
         report_.partitions.push_back(std::move(partition));
+        if (options_.starts == nullptr) {
+            starts_->clear(); // nobody asks for this partition again
+        }
     }
 
     ReportPartition* partitionNamed(const std::string& dir)
