@@ -115,10 +115,10 @@ private:
 } // namespace
 
 Status parallelOrdered(std::size_t count, const RunContext& context, const std::function<void(std::size_t)>& work,
-                       const std::function<bool(std::size_t)>& consume)
+                       const std::function<bool(std::size_t)>& consume, std::size_t lead)
 {
     const std::size_t threads = std::min<std::size_t>(threadCount(context), count);
-    OrderedRun run(count, std::max<std::size_t>(1, threads * 2), context, work, consume);
+    OrderedRun run(count, std::max<std::size_t>(1, threads * 2 + lead), context, work, consume);
     if (threads > 0) {
         std::vector<std::jthread> others;
         try {

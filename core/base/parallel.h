@@ -18,12 +18,13 @@ namespace core {
 /// `consume` calls never overlap. A false return of `consume` ends early without an error. Exceptions that leave
 /// `work` or `consume` (std::bad_alloc) are rethrown to the caller after all threads have stopped.
 /// Returns Cancelled when the context's stop was requested before all were consumed.
+/// `lead`: how many results may wait besides two for each thread.
 Status parallelOrdered(std::size_t count, const RunContext& context, const std::function<void(std::size_t)>& work,
-                       const std::function<bool(std::size_t)>& consume);
+                       const std::function<bool(std::size_t)>& consume, std::size_t lead = 0);
 
 /// The same with a value passed from work to consume.
 template <class T, class Work, class Consume>
-Status parallelOrdered(std::size_t count, const RunContext& context, Work work, Consume consume)
+Status parallelOrdered(std::size_t count, const RunContext& context, Work work, Consume consume, std::size_t lead = 0)
 {
     std::vector<std::optional<T>> results(count);
     return parallelOrdered(
@@ -32,7 +33,8 @@ Status parallelOrdered(std::size_t count, const RunContext& context, Work work, 
             const bool goOn = consume(i, std::move(*results[i]));
             results[i].reset();
             return goOn;
-        });
+        },
+        lead);
 }
 
 } // namespace core

@@ -15,6 +15,8 @@ namespace {
 
 /// A file with this little data is not split for threads: most ranges would lie in holes.
 constexpr std::uint64_t kSparseRatio = 256;
+/// A range is scanned faster than a sleeping thread wakes up, so threads need room to run ahead of a delayed one.
+constexpr std::size_t kLeadRanges = 12;
 const Error kWalkStopped{Errc::Cancelled, "the scan was cancelled"};
 
 // One segment of a partition on its way: opened when its first range is walked, closed when its last is joined.
@@ -96,7 +98,8 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
                 joined = walk.join(range, *walked, sink);
                 pool.giveBack(std::move(walked));
                 return joined == RangedWalk::Joined::GoOn;
-            });
+            },
+            kLeadRanges);
         if (!status) {
             return kWalkStopped;
         }
@@ -164,7 +167,8 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
             walks[number].reset();
             ended += segment.log.size;
             return segmentEnd(segment, result);
-        });
+        },
+        kLeadRanges);
     if (!status || cancelled) {
         return kWalkStopped;
     }

@@ -1,6 +1,7 @@
 #include "tests/bench/sections.h"
 
 #include <fmt/format.h>
+#include <thread>
 
 #include "core/lab/lab.h"
 #include "core/lab/lesson.h"
@@ -90,6 +91,19 @@ void measureWalk(const Options& options, const std::vector<Workload>& workloads)
     for (const Workload& workload : workloads) {
         compare({workload.name, 0.55, workload.bytes, [&] { walk(workload, 2); }, [&] { walk(workload, 1); }},
                 options.repeats);
+    }
+    printHeading("What this machine allows: mapping and checksum alone, twice at once over twice in turn");
+    for (const Workload& workload : workloads) {
+        const auto bare = [&] { checksumBatches(workload.logs); };
+        const auto atOnce = [&] {
+            const std::jthread other(bare);
+            bare();
+        };
+        const auto inTurn = [&] {
+            bare();
+            bare();
+        };
+        compare({workload.name, 0.55, 2 * workload.bytes, atOnce, inTurn}, options.repeats);
     }
 }
 
