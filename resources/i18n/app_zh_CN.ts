@@ -12531,6 +12531,18 @@
         <source>Details of %1: %2.</source>
         <translation>%1 的详情：%2。</translation>
     </message>
+    <message>
+        <source>cannot read %1, the journal of what may be the last change to %2. To undo an earlier change, name its journal; seglens history lists them</source>
+        <translation>无法读取 %1，它可能是对 %2 的最近一次更改的操作日志。要撤销更早的更改，请指定其操作日志；seglens history 会列出它们</translation>
+    </message>
+    <message>
+        <source>The journal is unreadable: %1.</source>
+        <translation>操作日志无法读取：%1。</translation>
+    </message>
+    <message>
+        <source>The repair of %1, because its journal is unreadable.</source>
+        <translation>%1 的修复，因为其操作日志无法读取。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AboutDialog</name>
@@ -14745,6 +14757,10 @@ Uses Qt %1.</source>
     <message>
         <source>The change has already completed.</source>
         <translation>更改已完成。</translation>
+    </message>
+    <message>
+        <source>journal unreadable</source>
+        <translation>操作日志无法读取</translation>
     </message>
 </context>
 <context>
