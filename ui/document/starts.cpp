@@ -11,6 +11,7 @@
 #include "core/io/disk_place.h"
 #include "core/start/recovery_cache.h"
 #include "ui/document/document.h"
+#include "ui/jobs/free_later.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -38,6 +39,12 @@ Starts::Starts(Document& document)
     : QObject(&document)
     , document_(document)
 {
+}
+
+Starts::~Starts()
+{
+    const std::size_t predictions = cache_ != nullptr ? cache_->misses() : 0;
+    freeLater(std::move(cache_), predictions);
 }
 
 std::optional<bool> Starts::cleanOverride() const

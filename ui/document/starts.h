@@ -40,6 +40,7 @@ public:
     using Kind = core::StartOptions::Kind;
 
     explicit Starts(Document& document);
+    ~Starts() override;
 
     core::Release release() const { return releaseOfLine(line_); }
     QString releaseName() const { return QString::fromLatin1(kReleaseLines[line_]); }

@@ -9,6 +9,7 @@
 #include "core/base/escape.h"
 #include "core/health/check.h"
 #include "ui/health/finding_match.h"
+#include "ui/jobs/free_later.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/words.h"
 
@@ -36,6 +37,13 @@ bool sameContent(const core::Finding& a, const core::Finding& b)
 }
 
 } // namespace
+
+FindingModel::~FindingModel()
+{
+    const std::size_t count = all_.size();
+    freeLater(std::tuple(std::move(all_), std::move(incidents_), std::move(incidentNumbers_), std::move(groups_)),
+              count);
+}
 
 void FindingModel::setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents)
 {

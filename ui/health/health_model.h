@@ -41,6 +41,7 @@ public:
 
     using Shared = std::shared_ptr<const core::Finding>;
     using QAbstractItemModel::QAbstractItemModel;
+    ~FindingModel() override;
 
     /// Worst first, as Document::findings(), with their incidents.
     void setFindings(std::span<const core::Finding> findings, std::vector<core::Incident> incidents = {});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ui/jobs/free_later.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -20,6 +21,12 @@ void PartitionRow::setVerdict(core::Verdict judged)
 int PartitionRow::rank() const
 {
     return look() == Look::Ok ? static_cast<int>(Look::Info) + 1 : static_cast<int>(look().value_or(Look::Info));
+}
+
+PartitionsModel::~PartitionsModel()
+{
+    const std::size_t count = rows_.size();
+    freeLater(std::move(rows_), count);
 }
 
 int PartitionsModel::rowCount(const QModelIndex& parent) const

@@ -46,6 +46,7 @@ public:
     enum Role { kDirRole = Qt::UserRole, kSortRole, kForeignRole };
 
     using QAbstractTableModel::QAbstractTableModel;
+    ~PartitionsModel() override;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

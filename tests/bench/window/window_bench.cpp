@@ -189,6 +189,7 @@ private:
         timeOpening(fmt::format("{} partitions listed", count), 300, logDir);
         expect(std::cmp_equal(child<QTableView>().model()->rowCount(), count), "the overview lacks partitions");
         timeEventLoop();
+        printTimes("  closing them", 50, {secondsOf([this] { window_->closePath(); })});
     }
 
     Workload oneSegment(const std::string& name, std::uint64_t bytes)
