@@ -303,8 +303,7 @@ void BytesPanel::showNote()
     QString words;
     QString button;
     QString message;
-    const core::PartitionDir* const partition = context_.document.partition();
-    if (unit.error && partition != nullptr && unit.place.file.toStdString() == partition->dir) {
+    if (unit.isDirectory) {
         message = tr("%1 is a directory. Select a file to see its bytes.").arg(shownName(unit.place.file));
     } else if (unit.error) {
         const QString detail = localized(unit.error->message());

@@ -226,6 +226,8 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
     auto file = openFile(request);
     if (!file) {
         unit.error = file.error();
+        const auto entry = request.directory->find(core::joinPath(encoded(unit.place.dir), encoded(unit.place.file)));
+        unit.isDirectory = entry && entry.value() && entry.value()->kind == core::EntryKind::Directory;
         return unit;
     }
     unit.file = std::move(file).value();

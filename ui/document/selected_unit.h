@@ -35,6 +35,7 @@ struct Unit {
     std::shared_ptr<const core::RecordStream> stream; // of the batch
     std::shared_ptr<const core::Field> records;       // of a compressed batch: tree of the stream around the place
     std::optional<core::Error> error = {};            // what kept the file from being read
+    bool isDirectory = false;                         // which is then the error
 
     bool isCompressed() const { return batch && batch->codec() != core::CodecId::None; }
     /// The tree that the place lies in.
