@@ -13,6 +13,7 @@
 #include "core/health/check_log_dir.h"
 #include "core/input/frozen_dir.h"
 #include "core/payload/cluster_state.h"
+#include "core/report/ticket/report.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
@@ -106,6 +107,17 @@ class TestRunningBroker : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aReportShowsTheBytesThatWereChecked()
+    {
+        test::FileMap files = filesWith(2);
+        test::ByteVector& index = files.at(nameOf(0, ".txnindex"));
+        index.at(1) = std::byte{9}; // the version
+        const LockedLogDir live(files);
+        const core::Report report = core::makeReport(core::openPath(live.root).value(), live.root, {}, {}).value();
+        const std::optional<core::ReportExcerpt>& excerpt = report.partitions.at(0).findings.at(0).excerpt;
+        QVERIFY(excerpt && std::ranges::equal(excerpt->bytes, std::span(index).first(64)));
+    }
+
     void appendsAndRollsAfterTheListingAreNotSeen()
     {
         const LockedLogDir live;

@@ -9,6 +9,8 @@
 #include <numeric>
 
 #include "core/change/plan_order.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/repair_verbs.h"
 #include "core/report/text/document.h"
 #include "core/report/ticket/report.h"
 #include "tests/support/bytes.h"
@@ -57,18 +59,67 @@ class TestLargeLogDirs : public QObject {
 private Q_SLOTS:
     void textArgumentsSurvivePacking()
     {
-        const core::Text inner{{"%n of %1", "one of %1"}, {core::arg::name(std::string("a\0b", 3))}, 1, true};
+        const core::Text inner{{"%n of %1", "one of %1"}, {core::arg::name(std::string("a\0b", 3))}, 1};
         core::TextArg keyed = core::arg::offset(INT64_MIN);
         keyed.key = "start";
-        const std::vector given = {core::arg::text(inner), keyed, core::arg::words(std::string(70'000, 'x'))};
+        const std::vector given = {core::arg::clause(inner), keyed, core::arg::words(std::string(70'000, 'x'))};
         core::TextArgs args = given;
         const core::TextArgs copy = args;
         args.append({core::arg::count(7)});
         QVERIFY(copy.list() == given);
-        QVERIFY(*copy.list().at(0).nested == inner && copy.list().at(0).nested->clause);
+        QVERIFY(*copy.list().at(0).nested == inner && copy.list().at(0).clause);
         QCOMPARE(args.list().at(3).number, 7);
         QCOMPARE(args.find("start").value().number, INT64_MIN);
         QVERIFY(!args.find("end"));
+    }
+
+    void aClauseLosesItsPeriod()
+    {
+        const core::Text inner = core::sentence("It is %1.", {core::arg::number(3)});
+        QCOMPARE(core::english(core::sentence("%1; %2", {core::arg::clause(inner), core::arg::text(inner)})),
+                 "It is 3; It is 3.");
+    }
+
+    void aCheckpointFindsTheLastLineOfEachPartition()
+    {
+        std::mt19937_64 random(test::sampleSeed());
+        const auto anyKey = [&] {
+            return std::pair("t" + std::to_string(random() % 5), static_cast<int>(random() % 9));
+        };
+        std::map<std::pair<std::string, int>, std::optional<core::Offset>> expected;
+        std::string text = "0\n60\n";
+        for (int i = 0; i < 60; ++i) { // more lines than partitions
+            const auto key = anyKey();
+            text += key.first + ' ' + std::to_string(key.second) + ' ' + std::to_string(i) + '\n';
+            expected[key] = core::Offset{i};
+        }
+        core::OffsetCheckpoint checkpoint = core::readOffsetCheckpoint(test::ofText(text));
+        for (int i = 100; i < 300; ++i) {
+            for (const auto& [key, offset] : expected) {
+                QVERIFY(checkpoint.find(key.first, key.second) == offset);
+            }
+            const auto key = anyKey();
+            expected[key] = random() % 2 == 0 ? std::optional(core::Offset{i}) : std::nullopt;
+            checkpoint.set(key.first, key.second, expected[key]);
+        }
+    }
+
+    void aPlanHoldsNoZerosOfPreallocatedIndexes()
+    {
+        const QTemporaryDir dir;
+        test::PartitionBuilder builder;
+        builder.segment().records(1, 5000).records(1, 5000).records(1, 5000);
+        test::FileMap files = builder.cleanMarker(false).recoveryPoint(0).files();
+        test::ByteVector index = std::exchange(files.at(builder.path(0, ".index")), test::ByteVector(8, std::byte{1}));
+        test::writeFiles(dir.path().toStdString(), files);
+        const auto logDir = core::diskDirectory(dir.path().toStdString(), true);
+        const core::RepairPlan plan =
+            core::planChanges(core::recoverLogDir(logDir, {}, {}).value(), "", "", {}).value();
+        const auto step = std::ranges::find(plan.steps, test::segmentName(0, ".index"), &core::PlanStep::file);
+        QVERIFY(step != plan.steps.end());
+        QCOMPARE(step->content.size(), 16U); // an entry for each batch but the first
+        index.resize(10'485'760);
+        QVERIFY(std::ranges::equal(step->wholeContent().bytes(), index));
     }
 
     void renamesNeverOverwriteAFile()

@@ -189,6 +189,16 @@ private Q_SLOTS:
         QVERIFY(std::ranges::equal(outcome.after->open(checkpoint).value().bytes(), test::readFile(path(checkpoint))));
     }
 
+    void aCorruptFirstEpochDoesNotStopAHeaderPatch()
+    {
+        const test::ByteVector intact = test::readFile(path(k24 + ".log"));
+        change(k0 + ".log", [](test::ByteVector& log) { test::patch32(log, kEpochAt, 900); });
+        change(k24 + ".log", [](test::ByteVector& log) { test::flipBit(log, batchesIn(log)[3] + kMagicAt, 6); });
+        const core::RepairOutcome outcome = repair("batch-magic-invalid");
+        QVERIFY(std::ranges::equal(outcome.after->open(k24 + ".log").value().bytes(), intact));
+        QVERIFY(outcome.logChanged); // so that the next startup verifies it
+    }
+
     void magic()
     {
         headerGoesAndComesBack("batch-magic-invalid", k24 + ".log", [](test::ByteVector& log) {
