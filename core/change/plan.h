@@ -71,7 +71,7 @@ struct PlanStep {
     FileOwner ownerAfter = {};     // Attributes
 
     std::string path() const { return joinPath(dir, file); }
-    FileContent wholeContent() const;
+    FileContent wholeContent() const;   // with those zeros
     std::uint64_t bytesChanged() const; // written, cut off or added
 };
 

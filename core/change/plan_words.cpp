@@ -116,7 +116,7 @@ std::uint64_t PlanStep::bytesChanged() const
 
 FileContent PlanStep::wholeContent() const
 {
-    return content.size() < sizeAfter ? withZeroTail(content.bytes(), sizeAfter) : content;
+    return kind == StepKind::Write && content.size() < sizeAfter ? withZeroTail(content.bytes(), sizeAfter) : content;
 }
 
 std::uint64_t RepairPlan::backupBytes() const

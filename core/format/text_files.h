@@ -3,7 +3,6 @@
 // `fault` set: the line (from 1), its byte, and what is wrong; entries before it are kept.
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -40,6 +39,7 @@ struct OffsetCheckpoint {
     std::vector<PartitionOffset> entries;
     std::optional<TextFileFault> fault;
     /// Indexes into `entries`, sorted by partition and topic. Of several lines, the broker keeps the last.
+    /// Whoever edits `entries` other than by set() must not call find() any more.
     std::vector<std::uint32_t> sorted = {};
     std::optional<Offset> find(const std::string& topic, std::int32_t partition) const;
     /// Changes, adds or removes the entry that find() uses. Positions stay as they are.

@@ -490,14 +490,21 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
     if (!disk) {
         return makeError(Errc::Unsupported, CORE_TEXT("core", "these files are not on disk and cannot be modified"));
     }
-    try {
-        RepairPlan plan = Difference(outcome, context).run(*disk);
-        plan.verb = verb;
-        plan.command = command;
-        return plan;
-    } catch (const Error& error) {
-        return error;
-    }
+    const auto makePlan = [&]() -> Result<RepairPlan> {
+        try {
+            RepairPlan plan = Difference(outcome, context).run(*disk);
+            plan.verb = verb;
+            plan.command = command;
+            return plan;
+        } catch (const Error& error) {
+            return error;
+        }
+    };
+    // The hand-over changes a few root files. Reverting them takes far less memory than a copy of the overlay.
+    outcome.after->savepoint();
+    Result<RepairPlan> plan = makePlan();
+    outcome.after->rollBack();
+    return plan;
 }
 
 } // namespace core

@@ -16,8 +16,8 @@ namespace core {
 /// `verb` and `command` as on the command line ("recover", "seglens recover /kafka"; shellWord() quotes words).
 /// Unsupported when the overlay does not lie over a directory on disk; Refused when that changed while it was read.
 /// A file that comes out the same gets no step. When the log changed, the steps of the hand-over are added: the marker
-/// goes, and the recovery point is lowered to the first changed segment of each partition dir. `outcome.after`
-/// gets those changes too.
+/// goes, and the recovery point is lowered to the first changed segment of each partition dir. No other thread
+/// may read `outcome.after` meanwhile.
 Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& verb, const std::string& command,
                                const RunContext& context);
 

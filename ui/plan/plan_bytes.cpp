@@ -53,7 +53,7 @@ std::array<ByteSpan, 2> differenceOf(core::Bytes before, core::Bytes after)
 core::FileContent contentAfter(const core::PlanStep& step, const core::Result<core::FileContent>& now)
 {
     if (step.kind == core::StepKind::Write || step.kind == core::StepKind::Unlink || !now) {
-        return step.kind == core::StepKind::Write ? step.wholeContent() : step.content;
+        return step.wholeContent();
     }
     return now.value().prefix(step.sizeAfter);
 }
