@@ -390,7 +390,7 @@ private:
 
 std::string journalText(const Journal& journal)
 {
-    const json change = {{"verb", journal.verb},
+    const json change = {{"verb", nameJson(journal.verb)},
                          {"command", nameJson(journal.command)},
                          {"root", nameJson(journal.rootPath)},
                          {"partition", nameJson(journal.partitionPath)},
