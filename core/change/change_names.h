@@ -8,7 +8,7 @@
 
 namespace core {
 
-std::string_view changeStateName(ChangeRecord::State state); // "started", "done", "undoing", "undone"
+std::string_view changeStateName(ChangeRecord::State state); // "started", "done", "undoing", "undone", "unreadable"
 std::optional<ChangeRecord::State> parseChangeState(std::string_view name);
 std::optional<StepKind> parseStepKind(std::string_view name); // of stepKindName()
 

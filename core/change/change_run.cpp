@@ -108,10 +108,13 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     }
     const std::optional<ChangeRecord> last = lastChange(pathOrJournal, backupRoot);
     if (last && last->state == ChangeRecord::State::Unreadable) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "cannot read %1, the journal of what may be the last change to %2. To undo "
-                                           "an earlier change, name its journal; seglens history lists them"),
-                         {arg::path(last->journal), arg::path(pathOrJournal)});
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT(
+                "core",
+                "cannot read %1, the journal of what may be the last change to %2. Name the journal of another change "
+                "instead (seglens history lists them), or move the directory of this one out of the backup directory"),
+            {arg::path(last->journal), arg::path(pathOrJournal)});
     }
     if (last && (!resumable || last->state != ChangeRecord::State::Done)) {
         return realPath(last->journal).value_or(last->journal);

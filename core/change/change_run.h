@@ -13,6 +13,7 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
 Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& journal, const RunContext& context);
 
 /// The journal that a path means: itself, the one in a change's directory, or that of the last change to the path.
+/// Refused if the last one is unreadable.
 Result<std::string> journalFor(const std::string& pathOrJournal, const std::string& backupRoot, bool resumable);
 
 } // namespace core

@@ -6,8 +6,8 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
+#include <map>
 #include <pwd.h>
-#include <set>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -57,16 +57,35 @@ std::optional<ChangeDirName> parseChangeDirName(const std::string& name)
     return ChangeDirName{::timegm(&utc) * 1000 + ms, name.substr(kHashPos, 8)};
 }
 
-/// A change that concerns `path` is named after it, its log dir or one of its partition dirs.
-std::set<std::string> hashesAround(const std::string& path)
+/// A change that concerns `path` is named after it, its log dir or one of its partition dirs. Returns those by hash.
+std::map<std::string, std::string> pathsAround(const std::string& path)
 {
-    std::set<std::string> hashes = {hashOf(path), hashOf(parentPath(path))};
+    std::map<std::string, std::string> paths = {{hashOf(path), path}, {hashOf(parentPath(path)), parentPath(path)}};
     if (const auto entries = diskDirectory(path, false)->names("")) {
         for (const DirEntry& entry : entries.value()) {
-            hashes.insert(hashOf(joinPath(path, entry.name)));
+            paths.emplace(hashOf(joinPath(path, entry.name)), joinPath(path, entry.name));
         }
     }
-    return hashes;
+    return paths;
+}
+
+/// The journal is written before the backups and deleted after them.
+bool wasJournalWritten(const std::string& changeDir)
+{
+    const auto entries = diskDirectory(changeDir, false)->names("");
+    return !entries || std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
+        return entry.name.ends_with(".backup") || joinPath(changeDir, entry.name) == journalPathIn(changeDir);
+    });
+}
+
+ChangeRecord unreadableChange(const std::string& journal, std::int64_t startedMs, const std::string& changed,
+                              const std::string& wanted)
+{
+    ChangeRecord record{journal, {}, changed, startedMs, ChangeRecord::State::Unreadable, {}};
+    if (parentPath(changed) == wanted) {
+        record.dirs = {std::filesystem::path(changed).filename()};
+    }
+    return record;
 }
 
 int makeDir(const std::string& path)
@@ -199,7 +218,7 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
     if (!entries || wanted.empty()) {
         return changes;
     }
-    std::set<std::string> hashes;
+    std::map<std::string, std::string> around;
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::Directory) {
             continue;
@@ -207,16 +226,12 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
         const std::string file = journalPathIn(joinPath(backupRoot, entry.name));
         const Result<Journal> journal = loadJournal(file);
         if (!journal) {
-            // Without a journal nothing was changed: it is written first and deleted last.
             const std::optional<ChangeDirName> name = parseChangeDirName(entry.name);
-            if (!name || (::access(file.c_str(), F_OK) != 0 && errno == ENOENT)) {
-                continue;
+            if (name && around.empty()) {
+                around = pathsAround(wanted);
             }
-            if (hashes.empty()) {
-                hashes = hashesAround(wanted);
-            }
-            if (hashes.contains(name->hash)) {
-                changes.push_back({file, {}, {}, name->startedMs, ChangeRecord::State::Unreadable, {}});
+            if (name && around.contains(name->hash) && wasJournalWritten(parentPath(file))) {
+                changes.push_back(unreadableChange(file, name->startedMs, around.at(name->hash), wanted));
             }
             continue;
         }

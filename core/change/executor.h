@@ -18,7 +18,7 @@ std::string defaultBackupRoot();
 
 /// What a journal says about one change.
 struct ChangeRecord {
-    /// Unreadable: the journal is corrupt or cannot be opened. Only its path and `startedMs` are known.
+    /// Unreadable: the journal is corrupt, forbidden or missing. Only the time and the changed path are known.
     enum class State : std::uint8_t { Started, Done, Undoing, Undone, Unreadable };
     std::string journal; // path of the journal file
     std::string verb;
@@ -43,9 +43,8 @@ enum class PlanOrder : std::uint8_t { First, Later };
 Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context,
                              PlanOrder order = PlanOrder::First);
 
-/// Takes a change back, finished or not: bytes, names, times, owner and mode. `pathOrJournal`: a journal file, or a
-/// partition dir or log dir whose last change is meant. Refused when a changed file was changed again since. Undoing
-/// what is undone already changes nothing.
+/// Takes a change back, finished or not: bytes, names, times, owner and mode. `pathOrJournal`: see journalFor().
+/// Refused when a changed file was changed again since. Undoing what is undone already changes nothing.
 Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& backupRoot, const RunContext& context);
 
 /// Ends an interrupted change as it was planned. Refused when there is none, when it was stopped before its new

@@ -12532,8 +12532,8 @@
         <translation>%1 的详情：%2。</translation>
     </message>
     <message>
-        <source>cannot read %1, the journal of what may be the last change to %2. To undo an earlier change, name its journal; seglens history lists them</source>
-        <translation>无法读取 %1，它可能是对 %2 的最近一次更改的操作日志。要撤销更早的更改，请指定其操作日志；seglens history 会列出它们</translation>
+        <source>cannot read %1, the journal of what may be the last change to %2. Name the journal of another change instead (seglens history lists them), or move the directory of this one out of the backup directory</source>
+        <translation>无法读取 %1，它可能是对 %2 的最近一次更改的操作日志。请改为指定另一次更改的操作日志（seglens history 会列出它们），或将这次更改的目录移出备份目录</translation>
     </message>
     <message>
         <source>The journal is unreadable: %1.</source>

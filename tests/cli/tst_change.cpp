@@ -380,7 +380,7 @@ void TestChange::outputIntoTheWrongPlaceIsRefused()
 
 void TestChange::historyOfALogDir()
 {
-    QCOMPARE(run({"history", logDir_}).out, std::string("No changes are recorded.\n"));
+    QCOMPARE(run({"history", logDir_}).out, "No changes are recorded in " + backup_ + ".\n");
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 0);
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);

@@ -32,6 +32,8 @@ private Q_SLOTS:
     void aCorruptJournalIsNotSkipped_data();
     void aCorruptJournalIsNotSkipped();
     void theDirectoryOfAChangeMeansItsJournal();
+    void aDryRunTellsOfARefusal();
+    void undoNamesTheChangeThatRemains();
     void nothingToEnd();
     void aCopyTakesThePlace();
     void placeNeedsTwo();
@@ -202,20 +204,26 @@ void TestResume::aRepairOfTheFirstReleaseIsUndone()
 void TestResume::aCorruptJournalIsNotSkipped_data()
 {
     QTest::addColumn<bool>("ofLogDir");
-    QTest::newRow("partition") << false;
-    QTest::newRow("log dir") << true;
+    QTest::addColumn<bool>("deleted");
+    QTest::newRow("partition") << false << false;
+    QTest::newRow("log dir") << true << false;
+    QTest::newRow("deleted") << false << true;
 }
 
 void TestResume::aCorruptJournalIsNotSkipped()
 {
     QFETCH(bool, ofLogDir);
+    QFETCH(bool, deleted);
     const std::string path = ofLogDir ? logDir_ : dir_;
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
-    fs::remove(dir_ + "/00000000000000000388.timeindex");
+    fs::resize_file(dir_ + "/00000000000000000388.timeindex", 5);
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
     const Json before = run({"history", path, "--json"}).json()["rows"];
     const std::string last = before[0]["journal"];
     fs::resize_file(last, fs::file_size(last) / 2);
+    if (deleted) {
+        fs::remove(last);
+    }
 
     const CliRun undone = run({"undo", path, "--yes"});
     QCOMPARE(undone.exitCode, 4);
@@ -229,6 +237,8 @@ void TestResume::aCorruptJournalIsNotSkipped()
     const std::string report = backup_ + ".json";
     run({"report", path, "-o", report});
     QVERIFY(test::asText(test::readFile(report)).find("its journal is unreadable") != std::string::npos);
+    run({"report", logDir_ + "/txn-two-0", "-o", report});
+    QVERIFY(test::asText(test::readFile(report)).find("its journal is unreadable") == std::string::npos);
 
     const std::string other = temporary_->path().toStdString() + "/other";
     test::copyTree(logDir_, other);
@@ -243,6 +253,28 @@ void TestResume::theDirectoryOfAChangeMeansItsJournal()
     const std::string journal = run({"history", dir_, "--json"}).json()["rows"][0]["journal"];
     QCOMPARE(run({"undo", fs::path(journal).parent_path(), "--yes"}).exitCode, 0);
     QVERIFY(!fs::exists(broken_));
+    QCOMPARE(run({"history", dir_, "--drop", fs::path(journal).parent_path(), "--yes"}).exitCode, 0);
+    QVERIFY(!fs::exists(journal));
+}
+
+void TestResume::aDryRunTellsOfARefusal()
+{
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    QVERIFY(run({"undo", dir_, "--dry-run"}).out.find("refused") == std::string::npos);
+    fs::resize_file(broken_, 3);
+    const CliRun dry = run({"undo", dir_, "--dry-run"});
+    QCOMPARE(dry.exitCode, 0);
+    QVERIFY2(dry.out.find("This would be refused. " + broken_) != std::string::npos, dry.out.c_str());
+}
+
+void TestResume::undoNamesTheChangeThatRemains()
+{
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    const std::string first = run({"history", dir_, "--json"}).json()["rows"][0]["journal"];
+    fs::remove(dir_ + "/00000000000000000388.timeindex");
+    QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+    QVERIFY(run({"undo", logDir_, "--yes"}).out.ends_with(first + '\n'));
+    QVERIFY(run({"undo", logDir_, "--yes"}).out.ends_with("The change was undone.\n"));
 }
 
 void TestResume::nothingToEnd()
@@ -292,7 +324,7 @@ void TestResume::aDroppedBackupIsGone()
     const CliRun dropped = run({"history", dir_, "--drop", journal, "--yes"});
     QVERIFY2(dropped.exitCode == 0, dropped.err.c_str());
     QVERIFY(!fs::exists(fs::path(journal).parent_path()));
-    QCOMPARE(run({"history", dir_}).out, std::string("No changes are recorded.\n"));
+    QCOMPARE(run({"history", dir_}).out, "No changes are recorded in " + backup_ + ".\n");
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 4);
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/change_run.h"
+#include "core/change/change_store.h"
 #include "core/change/executor.h"
 #include "core/change/journal.h"
 #include "core/report/tables/change_rows.h"
@@ -58,6 +59,21 @@ void writeMember(Session& session, const char* name, const core::ChangeRecord& c
     });
 }
 
+/// Like the dry run of a repair, it shows what speaks against the plan but does not fail.
+void noteObjectionInDryRun(Session& session, const core::ChangeRecord& change,
+                           std::optional<core::Text> core::ChangeOutlook::*objection)
+{
+    if (!session.arguments().dryRun) {
+        return;
+    }
+    const core::Result<core::ChangeOutlook> outlook = core::outlookOf(change.journal, session.context());
+    if (!outlook) {
+        session.fail(outlook.error());
+    } else if (const std::optional<core::Text>& reason = outlook.value().*objection) {
+        session.document().line("This would be refused. " + core::english(*reason), core::Tone::Strong);
+    }
+}
+
 /// The partition dirs and the log dir that a path means.
 std::string pathOfHistory(const OpenedPath& path)
 {
@@ -92,9 +108,11 @@ std::vector<core::ChangeRecord> historyOf(Session& session, const OpenedPath& pa
 
 void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
 {
-    const std::string wanted = core::realPath(session.arguments().drop).value_or(session.arguments().drop);
-    const auto change = std::ranges::find_if(
-        changes, [&](const core::ChangeRecord& each) { return core::realPath(each.journal) == wanted; });
+    const std::string named = core::realPath(session.arguments().drop).value_or(session.arguments().drop);
+    const std::string wanted = core::isChangeDir(named) ? core::journalPathIn(named) : named;
+    const auto change = std::ranges::find_if(changes, [&](const core::ChangeRecord& each) {
+        return core::journalPathIn(core::realPath(core::parentPath(each.journal)).value_or("")) == wanted;
+    });
     if (change == changes.end()) {
         session.fail({core::Errc::Refused, core::escapeName(session.arguments().drop) +
                                                " is not the journal of a change to this directory"});
@@ -102,7 +120,8 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
     }
     if (change->state == core::ChangeRecord::State::Unreadable) {
         session.fail({core::Errc::Refused, "cannot read " + core::escapeName(change->journal) +
-                                               ", so its backups may be the only copy of the original files"});
+                                               ", so its backups may be the only copy of the original files. Delete "
+                                               "its directory yourself if you no longer need them"});
         return;
     }
     writeMember(session, "plan", *change);
@@ -134,6 +153,7 @@ void runUndo(Session& session)
     }
     writeMember(session, "plan", *change);
     showChange(session.document(), *change, "will be restored");
+    noteObjectionInDryRun(session, *change, &core::ChangeOutlook::undo);
     const std::size_t files = change->files.size();
     if (!mayChange(session, "Restore " + std::to_string(files) + (files == 1 ? " file?" : " files?"))) {
         return;
@@ -147,6 +167,9 @@ void runUndo(Session& session)
     }
     writeMember(session, "undone", undone.value());
     session.document().line("The change was undone.");
+    if (const auto earlier = core::lastChange(session.arguments().paths.front(), backupRoot)) {
+        session.document().line("An earlier change is still in effect: " + core::changeLine(*earlier));
+    }
 }
 
 void runResume(Session& session)
@@ -162,6 +185,7 @@ void runResume(Session& session)
     }
     writeMember(session, "plan", *change);
     showChange(session.document(), *change, "will be changed as planned");
+    noteObjectionInDryRun(session, *change, &core::ChangeOutlook::resume);
     if (!mayChange(session, "Resume the interrupted change?")) {
         return;
     }
@@ -197,7 +221,7 @@ void runHistory(Session& session)
     }
     document.endRows();
     if (changes.empty()) {
-        document.line("No changes are recorded.");
+        document.line("No changes are recorded in " + core::escapeName(backupRoot) + ".");
     }
 }
 
