@@ -193,8 +193,11 @@ private Q_SLOTS:
     {
         const test::ByteVector intact = test::readFile(path(k24 + ".log"));
         change(k0 + ".log", [](test::ByteVector& log) { test::patch32(log, kEpochAt, 900); });
-        change(k24 + ".log", [](test::ByteVector& log) { test::flipBit(log, batchesIn(log)[3] + kMagicAt, 6); });
-        const core::RepairOutcome outcome = repair("batch-magic-invalid");
+        change(k24 + ".log", [](test::ByteVector& log) { test::patch32(log, batchesIn(log)[2] + kEpochAt, 512); });
+        // Log recovery has put the wrong epoch into the checkpoint, so the patch tries to rebuild that.
+        test::writeFile(path(kDir + "/leader-epoch-checkpoint"), test::ofText("0\n2\n0 0\n512 30\n"));
+        const core::RepairOutcome outcome = repair("batch-header-outside-crc-damaged");
+        QVERIFY(core::english(outcome.omissions.at(0).why).find("leader epoch decreases") != std::string::npos);
         QVERIFY(std::ranges::equal(outcome.after->open(k24 + ".log").value().bytes(), intact));
         QVERIFY(outcome.logChanged); // so that the next startup verifies it
     }
