@@ -113,6 +113,7 @@ private Q_SLOTS:
     void bannerEndsIt();
     void dialogEndsIt_data();
     void dialogEndsIt();
+    void aCorruptJournalIsListed();
     void noThanks();
     void neitherIsPossible();
     void interruptedUndoGoesOn();
@@ -262,6 +263,20 @@ void TestRepairHistory::dialogEndsIt()
     QTRY_VERIFY(broken.isReady());
     QVERIFY(broken.shown->window->banner()->text().isEmpty());
     QCOMPARE(broken.now(), resume ? recovered() : broken.before);
+}
+
+void TestRepairHistory::aCorruptJournalIsListed()
+{
+    Case broken(kCase, false);
+    interruptRecovery(broken, 1);
+    QVERIFY(QFile::resize(QString::fromStdString(core::changesOf(broken.dir, broken.backups()).at(0).journal), 100));
+    broken.open();
+    QTRY_VERIFY(broken.isReady());
+    ui::HistoryDialog* history = openHistory(broken);
+    QTRY_VERIFY(history->isLoaded());
+    QCOMPARE(history->findChild<QTreeWidget*>()->topLevelItem(0)->text(4), u"journal unreadable"_s);
+    QVERIFY2(history->reason().contains(u"is not a valid journal"_s), qPrintable(history->reason()));
+    QVERIFY(!history->undoButton()->isEnabled());
 }
 
 void TestRepairHistory::noThanks()
