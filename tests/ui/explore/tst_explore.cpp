@@ -400,8 +400,8 @@ private Q_SLOTS:
         e.idle();
         QCOMPARE(test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text,
                  u"t-0 is a directory. Select a file to see its bytes."_s);
-        QDir(e.dir()).mkpath(u"../backup"_s);
-        e.workspace().selection().select({.file = u"backup"_s});
+        QDir(e.dir()).mkpath(u"backup"_s);
+        e.workspace().selection().select({.dir = u"t-0"_s, .file = u"backup"_s});
         e.idle();
         QCOMPARE(test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text,
                  u"backup is a directory. Select a file to see its bytes."_s);
