@@ -15,12 +15,19 @@ std::optional<core::Journal> parsed(const std::string& text)
     return core::parseJournal(std::as_bytes(std::span(text)));
 }
 
+void requireRoundTrip(const std::optional<core::Journal>& journal)
+{
+    fuzz::require(!journal || parsed(core::journalText(*journal)) == journal,
+                  "a journal that is written reads the same");
+}
+
 } // namespace
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string text(data, data + size);
     const auto direct = parsed(text);
+    requireRoundTrip(direct);
     nlohmann::json whole = nlohmann::json::parse(text, nullptr, false);
     fuzz::require(!direct || whole.is_object(), "a journal is a JSON object");
     const bool mayBeDeep = std::ranges::count(text, '[') + std::ranges::count(text, '{') > 500; // dump() is recursive
@@ -33,8 +40,8 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     const auto journal = parsed(whole.dump());
     fuzz::require(journal == parsed(whole.dump(1)), "indentation does not matter");
     fuzz::require(!direct || direct == journal, "the scanner agrees with the library");
+    requireRoundTrip(journal);
     if (journal) {
-        fuzz::require(parsed(core::journalText(*journal)) == journal, "a journal that is written reads the same");
         core::recordOf("journal.json", *journal);
     }
     return 0;
