@@ -98,6 +98,17 @@ struct PlanOmission { // what was asked for and is left out
     Text why;
 };
 
+/// A transaction whose marker is lost and is not written again, so its outcome can change. It counts like a loss.
+struct ChangedTransaction {
+    std::string dir;
+    std::int64_t producerId = -1;
+    Offset firstOffset = {};
+    Offset lastOffset = {}; // of its last record
+    std::uint64_t records = 0;
+    Text consequence = {}; // whole sentences that name the partition
+    friend bool operator==(const ChangedTransaction&, const ChangedTransaction&) = default;
+};
+
 struct RepairPlan {
     std::string verb;     // "rebuild"
     std::string rootPath; // the directory on disk that all names start from: a log dir, or a partition dir's parent
@@ -109,6 +120,7 @@ struct RepairPlan {
     std::vector<std::pair<std::string, FileStamp>> watched; // "dir/file" of what was read and must not change
     std::string command;                                    // the same on the command line
     std::string group = {}; // shared by the plans for several log dirs that one undo reverts together
+    std::vector<ChangedTransaction> transactions = {};
 
     std::uint64_t backupBytes() const;
     std::uint64_t newBytes() const; // written beside the files until they take their places

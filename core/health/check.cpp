@@ -36,7 +36,7 @@ public:
         checks_.push_back(makeModifiedTimeCheck(context));
         checks_.push_back(makeSwapCheck(context));
         if (knowsProducers(context)) {
-            checks_.push_back(makeProducersCheck(context));
+            checks_.push_back(makeProducersCheck(context, run));
         }
         if (context.depth() == Depth::Decode) {
             checks_.push_back(makeRecordsCheck(context, run));

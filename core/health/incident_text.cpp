@@ -252,7 +252,7 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
 
 bool namesWhoIsAffected(const Finding& related)
 {
-    return related.has(Trait::Topic) && !related.has(Trait::Logged);
+    return related.has(Trait::Topic | Trait::LostMarker) && !related.has(Trait::Logged);
 }
 
 std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident, const Text& title)

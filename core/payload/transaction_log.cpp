@@ -16,10 +16,12 @@ namespace {
 
 /// Bounds memory. A partition whose current records exceed it counts as unread.
 constexpr std::size_t kMaxTransactionBytes = std::size_t{16} << 20;
+constexpr std::size_t kMaxDecisions = 500'000;
+
+enum State : std::uint8_t { Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, Dead };
 
 TransactionFate fateByStatus(const PayloadValue& value)
 {
-    enum State : std::uint8_t { Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, Dead };
     switch (value.at("TransactionStatus").number) {
     case Ongoing:
         return value.at("TransactionTimeoutMs").number == std::numeric_limits<std::int32_t>::max()
@@ -39,11 +41,130 @@ TransactionFate fateByStatus(const PayloadValue& value)
     }
 }
 
+/// The longest replica of each, because a lagging one has outdated states.
+std::map<std::int32_t, PartitionDir> coordinatorPartitions(const std::vector<std::shared_ptr<const Directory>>& logDirs)
+{
+    std::map<std::int32_t, PartitionDir> longest;
+    for (const std::shared_ptr<const Directory>& logDir : logDirs) {
+        const Result<std::vector<DirEntry>> entries = logDir->names("");
+        const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
+        if (!entries || !root) {
+            continue;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
+            if (!name || name->topic != kTransactionTopic || name->state != PartitionDirState::Live) {
+                continue;
+            }
+            const Result<PartitionDir> partition = glancePartition(logDir, entry.name, root.value());
+            const auto known = longest.find(name->partition);
+            if (partition &&
+                (known == longest.end() || glanceLogEnd(partition.value()) > glanceLogEnd(known->second))) {
+                longest[name->partition] = partition.value();
+            }
+        }
+    }
+    return longest;
+}
+
+/// False unless all of it was read and accepted, because any unreadable record may be the latest state of a
+/// transaction.
+bool readCoordinatorLog(const PartitionDir& partition, const RunContext& context,
+                        const std::function<bool(const Record&)>& accept)
+{
+    BatchDecoder decoder;
+    Offset end{-1};
+    for (const Segment& segment : partition.segments) {
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        if (!log) {
+            return false;
+        }
+        bool intact = true;
+        const auto readRecord = [&](const Record& record) { return intact = accept(record); };
+        const auto readBatch = [&](const WalkedBatch& batch) {
+            return batch.crcValid() &&
+                   decoder.decode(log.value().bytes(), batch.header, readRecord).state == DecodeOutcome::State::Whole &&
+                   intact;
+        };
+        const Result<WalkSummary> walked = walkLog(log.value(), {}, context, [&](const WalkBlock& block) {
+            return intact = block.damage.empty() && std::ranges::all_of(block.batches, readBatch);
+        });
+        if (!walked || !intact) {
+            return false;
+        }
+        end = walked.value().nextOffset.value_or(segment.base);
+    }
+    return end >= partition.highWatermark.value_or(Offset{0});
+}
+
+bool includesPartition(const PayloadValue& state, const PartitionDirName& partition)
+{
+    for (const PayloadValue& topic : state.at("TransactionPartitions").of) {
+        const PayloadValue& numbers = topic.at("PartitionIds");
+        for (std::size_t i = 0; topic.at("Topic").text() == partition.topic && i < numbers.count; ++i) {
+            if (numbers.numberAt(i) == partition.partition) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+void addToHistory(TransactionHistory& history, const PayloadValue& state, TimestampMs time, bool included)
+{
+    const std::int64_t status = state.at("TransactionStatus").number;
+    const bool pending = !history.decisions.empty() && !history.decisions.back().completed;
+    history.ongoing = status == Ongoing && included;
+    if ((status == PrepareCommit || status == PrepareAbort) && included && !pending) {
+        history.decisions.push_back({status == PrepareAbort, state.at("ProducerEpoch").number, time});
+    } else if ((status == CompleteCommit || status == CompleteAbort) && pending) {
+        history.decisions.back().completed = time;
+    }
+}
+
 } // namespace
+
+std::map<std::int64_t, TransactionHistory>
+transactionHistories(const std::vector<std::shared_ptr<const Directory>>& logDirs,
+                     const std::set<std::int64_t>& producerIds, const PartitionDirName& partition,
+                     const RunContext& context)
+{
+    std::map<std::int64_t, TransactionHistory> all;
+    for (const auto& [number, coordinator] : coordinatorPartitions(logDirs)) {
+        std::map<std::int64_t, TransactionHistory> histories;
+        Offset next{0};
+        bool fromTheFirst = true;
+        std::size_t kept = 0;
+        const auto accept = [&](const Record& record) {
+            if (record.offset != next || kept > kMaxDecisions) {
+                histories.clear();
+                fromTheFirst = false;
+                kept = 0;
+            }
+            next = record.offset + 1;
+            const InternalRecord decoded = readInternalRecord(InternalTopic::Transactions, record.key, record.value);
+            if (!decoded.value) {
+                return decoded.tombstone;
+            }
+            const PayloadValue& state = decoded.value->root;
+            if (const std::int64_t producerId = state.at("ProducerId").number; producerIds.contains(producerId)) {
+                TransactionHistory& history = histories[producerId];
+                history.fromTheFirst = fromTheFirst;
+                addToHistory(history, state, record.timestamp, includesPartition(state, partition));
+                ++kept;
+            }
+            return true;
+        };
+        if (readCoordinatorLog(coordinator, context.withoutProgress(), accept)) {
+            all.merge(histories);
+        }
+    }
+    return all;
+}
 
 TransactionLog::TransactionLog(std::vector<std::shared_ptr<const Directory>> logDirs, const ClusterState* cluster,
                                const RunContext& context)
-    : unreadDirs_(std::move(logDirs))
+    : logDirs_(std::move(logDirs))
     , context_(context.withoutProgress())
 {
     if (const ClusterTopic* const topic = cluster != nullptr ? cluster->topicNamed(kTransactionTopic) : nullptr) {
@@ -81,60 +202,20 @@ std::optional<std::string> TransactionLog::transactionalIdOf(std::int64_t produc
 
 void TransactionLog::read()
 {
-    std::map<std::int32_t, PartitionDir> longest; // a lagging replica has outdated states
-    for (const std::shared_ptr<const Directory>& logDir : std::exchange(unreadDirs_, {})) {
-        const Result<std::vector<DirEntry>> entries = logDir->names("");
-        const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
-        if (!entries || !root) {
-            continue;
-        }
-        for (const DirEntry& entry : entries.value()) {
-            const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
-            if (!name || name->topic != kTransactionTopic || name->state != PartitionDirState::Live) {
-                continue;
-            }
-            const Result<PartitionDir> partition = glancePartition(logDir, entry.name, root.value());
-            const auto known = longest.find(name->partition);
-            if (partition &&
-                (known == longest.end() || glanceLogEnd(partition.value()) > glanceLogEnd(known->second))) {
-                longest[name->partition] = partition.value();
-            }
-        }
+    if (std::exchange(read_, true)) {
+        return;
     }
-    for (const auto& [number, partition] : longest) {
+    for (const auto& [number, partition] : coordinatorPartitions(logDirs_)) {
         if (readPartition(partition)) {
             missingPartitions_.erase(number);
         }
     }
 }
 
-// All or nothing, because any unreadable record may be the latest state of a transaction.
 bool TransactionLog::readPartition(const PartitionDir& partition)
 {
     ById transactions;
-    BatchDecoder decoder;
-    Offset end{-1};
-    for (const Segment& segment : partition.segments) {
-        const Result<FileContent> log = openFile(partition, segment.log.name);
-        if (!log) {
-            return false;
-        }
-        bool intact = true;
-        const auto readRecord = [&](const Record& record) { return intact = apply(record, transactions); };
-        const auto readBatch = [&](const WalkedBatch& batch) {
-            return batch.crcValid() &&
-                   decoder.decode(log.value().bytes(), batch.header, readRecord).state == DecodeOutcome::State::Whole &&
-                   intact;
-        };
-        const Result<WalkSummary> walked = walkLog(log.value(), {}, context_, [&](const WalkBlock& block) {
-            return intact = block.damage.empty() && std::ranges::all_of(block.batches, readBatch);
-        });
-        if (!walked || !intact) {
-            return false;
-        }
-        end = walked.value().nextOffset.value_or(segment.base);
-    }
-    if (end < partition.highWatermark.value_or(Offset{0})) {
+    if (!readCoordinatorLog(partition, context_, [&](const Record& record) { return apply(record, transactions); })) {
         return false;
     }
     for (auto& [id, transaction] : transactions) {

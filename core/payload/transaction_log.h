@@ -25,6 +25,28 @@ enum class TransactionFate : std::uint8_t {
     Untracked // no marker will be sent to this partition
 };
 
+/// One end of a transaction, as the coordinator logged it. Its markers were written between the two times.
+struct TransactionDecision {
+    bool abort = false;
+    std::int64_t producerEpoch = -1;
+    TimestampMs prepared = {};
+    std::optional<TimestampMs> completed = {};
+};
+
+/// The transactions of one producer in one partition, back to the last gap that compaction left in the coordinator's
+/// log.
+struct TransactionHistory {
+    std::vector<TransactionDecision> decisions = {};
+    bool fromTheFirst = false; // there is no such gap
+    bool ongoing = false;      // another one is open
+};
+
+/// By producer ID. A coordinator partition that is corrupt or behind its high watermark contributes nothing.
+std::map<std::int64_t, TransactionHistory>
+transactionHistories(const std::vector<std::shared_ptr<const Directory>>& logDirs,
+                     const std::set<std::int64_t>& producerIds, const PartitionDirName& partition,
+                     const RunContext& context);
+
 /// Reads the topic once, on first use. Not thread-safe.
 class TransactionLog {
 public:
@@ -34,6 +56,7 @@ public:
 
     TransactionFate fateOf(const ProducerEntry& producer, const PartitionDirName& partition);
     std::optional<std::string> transactionalIdOf(std::int64_t producerId);
+    const std::vector<std::shared_ptr<const Directory>>& logDirs() const { return logDirs_; }
 
 private:
     struct Transaction {
@@ -50,7 +73,8 @@ private:
     bool readPartition(const PartitionDir& partition);
     bool apply(const Record& record, ById& transactions);
 
-    std::vector<std::shared_ptr<const Directory>> unreadDirs_;
+    std::vector<std::shared_ptr<const Directory>> logDirs_;
+    bool read_ = false;
     RunContext context_;
     std::set<std::int32_t> missingPartitions_;
     bool partitionCountKnown_ = false;

@@ -45,6 +45,7 @@ public:
         }
         std::ranges::move(outcome.value().notes, std::back_inserter(made_.notes));
         std::ranges::move(outcome.value().lost, std::back_inserter(made_.lost));
+        std::ranges::move(outcome.value().transactions, std::back_inserter(made_.transactions));
         std::ranges::move(outcome.value().omissions, std::back_inserter(made_.omissions));
         return Done{};
     }

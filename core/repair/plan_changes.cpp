@@ -44,6 +44,7 @@ public:
     {
         plan_.omissions = outcome.omissions;
         plan_.lost = outcome.lost;
+        plan_.transactions = outcome.transactions;
         for (const RepairNote& note : outcome.notes) {
             if (const auto earlier = patches_.find(note.path); earlier != patches_.end()) {
                 earlier->second.reset(); // a later change may be anywhere in the file

@@ -50,6 +50,7 @@ void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir, s
     all.after = std::move(next.after);
     append(all.notes, std::move(next.notes));
     append(all.lost, std::move(next.lost));
+    append(all.transactions, std::move(next.transactions));
     for (PlanOmission& omission : next.omissions) {
         if (!isRootFile(parseFileName(omission.file).kind)) {
             omission.file = joinPath(dir, omission.file);
@@ -104,6 +105,10 @@ public:
         }
         if (error_ && (!made_.after || error_->code == Errc::Cancelled || (stopped_ && !events_.failed))) {
             return *error_;
+        }
+        if (request_.lossless && !made_.transactions.empty()) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                             {arg::text(made_.transactions.front().consequence)});
         }
         if (const Status safe = checkMetadataLog(); !safe) {
             return safe.error();

@@ -31,6 +31,7 @@ struct RepairOutcome {
     std::vector<LostRange> lost = {};   // what readers can't get afterwards and could before, or could be salvaged
     std::vector<PlanOmission> omissions = {};
     bool logChanged = false; // the next start has to check the log again (start-up 12, rule 4)
+    std::vector<ChangedTransaction> transactions = {};
 };
 
 } // namespace core

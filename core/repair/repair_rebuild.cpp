@@ -6,6 +6,7 @@
 #include "core/base/parallel.h"
 #include "core/format/file_name.h"
 #include "core/repair/recovered_alone.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/segment_indexes.h"
 
@@ -159,12 +160,32 @@ private:
         if (recovered.obstacle) {
             work_.omit(recovered.obstacle, segmentFileName(*recovered.obstacle, ".log"), recovered.obstacleWhy);
         }
+        if (const std::optional<Text> why = replacesFiles(recovered) ? whyProducerFilesStay(work_) : std::nullopt) {
+            work_.omit({}, {}, *why);
+            return;
+        }
         if (wants(IndexKind::TxnIndex)) {
             writeTxnIndexes(recovered);
         }
         if (wants(IndexKind::Snapshot)) {
             writeSnapshots(recovered);
         }
+    }
+
+    /// Only a file that is there can be the last trace of a transaction marker.
+    bool replacesFiles(const RecoveredAlone& recovered) const
+    {
+        return std::ranges::any_of(partition_.files, [&](const NamedFile& file) {
+            const bool wanted = (file.name.kind == FileKind::TxnIndex && wants(IndexKind::TxnIndex)) ||
+                                (file.name.kind == FileKind::ProducerSnapshot && wants(IndexKind::Snapshot));
+            if (!wanted || file.name.state != FileState::Live ||
+                (recovered.obstacle && file.name.base > recovered.obstacle)) {
+                return false;
+            }
+            const Result<FileContent> now = openFile(partition_, file.entry.name);
+            const Result<FileContent> made = recovered.after->open(recovered.in(file.entry.name));
+            return now && (!made || !haveSameBytes(now.value(), made.value()));
+        });
     }
 
     static std::vector<std::byte> contentOf(const RecoveredAlone& recovered, const std::string& file)

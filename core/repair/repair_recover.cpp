@@ -1,8 +1,11 @@
 // The recover verb: the predicted start, taken at its word.
 
+#include <algorithm>
+
 #include "core/base/escape.h"
 #include "core/change/preflight.h"
 #include "core/format/file_name.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_verbs.h"
 #include "core/repair/repair_work.h"
 #include "core/segment/nested_data.h"
@@ -94,8 +97,23 @@ bool isAbsentTxnIndex(const Overlay& after, const PartitionStart& partition, con
     return entry && !entry.value() && entryNamed(after.entriesBefore(partition.dirAfter), file) == nullptr;
 }
 
+/// Recovery removes batches, or rebuilds a transaction index to something else.
+bool mayLoseMarkers(const Overlay& after, const PartitionStart& partition)
+{
+    const auto differs = [&](const DirEntry& entry) {
+        if (!entry.name.ends_with(".txnindex")) {
+            return false;
+        }
+        const Result<FileContent> before = after.base().open(joinPath(partition.dir, entry.name));
+        const Result<FileContent> now = after.open(joinPath(partition.dir, entry.name));
+        return before && (!now || !haveSameBytes(before.value(), now.value()));
+    };
+    return partition.dirAfter == partition.dir &&
+           (!partition.lost.empty() || std::ranges::any_of(after.entriesBefore(partition.dir), differs));
+}
+
 // The next start has nothing to check: the marker is used up, and what changed was read whole.
-RepairOutcome outcomeOf(StartPrediction prediction)
+Result<RepairOutcome> outcomeOf(StartPrediction prediction, const RunContext& context)
 {
     RepairOutcome outcome;
     outcome.after = prediction.after;
@@ -113,6 +131,13 @@ RepairOutcome outcomeOf(StartPrediction prediction)
             }
         }
         outcome.lost.insert(outcome.lost.end(), partition.lost.begin(), partition.lost.end());
+        if (mayLoseMarkers(*outcome.after, partition)) {
+            const auto changed = transactionsCutOff(outcome.after, partition.dir, partition.lost, context);
+            if (!changed) {
+                return changed.error();
+            }
+            outcome.transactions.insert(outcome.transactions.end(), changed.value().begin(), changed.value().end());
+        }
     }
     return outcome;
 }
@@ -168,9 +193,9 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
     }
     if (first.value().outcome == StartPrediction::Outcome::Started) {
         const bool clean = first.value().clean;
-        RepairOutcome outcome = outcomeOf(std::move(first).value());
-        if (clean) {
-            tellOfTheNextStart(outcome, request, context);
+        Result<RepairOutcome> outcome = outcomeOf(std::move(first).value(), context);
+        if (clean && outcome) {
+            tellOfTheNextStart(outcome.value(), request, context);
         }
         return outcome;
     }
@@ -188,8 +213,11 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             return allowed.error();
         }
         if (second.value().outcome == StartPrediction::Outcome::Started) {
-            RepairOutcome outcome = outcomeOf(std::move(second).value());
-            outcome.omissions.push_back(
+            Result<RepairOutcome> outcome = outcomeOf(std::move(second).value(), context);
+            if (!outcome) {
+                return outcome;
+            }
+            outcome.value().omissions.push_back(
                 {{},
                  {},
                  {{CORE_TEXT("core",

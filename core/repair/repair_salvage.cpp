@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/base/release_rules.h"
 #include "core/format/file_name.h"
-#include "core/format/record.h"
 #include "core/io/growing_content.h"
 #include "core/repair/record_rebatch.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/decode.h"
 #include "core/segment/walk.h"
@@ -18,23 +19,10 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kEndMarkerBytes = 6; // version, coordinator epoch
-
 /// A start would stop at a control batch of a producer that holds no end marker.
 bool stopsReplay(BatchDecoder& decoder, Bytes log, const BatchHeader& header)
 {
-    if (!header.isControl() || header.producerId < 0 || header.count == 0) {
-        return false;
-    }
-    bool good = false;
-    decoder.decode(log, header, [&](const Record& record) {
-        const std::optional<std::int16_t> type = record.key ? controlType(*record.key) : std::nullopt;
-        good = (type == static_cast<std::int16_t>(ControlType::Abort) ||
-                type == static_cast<std::int16_t>(ControlType::Commit)) &&
-               record.value && record.value->size() >= kEndMarkerBytes;
-        return false;
-    });
-    return !good;
+    return header.isControl() && header.producerId >= 0 && header.count != 0 && !readTxnMarker(decoder, log, header);
 }
 
 /// The positions of valid batches whose base offset, which no CRC covers, is too high: such a batch leaves a gap that
@@ -94,6 +82,10 @@ public:
             refuse({{CORE_TEXT("core", "There are no batches to salvage.")}});
         }
         if (anyBatch_) {
+            if (const std::set<Offset> written = restoreMarkersStep(work_, request_.witnesses, true);
+                !written.empty()) {
+                firstChanged_ = std::min(firstChanged_.value_or(*written.begin()), *written.begin());
+            }
             rebuildTheRest();
         }
     }
@@ -135,6 +127,7 @@ private:
         log_ = &content.value();
         segment_ = &segment;
         parts_ = {};
+        anyBackwards_ = false;
         ahead_ = batchesAhead(*log_, segment, work_.run());
         const Result<WalkSummary> walked = walkLog(*log_, {}, work_.run(), [this](const WalkBlock& block) {
             take(block);
@@ -192,13 +185,16 @@ private:
                         {arg::byte(header.pos.value), arg::offset(header.baseOffset.value)}});
         }
         if (asked || backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
-            if (backwards) {
+            if (backwards && !std::exchange(anyBackwards_, true)) {
                 work_.omit(segment_->base, segment_->log.name,
                            {{CORE_TEXT("core", "The batch at position %1 has offset %2, but at least %3 is expected.")},
                             {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
                              arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
             }
             leaveOut(header.size, Offset{0});
+            if (backwards && !header.isControl()) {
+                countRepeated(header);
+            }
             return;
         }
         if (decoder_.decode(log_->bytes(), header, [](const Record&) { return true; }).state ==
@@ -211,6 +207,14 @@ private:
         keepWhole(pos, header.size);
         kept_ = header.nextOffset();
         anyBatch_ = true;
+    }
+
+    void countRepeated(const BatchHeader& header)
+    {
+        decoder_.decode(log_->bytes(), header, [this](const Record& record) {
+            ++(record.offset < std::max(kept_, segment_->base) ? repeated_ : aboveRepeated_);
+            return true;
+        });
     }
 
     /// The batch that waits is good if its offsets end before `next`.
@@ -285,8 +289,13 @@ private:
     {
         if (lostBytes_ > 0) {
             const Offset from = anyBatch_ ? kept_ : std::min(next, partition_.segments.front().base);
-            work_.lose({from, std::max(from, next), lostBytes_});
+            LostRange range{from, std::max(from, next), lostBytes_};
+            const auto offsets = static_cast<std::uint64_t>(range.to - range.from);
+            range.records = repeated_ == 0 ? 0 : repeated_ + std::max(aboveRepeated_, offsets);
+            work_.lose(range);
         }
+        repeated_ = 0;
+        aboveRepeated_ = 0;
         lostBytes_ = 0;
         lostTo_ = {};
     }
@@ -306,6 +315,10 @@ private:
         const std::string path = work_.in(segment.log.name);
         const Text what{{CORE_TEXT("core", "Write the log without the corrupt data")}};
         Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
+        if (anyBackwards_) {
+            why = sentence(
+                CORE_TEXT("core", "The first batch with each offset is kept, and those that repeat it are left out."));
+        }
         if (!madeFrom_.empty()) {
             why = madeFrom_.front();
             for (std::size_t i = 1; i < madeFrom_.size(); ++i) {
@@ -358,7 +371,11 @@ private:
     BatchHeader waitingHeader_;
     Offset kept_ = {0}; // after the last batch that is kept
     bool anyBatch_ = false;
+    bool anyBackwards_ = false; // in this segment
     std::uint64_t lostBytes_ = 0;
+    // Records of batches that go back: those with offsets that are taken, and the rest.
+    std::uint64_t repeated_ = 0;
+    std::uint64_t aboveRepeated_ = 0;
     Offset lostTo_;
     std::optional<Offset> firstChanged_;
 };

@@ -5,6 +5,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/format/file_name.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk.h"
@@ -149,7 +150,10 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
     if (!zeros) {
         work.lose({end, end, size - pos});
     }
-    cutTxnIndex(work, at.base, end);
+    if (at.isActive()) { // the entries of a closed segment stay, as the proof of markers that its end held
+        stateCutOffTransactionsStep(work);
+        cutTxnIndex(work, at.base, end);
+    }
     return end;
 }
 
@@ -190,6 +194,7 @@ void truncateStep(RepairWork& work, Offset to)
                 std::move(why));
     const Offset end = std::min(to, cut.end);
     work.lose({end, std::max(end, endBefore.value_or(end)), bytes});
+    stateCutOffTransactionsStep(work);
     cutTxnIndex(work, segment.base, to);
     rebuildShortened(work, {segment.base});
     cutEpochs(work, end);

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "core/health/producers/lost_markers.h"
 #include "core/repair/repair.h"
 
 namespace core {
@@ -38,6 +39,7 @@ struct SalvageRequest {
     bool records = false; // also what can be decoded of batches with a wrong checksum
     /// Whole batches to leave out besides: segment and byte.
     std::set<std::pair<Offset, std::uint64_t>> drop = {};
+    MarkerWitnesses witnesses = {}; // of the transaction markers that are lost
 };
 Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
                                  const RunContext& context);

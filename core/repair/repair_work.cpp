@@ -1,5 +1,7 @@
 #include "core/repair/repair_work.h"
 
+#include <algorithm>
+
 #include "core/base/escape.h"
 #include "core/change/preflight.h"
 #include "core/repair/handover.h"
@@ -123,6 +125,41 @@ void RepairWork::omit(std::optional<Offset> segment, const std::string& file, Te
 void RepairWork::lose(LostRange range)
 {
     outcome_.lost.push_back(range);
+}
+
+void RepairWork::regain(Offset offset, std::uint64_t bytes)
+{
+    std::vector<LostRange>& lost = outcome_.lost;
+    const auto at = std::ranges::find_if(lost, [&](const LostRange& range) {
+        return range.from <= offset && offset < std::max(range.to, range.from + 1);
+    });
+    if (at == lost.end()) {
+        return;
+    }
+    LostRange before = *at;
+    LostRange after = *at;
+    before.to = offset;
+    after.from = offset + 1;
+    // The bytes and the displaced records are counted once, with the first part that is left.
+    LostRange& first = before.to > before.from || after.to <= after.from ? before : after;
+    LostRange& second = &first == &before ? after : before;
+    first.bytes -= std::min(first.bytes, bytes);
+    second.bytes = 0;
+    second.records = 0;
+    auto place = lost.erase(at);
+    for (const LostRange& part : {after, before}) {
+        if (part.to > part.from || part.bytes > 0) {
+            place = lost.insert(place, part);
+        }
+    }
+}
+
+void RepairWork::addReason(const std::string& path, const Text& more)
+{
+    const auto first = std::ranges::find(outcome_.notes, path, &RepairNote::path);
+    if (first != outcome_.notes.end()) {
+        first->why = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first->why), arg::text(more)});
+    }
 }
 
 void RepairWork::handOver(Offset from)

@@ -52,6 +52,14 @@ public:
     void note(const std::string& path, Text what, Text why);
     void omit(std::optional<Offset> segment, const std::string& file, Text why);
     void lose(LostRange range);
+    /// Takes one offset and its bytes out of the lost ranges.
+    void regain(Offset offset, std::uint64_t bytes);
+    void change(ChangedTransaction transaction) { outcome_.transactions.push_back(std::move(transaction)); }
+    /// Adds a sentence to the reason that the plan gives for changing the file.
+    void addReason(const std::string& path, const Text& more);
+    /// Every lost transaction marker is written again or stated, so the files that told of it may be rebuilt.
+    void settleMarkers() { markersSettled_ = true; }
+    bool markersAreSettled() const { return markersSettled_; }
     void changedLog() { outcome_.logChanged = true; }
     /// Lets the next start check the log from `from` on (handover.h).
     void handOver(Offset from);
@@ -66,6 +74,7 @@ private:
     const Settings& settings_;
     const RunContext& run_;
     RepairOutcome outcome_;
+    bool markersSettled_ = false;
 };
 
 [[noreturn]] void refuse(const Text& why);

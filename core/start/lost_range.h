@@ -11,6 +11,8 @@ struct LostRange {
     Offset from = {};
     Offset to = {}; // exclusive; equal to `from` when the bytes hold no whole batch
     std::uint64_t bytes = 0;
+    /// All records that go, where valid batches repeat earlier offsets and so the range does not count them; else 0.
+    std::uint64_t records = 0;
     friend bool operator==(const LostRange&, const LostRange&) = default;
 };
 

@@ -7,7 +7,7 @@ namespace core {
 namespace {
 
 constexpr Explains kEffectsOfCorruption{
-    Explains::SameSegment, {Trait::DanglingEntry | Trait::SkippedByRecovery | Trait::BeyondLogEnd, "group-blocked"}};
+    Explains::SameSegment, {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd, "group-blocked"}};
 constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
 constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt bytes")};
 constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};

@@ -45,11 +45,12 @@ const CheckRow kOffsetRows[] = {
                                          "corrupt index, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
-              .fix = {RepairVerb::Propose, false,
+              .fix = {RepairVerb::Salvage, false,
                       CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later "
-                                        "ones intact. If there is none, use the leader epochs to decide which "
-                                        "range is correct, and remove the other."),
-                      CORE_TEXT("core", "The records of the removed range.")},
+                                        "ones intact. If there is none, keep the first batch with each offset, "
+                                        "and remove those that repeat it."),
+                      CORE_TEXT("core", "The records of the batches that repeat earlier offsets. They can differ "
+                                        "from the records that are kept.")},
               .consequence = {CORE_TEXT("core", "Consumers of {dir} can read the same offsets twice.")}},
      .variants = {{.variant = "no-index",
                    .effect = BrokerEffect::WillNotStart,

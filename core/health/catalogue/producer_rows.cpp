@@ -196,6 +196,36 @@ const CheckRow kProducerRows[] = {
                           "there is none, remove the batch."),
                       CORE_TEXT("core", "The records of the batch.")}},
      .variants = {kPidRecovered}},
+    {.info = {"txn-marker-lost", Depth::Walk, CORE_TEXT("core", "Lost transaction marker"),
+              CORE_TEXT("core", "A COMMIT or ABORT marker was in corrupt or missing bytes. Without it, a transaction "
+                                "takes the outcome of its producer's next one, so read_committed consumers can get "
+                                "aborted records or skip committed ones."),
+              kProducerSection},
+     .traits = Trait::LostMarker | Trait::OtherFiles,
+     .explains = {{Explains::SamePartition, {Trait::TxnIndex | Trait::Snapshot | Trait::OpenTransaction}}},
+     .lesson = 10,
+     .facts = {kPidProducerId,
+               kPidFirstOffset,
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the transaction")},
+               {"markerOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the marker")},
+               {"outcome", FactKind::Words, CORE_TEXT("core", "Outcome")},
+               {"lost", FactKind::Words},
+               {"proof", FactKind::Words}},
+     .text = {.message = {CORE_TEXT_N("core", "{lost} %n transactions are affected."), "{lost}"},
+              .cause = CORE_TEXT("core", "A disk fault, a power failure or deleted files."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .fix = {RepairVerb::Salvage, false,
+                      CORE_TEXT("core", "Copy the partition from a replica that has the marker. If there is none, "
+                                        "write the marker again. {proof}"),
+                      CORE_TEXT("core", "Any records in the same corrupt or missing bytes.")},
+              .consequence = {CORE_TEXT(
+                  "core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")}},
+     .variants = {{.variant = "undecided",
+                   .fix = {RepairVerb::Salvage, false,
+                           CORE_TEXT("core", "Copy the partition from a replica that has these offsets. If there is "
+                                             "none, find out from the producing application how the transaction ended."),
+                           CORE_TEXT("core", "The outcome of the transaction, and any records in the same corrupt or "
+                                             "missing bytes.")}}}},
     {.info = {"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
               CORE_TEXT("core",
                         "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "

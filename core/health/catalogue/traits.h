@@ -33,6 +33,7 @@ enum class Trait : std::uint8_t {
     ForeignTopicId,
     OpenTransaction,
     AbortedByCoordinator,
+    LostMarker, // a transaction lacks its COMMIT or ABORT marker
     Unreadable,
 
     // What is needed to decide it.

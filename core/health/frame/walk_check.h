@@ -46,7 +46,7 @@ std::unique_ptr<WalkCheck> makeReadingCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeCheckpointCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeModifiedTimeCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeSwapCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context);
+std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context, const RunContext& run);
 std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run);
 /// Decodes ahead of that check. The preview of a batch whose records are in order is its number of tombstones.
 WalkPreview recordsPreview(const RunContext& run);

@@ -1,6 +1,7 @@
 // Producers, transactions, transaction indexes and producer snapshots: one replay of producer state feeds all checks.
 
 #include "core/health/frame/walk_check.h"
+#include "core/health/producers/marker_findings.h"
 #include "core/health/producers/open_transactions.h"
 #include "core/health/producers/producer_batches.h"
 #include "core/health/producers/snapshot_walk.h"
@@ -15,8 +16,9 @@ const ReplayStep kNothing;
 
 class ProducersCheck : public BatchCheck<ProducersCheck> {
 public:
-    explicit ProducersCheck(CheckContext& context)
+    ProducersCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , run_(run)
         , batches_(context, replay_)
         , txnIndex_(context)
         , snapshots_(context, replay_)
@@ -59,6 +61,7 @@ public:
     {
         const BatchHeader& header = batch.header;
         if (!batch.crcValid() || !inSequence || header.magic < 0 || header.magic > 2) {
+            misplaced_ = misplaced_ || batch.crcValid();
             lose();
             return;
         }
@@ -90,10 +93,15 @@ public:
         lose();
         snapshots_.skipTo(segment.nextBase.value_or(segment.base));
         txnIndex_.unreadable();
+        misplaced_ = true;
     }
 
     void endPartition() override
     {
+        const bool openAtEnd = hasOpenTransaction() && expected_ && isKnownBeyond(context_.partition(), *expected_);
+        if (!misplaced_ && (cutByCorruption_ || openAtEnd || (cutByGap_ && context_.compacted() != Tri::Yes))) {
+            reportLostMarkers(context_, run_);
+        }
         batches_.endPartition();
         snapshots_.endPartition(expected_);
         reportOpenTransactions(context_, replay_, expected_);
@@ -128,13 +136,17 @@ private:
     {
         const bool hidden = header.isLegacy() && header.codec() != CodecId::None;
         const Offset next = hidden && expected_ ? *expected_ : header.baseOffset;
+        cutByGap_ = cutByGap_ || (next > expected_ && hasOpenTransaction());
         if (!expected_ || next > *expected_ || (next == *expected_ && snapshots_.isDue(next))) {
             snapshots_.reach(next, expected_);
         }
     }
 
+    bool hasOpenTransaction() const { return !replay_.state().openTransactions().empty(); }
+
     void lose()
     {
+        cutByCorruption_ = cutByCorruption_ || hasOpenTransaction();
         replay_.lose();
         txnIndex_.damage();
         expected_.reset();
@@ -150,6 +162,7 @@ private:
     }
 
     CheckContext& context_;
+    const RunContext& run_;
     ProducerReplay replay_;
     ProducerBatches batches_;
     TxnIndexWalk txnIndex_;
@@ -158,13 +171,17 @@ private:
     std::optional<FileContent> log_;
     std::optional<PagesBehind> pages_;
     std::optional<Offset> expected_; // next offset; nothing behind lost bytes
+    // A transaction was open there, so its marker may be lost.
+    bool cutByCorruption_ = false;
+    bool cutByGap_ = false;
+    bool misplaced_ = false; // which offsets are missing is not known
 };
 
 } // namespace
 
-std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context)
+std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context, const RunContext& run)
 {
-    return std::make_unique<ProducersCheck>(context);
+    return std::make_unique<ProducersCheck>(context, run);
 }
 
 } // namespace core

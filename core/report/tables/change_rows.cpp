@@ -86,6 +86,18 @@ void writePlan(JsonWriter& json, const RepairPlan& plan)
     }
     json.endArray();
     writeLostRanges(json, plan.lost);
+    json.key("transactions").beginArray();
+    for (const ChangedTransaction& transaction : plan.transactions) {
+        json.beginObject();
+        json.member("dir", escapeName(transaction.dir));
+        json.member("producerId", transaction.producerId);
+        json.member("firstOffset", transaction.firstOffset.value);
+        json.member("lastOffset", transaction.lastOffset.value);
+        json.member("records", transaction.records);
+        json.member("consequence", english(transaction.consequence));
+        json.endObject();
+    }
+    json.endArray();
     json.member("backupBytes", plan.backupBytes());
     json.member("estimatedMs", plan.estimateMs());
     json.member("commandLine", plan.command); // escaped for a shell already
@@ -136,13 +148,23 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&
     for (const LostRange& lost : plan.lost) {
         const TextArg from = arg::offset(lost.from.value);
         const TextArg bytes = arg::count(static_cast<std::int64_t>(lost.bytes));
-        if (lost.to > lost.from) {
+        if (lost.records > 0) {
+            const Text records{
+                {CORE_TEXT_N("core", "lost: %n records of batches that repeat offsets before %1, bytes %2"),
+                 "lost: %n record of batches that repeat offsets before %1, bytes %2"},
+                {from, bytes},
+                static_cast<std::int64_t>(lost.records)};
+            line(sentence("  %1", {arg::text(records)}));
+        } else if (lost.to > lost.from) {
             indented("  %1", CORE_TEXT("core", "lost: offsets %1 to %2, bytes %3"),
                      {from, arg::offset(lost.to.value - 1), bytes});
         } else {
             indented("  %1", CORE_TEXT("core", "lost: bytes %2 from offset %1 on, containing no complete batch"),
                      {from, bytes});
         }
+    }
+    for (const ChangedTransaction& transaction : plan.transactions) {
+        indented("  %1", CORE_TEXT("core", "transaction: %1"), {arg::text(transaction.consequence)});
     }
     for (const PlanOmission& omission : plan.omissions) {
         const Text what = !omission.file.empty() ? sentence("%1", {arg::path(omission.file)})
@@ -171,6 +193,9 @@ void writeLostRanges(JsonWriter& json, std::span<const LostRange> ranges)
         json.member("from", lost.from.value);
         json.member("to", lost.to.value);
         json.member("bytes", lost.bytes);
+        if (lost.records > 0) {
+            json.member("records", lost.records);
+        }
         json.endObject();
     }
     json.endArray();

@@ -1,0 +1,74 @@
+#include "core/health/producers/marker_findings.h"
+
+#include "core/health/producers/lost_markers.h"
+#include "core/payload/transaction_log.h"
+
+namespace core {
+
+namespace {
+
+void reportMarkersOf(CheckContext& context, const Segment& segment, const std::vector<const LostMarker*>& markers)
+{
+    const auto undecided = std::ranges::find_if(markers, [](const LostMarker* each) { return !each->marker; });
+    const LostMarker& lost = undecided != markers.end() ? **undecided : *markers.front();
+    FindingDraft finding = context.draft("txn-marker-lost", Severity::Wrong, &segment, segment.log.name);
+    finding.fact("producerId", lost.producerId)
+        .fact("firstOffset", lost.firstOffset)
+        .fact("lastOffset", lost.lastOffset);
+    const std::string& dir = context.partition().dir;
+    finding.phrase("lost", lostMarkerText(lost, dir.substr(dir.rfind('/') + 1)));
+    if (lost.marker) {
+        finding.fact("outcome", std::string(lost.marker->abort ? "ABORT" : "COMMIT"))
+            .phrase("proof", markerProofText(lost.proof));
+    } else {
+        finding.variant("undecided");
+    }
+    if (lost.marker && lost.exactOffset) {
+        finding.fact("markerOffset", lost.marker->offset);
+    }
+    finding.count = markers.size();
+    context.report(std::move(finding));
+}
+
+} // namespace
+
+bool isKnownBeyond(const PartitionDir& partition, Offset end)
+{
+    const Segment& last = partition.segments.back();
+    const Result<FileContent> file = last.txnIndex ? openFile(partition, last.txnIndex->name) : FileContent();
+    const TxnIndexView index(file ? file.value() : FileContent(), last.base);
+    return partition.highWatermark > end || (index.slots() > 0 && index.at(index.slots() - 1).lastOffset >= end) ||
+           std::ranges::any_of(partition.files, [&](const NamedFile& each) {
+               return each.name.kind == FileKind::ProducerSnapshot && each.name.state == FileState::Live &&
+                      each.name.base > end;
+           });
+}
+
+void reportLostMarkers(CheckContext& context, const RunContext& run)
+{
+    const PartitionDir& partition = context.partition();
+    if (!context.wants("txn-marker-lost") || (partition.name && partition.name->state != PartitionDirState::Live)) {
+        return;
+    }
+    context.relyOn([](const CheckContext&) { return false; }); // on the coordinator's whole log
+    // A running broker writes its files one after the other, and a follower fetches its end again.
+    const bool beyondEnd = partition.root->lock != LockState::Held && context.isReplicated() != true;
+    const Result<std::vector<LostMarker>> found = findLostMarkers(
+        partition, {.beyondEnd = beyondEnd, .witnesses = {{}, context.transactionLog().logDirs()}}, run);
+    if (!found) {
+        context.keepError(found.error());
+        return;
+    }
+    std::map<const Segment*, std::vector<const LostMarker*>> bySegment;
+    for (const LostMarker& lost : found.value()) {
+        // Nobody reads what is below the log start offset, and an open end is the subject of other findings.
+        if (lost.lastOffset >= partition.logStart() && (lost.ended || !lost.atEnd)) {
+            bySegment[partition.segmentOf(lost.marker ? lost.marker->offset : lost.holeFrom)].push_back(&lost);
+        }
+    }
+    for (const auto& [segment, markers] : bySegment) {
+        reportMarkersOf(context, *segment, markers);
+    }
+}
+
+} // namespace core

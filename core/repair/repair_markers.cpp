@@ -1,0 +1,186 @@
+#include "core/repair/repair_markers.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/release_rules.h"
+#include "core/io/growing_content.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostNamedMarkers = 3; // for each file
+
+/// The partition as it is on disk; nothing if the repair creates it.
+std::optional<PartitionDir> partitionBefore(const Overlay& overlay, const std::string& dir)
+{
+    const auto root = readRoot(overlay.base());
+    const auto partition = root ? glancePartition(overlay.baseDirectory(), dir, root.value()) : root.error();
+    return partition && !partition.value().segments.empty() ? std::optional(partition.value()) : std::nullopt;
+}
+
+ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
+{
+    Text text = lostMarkerText(lost, dir);
+    if (lost.atEnd) {
+        text = sentence(CORE_TEXT("core", "%1 A follower fetches the marker again if its leader has it."),
+                        {arg::text(text)});
+    }
+    return {dir, lost.producerId, lost.firstOffset, lost.lastOffset, lost.records, std::move(text)};
+}
+
+bool isStated(const RepairWork& work, const LostMarker& lost)
+{
+    return std::ranges::any_of(work.outcome().transactions, [&](const ChangedTransaction& each) {
+        return each.producerId == lost.producerId && each.lastOffset == lost.lastOffset;
+    });
+}
+
+/// A marker after the offsets that are known to be lost shows that those before it were there too.
+void loseUpTo(RepairWork& work, const LostMarker& lost, Offset end)
+{
+    for (const LostRange& range : work.outcome().lost) {
+        end = std::max(end, range.to);
+    }
+    if (lost.marker->offset > end) {
+        work.lose({end, lost.marker->offset, 0});
+    }
+}
+
+Text describeMarker(const LostMarker& lost)
+{
+    return sentence(
+        lost.marker->abort ? CORE_TEXT("core", "The ABORT marker of producer %1 is written again at offset %2. %3")
+                           : CORE_TEXT("core", "The COMMIT marker of producer %1 is written again at offset %2. %3"),
+        {arg::number(lost.producerId), arg::offset(lost.marker->offset.value), arg::text(markerProofText(lost.proof))});
+}
+
+/// `markers` are in offset order.
+void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<const LostMarker*>& markers)
+{
+    const std::string path = work.in(segment.log.name);
+    const FileContent log = work.open(path);
+    GrowingContent content;
+    std::uint64_t copied = 0;
+    auto next = markers.begin();
+    const auto insertBefore = [&](Offset offset, std::uint64_t pos) {
+        for (; next != markers.end() && (*next)->marker->offset < offset; ++next) {
+            orThrow(content.append(log, copied, pos - copied));
+            orThrow(content.append(writeTxnMarker(*(*next)->marker)));
+            copied = pos;
+        }
+    };
+    std::uint64_t end = 0;
+    orThrow(walkLog(log, {}, work.run().withoutProgress(), [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            insertBefore(batch.header.baseOffset, static_cast<std::uint64_t>(batch.header.pos.value));
+            end = batch.header.end();
+        }
+        return true;
+    }));
+    insertBefore(Offset{INT64_MAX}, end);
+    orThrow(content.append(log, copied, log.size() - copied));
+    work.write(
+        path, orThrow(content.finish()), sentence(CORE_TEXT("core", "Write the lost transaction markers again")),
+        sentence(CORE_TEXT("core", "A transaction without its marker takes the outcome of the producer's next one.")));
+    for (std::size_t i = 0; i < std::min(markers.size(), kMostNamedMarkers); ++i) {
+        work.addReason(path, describeMarker(*markers[i]));
+    }
+    if (markers.size() > kMostNamedMarkers) {
+        work.addReason(path, {{CORE_TEXT_N("core", "%n more markers are written."), "%n more marker is written."},
+                              {},
+                              static_cast<std::int64_t>(markers.size() - kMostNamedMarkers)});
+    }
+}
+
+} // namespace
+
+std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& witnesses, bool beyondEnd)
+{
+    if (!rulesOf(work.settings().release).producerStates) {
+        return {};
+    }
+    const PartitionDir partition = work.partition();
+    const std::vector<LostMarker> found = orThrow(findLostMarkers(
+        partition, {work.outcome().lost, beyondEnd, partitionBefore(*work.overlay(), work.dir()), witnesses},
+        work.run()));
+    if (!found.empty()) {                                  // REFUSE
+        refuse(lostMarkerText(found.front(), work.dir())); // REFUSE
+    }                                                      // REFUSE
+    Offset end = glanceLogEnd(partition).value_or(Offset{0});
+    std::map<Offset, std::vector<const LostMarker*>> bySegment;
+    for (const LostMarker& lost : found) {
+        if (!lost.marker) {
+            work.change(changeOf(lost, work.dir()));
+            continue;
+        }
+        if (lost.atEnd) {
+            loseUpTo(work, lost, end);
+            end = std::max(end, lost.marker->offset + 1);
+        }
+        work.regain(lost.marker->offset, kMarkerBytes);
+        bySegment[partition.segmentOf(lost.marker->offset)->base].push_back(&lost);
+    }
+    std::set<Offset> written;
+    for (const auto& [base, markers] : bySegment) {
+        insertMarkers(work, *partition.segment(base), markers);
+        written.insert(base);
+    }
+    work.settleMarkers();
+    return written;
+}
+
+Result<std::vector<ChangedTransaction>> transactionsCutOff(const std::shared_ptr<const Overlay>& after,
+                                                           const std::string& dir, const std::vector<LostRange>& lost,
+                                                           const RunContext& context)
+{
+    const auto root = readRoot(*after);
+    const auto partition = root ? glancePartition(after, dir, root.value()) : root.error();
+    const auto found = partition
+                           ? findLostMarkers(partition.value(), {lost, true, partitionBefore(*after, dir)}, context)
+                           : partition.error();
+    if (!found) {
+        return found.error();
+    }
+    std::vector<ChangedTransaction> changed;
+    std::ranges::transform(found.value(), std::back_inserter(changed),
+                           [&](const LostMarker& each) { return changeOf(each, dir); });
+    return changed;
+}
+
+void stateCutOffTransactionsStep(RepairWork& work)
+{
+    if (!rulesOf(work.settings().release).producerStates) {
+        return;
+    }
+    const MarkerSearch search{work.outcome().lost, true, partitionBefore(*work.overlay(), work.dir())};
+    for (const LostMarker& lost : orThrow(findLostMarkers(work.partition(), search, work.run()))) {
+        if (lost.atEnd && !isStated(work, lost)) {
+            work.change(changeOf(lost, work.dir()));
+        }
+    }
+}
+
+std::optional<Text> whyProducerFilesStay(RepairWork& work)
+{
+    if (work.markersAreSettled()) {
+        return std::nullopt;
+    }
+    const std::vector<LostMarker> found = orThrow(findLostMarkers(work.partition(), {.beyondEnd = true}, work.run()));
+    const auto inside = std::ranges::find_if(found, [](const LostMarker& lost) { return lost.ended && !lost.atEnd; });
+    if (inside != found.end()) {
+        return sentence(CORE_TEXT("core",
+                                  "%1 The transaction indexes and producer snapshots show this, so they are not "
+                                  "rebuilt. Restore or salvage the log first."),
+                        {arg::text(lostMarkerText(*inside, work.dir()))});
+    }
+    for (const LostMarker& lost : found) {
+        if (lost.ended && !isStated(work, lost)) {
+            work.change(changeOf(lost, work.dir()));
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace core
