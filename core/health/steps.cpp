@@ -203,7 +203,9 @@ void StepPlanner::addRestore(std::vector<Step>& steps, const Repeats& repeats) c
     steps.push_back(running.empty() ? Step{.text = sentence(kKeepBrokersStopped), .common = true}
                                     : Step{sentence(CORE_TEXT("core", "Stop %1."), {arg::text(nodesPhrase(running))})});
     steps.insert(steps.end(), bits.begin(), bits.begin() + std::min<std::ptrdiff_t>(std::ssize(bits), 2));
-    steps.push_back({worst->repair.how, "seglens repair " + inputWords() + settingWords(case_.given().settings),
+    steps.push_back({worst->repair.how,
+                     "seglens repair " + inputWords() + (worst->repair.loses.empty() ? " --lossless" : "") +
+                         settingWords(case_.given().settings),
                      worst->repair.loses});
     steps.back().repair = std::make_shared<const RepairRequest>(RepairRequest{.verb = RepairRequest::Verb::Findings});
 }

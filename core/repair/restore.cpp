@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
+#include "core/health/replicas/replica_findings.h"
 #include "core/io/content_parts.h"
 #include "core/io/disk_file.h"
 #include "core/io/growing_content.h"
@@ -382,6 +383,9 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
                          {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
         }
         const PartitionReplicas& partition = request.surveyed.partition;
+        if (isUnproven(partition, request.surveyed.comparison)) {
+            refuse(sentence(CORE_TEXT("core", "Nothing proves that a restore would leave the right records.")));
+        }
         for (const ReplicaHole& hole : partition.replicas[request.replica].holes) {
             const auto rest = std::ranges::find_if(lost, [&](const OffsetSpan& each) {
                 return each.from >= hole.offsets.from && each.from < hole.offsets.to;

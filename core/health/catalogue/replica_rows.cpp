@@ -81,6 +81,12 @@ constexpr FindingText kAskOthersVariant{
             CORE_TEXT("core", "Start no broker yet. Check again with the log dir of {others} too, which may have the "
                               "records at {lost}. Only if that is gone, run seglens repair with --accept-loss.")}};
 
+constexpr FindingText kUnprovenVariant{
+    .variant = "unproven",
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "Start no broker, and back up every replica of {dir}. Seglens cannot prove that a "
+                              "restore would leave the right records, so it offers none.")}};
+
 const CheckRow kReplicaRows[] = {
     {.info = {"replica-incomplete", Depth::Walk, CORE_TEXT("core", "Replica lacks records"),
               CORE_TEXT("core", "Batches of this replica are corrupt or missing. Replication only appends, so it never "
@@ -106,6 +112,7 @@ const CheckRow kReplicaRows[] = {
               .fix = kRestoreFix},
      .variants =
          {kDiscardVariant,
+          kUnprovenVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           kVoterVariant,
@@ -183,6 +190,7 @@ const CheckRow kReplicaRows[] = {
                           "core", "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
               .consequence = {CORE_TEXT("core", "{dir} has one replica less until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
+                  kUnprovenVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   kVoterVariant,
@@ -272,6 +280,7 @@ const CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core", "If {broker} is elected, {dir} loses its records from offset {logEnd} "
                                                 "on.")}},
      .variants = {kDiscardVariant,
+                  kUnprovenVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   {.variant = "follower",
@@ -286,13 +295,11 @@ const CheckRow kReplicaRows[] = {
                                             "Nothing to do, unless the hosts lost power. Then seglens repair with all "
                                             "log dirs keeps these records.")},
                    .traits = Trait::Routine},
-                  {.variant = "copied-earlier",
-                   .inService = CORE_TEXT("core",
-                                          "It is in sync by the metadata, so it was probably copied earlier while it "
-                                          "was running."),
-                   .fix = {.how = CORE_TEXT("core",
-                                            "If the brokers are to start from these files, first run seglens repair "
-                                            "with all log dirs.")}},
+                  {.variant = "power-loss",
+                   .cause = kUncleanEnd,
+                   .confirm = {CORE_TEXT("core", "Confirm that the brokers are to start from these files. This does "
+                                                 "not apply to copies of brokers that are still running. If only the "
+                                                 "processes were killed, no record was acknowledged with acks=all.")}},
                   {.variant = "metadata-log",
                    .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
                    .fix = {.how = CORE_TEXT(
@@ -315,7 +322,8 @@ const CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core",
                                         "What consumers read from {dir} depends on which broker is the leader.")}},
      .variants =
-         {{.variant = "only-copy",
+         {kUnprovenVariant,
+          {.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
            .inService = CORE_TEXT("core",
                                   "The other one has a newer leader epoch, so this one truncates to offset "

@@ -84,6 +84,9 @@ public:
     {
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
             for (std::optional<FindingDraft> draft : {divergence(i), shortfall(i)}) {
+                if (draft && draft->severity != Severity::Info && isUnproven(partition_, comparison_)) {
+                    draft->variant("unproven");
+                }
                 if (draft) {
                     sink(i, std::move(*draft).finish());
                 }
@@ -321,12 +324,13 @@ private:
         } else if (replica.indexAhead &&
                    replicas_[comparison_.reference].epochAt(replica.end) == replica.epochAt(replica.end + -1)) {
             warnOfDiscard(draft, i, replica.end); // a follower truncates only to the end of an epoch
+        } else if (!replica.cleanShutdown && replica.node && !needs(i).outdated && replica.end > replica.start) {
+            warnOfDiscard(draft, i, replica.end);
+            draft.variant("power-loss");
         } else if (replica.end >= comparison_.committed) {
             draft.variant("uncommitted");
         } else if (!needs(i).electable) {
             draft.severity = Severity::Degraded;
-        } else if (!replica.cleanShutdown && !needs(i).outdated && replica.end > replica.start) {
-            draft.variant("copied-earlier");
         } else {
             warnOfDiscard(draft, i, cutIfElected(i).value_or(replica.end));
         }
@@ -379,6 +383,26 @@ private:
 };
 
 } // namespace
+
+bool isUnproven(const PartitionReplicas& partition, const ReplicaComparison& comparison)
+{
+    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
+        const ReplicaState& replica = partition.replicas[i];
+        const ReplicaNeeds& needs = comparison.needs[i];
+        const bool mixesCompaction = std::ranges::any_of(needs.fills, [&](const ReplicaFill& fill) {
+            const auto hole = std::ranges::find(replica.holes, fill.offsets, &ReplicaHole::offsets);
+            return fill.offsets.from > replica.start && fill.offsets.from < replica.cleanedTo &&
+                   (hole == replica.holes.end() ? fill.offsets.from >= replica.end : hole->bytes == 0);
+        });
+        const bool historyUnclear =
+            needs.divergedAt && (replica.lostItsEnd() || !partition.replicas[comparison.reference].holes.empty());
+        if (mixesCompaction || historyUnclear || (needs.otherTopic && needs.electable.value_or(true)) ||
+            (replica.transactional && !needs.lost.empty())) {
+            return true;
+        }
+    }
+    return false;
+}
 
 std::optional<Offset> cutIfElected(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                    std::size_t i)

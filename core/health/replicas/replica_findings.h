@@ -32,6 +32,9 @@ std::int32_t lastLeaderOf(const ClusterPartition& state);
 /// "broker 2", "brokers 2 and 3"
 Text nodesPhrase(const std::vector<std::int32_t>& nodes);
 
+/// A restore could bring back deleted keys, change the outcome of a transaction or keep foreign batches.
+bool isUnproven(const PartitionReplicas& partition, const ReplicaComparison& comparison);
+
 /// Where the others truncate if replica `i` is elected; nothing if they lose nothing, or it cannot be.
 std::optional<Offset> cutIfElected(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                    std::size_t i);

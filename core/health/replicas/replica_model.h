@@ -33,6 +33,7 @@ struct ReplicaState {
     std::optional<std::int32_t> node = {};
     bool absent = false;
     bool running = false;
+    bool transactional = false;
     bool indexAhead = false; // its last index points beyond its log, which a truncation also leaves
     /// The broker epoch in the clean shutdown file, or -1 if it names none. Nothing without that file.
     std::optional<std::int64_t> cleanShutdown = {};

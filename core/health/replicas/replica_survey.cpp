@@ -117,6 +117,7 @@ private:
     void add(const Segment& segment, const BatchHeader& header)
     {
         const auto pos = static_cast<std::uint64_t>(header.pos.value);
+        state_.transactional = state_.transactional || header.isTransactional();
         const Offset before = runs_.empty() ? segment.base : runs_.back().offsets.to;
         const bool adjacent =
             !runs_.empty() && runs_.back().segment == segment.base && runs_.back().pos + runs_.back().bytes == pos;
