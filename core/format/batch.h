@@ -52,6 +52,13 @@ struct BatchHeader {
     bool isTransactional() const { return magic >= 2 && (attributes & 0x10) != 0; }
     bool isControl() const { return magic >= 2 && (attributes & 0x20) != 0; }
     bool hasDeleteHorizon() const { return magic >= 2 && (attributes & 0x40) != 0; }
+    /// Bits of the attributes that Kafka ignores, by which `seglens scrub` marks a batch whose records are filler.
+    std::int16_t scrubMark() const { return isLegacy() ? std::int16_t{0x50} : std::int16_t{0x5300}; }
+    bool isScrubbed() const { return (attributes & (isLegacy() ? 0xf0 : 0xff00)) == scrubMark(); }
+    std::int16_t attributesWithoutMark() const
+    {
+        return isScrubbed() ? static_cast<std::int16_t>(attributes ^ scrubMark()) : attributes;
+    }
     bool isLegacy() const { return magic < 2; } // as the broker's walker decides: signed compare
     std::int32_t lastSequence() const;          // wraps from 2^31-1 to 0; -1 without a sequence
     friend bool operator==(const BatchHeader&, const BatchHeader&) = default;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/adoption_commands.h"
 #include "core/repair/plan_changes.h"
@@ -120,10 +121,28 @@ std::map<std::size_t, AdoptingLogDir> changesFor(const Case& subject, const Adop
     return logDirs;
 }
 
+Error swappedArguments(const Case& subject, const std::vector<CaseInput>& old)
+{
+    std::string command = "seglens place";
+    for (const auto& [inputs, option] : {std::pair(&old, " "), std::pair(&subject.inputs(), " --adopt ")}) {
+        for (const CaseInput& input : *inputs) {
+            command.append(option).append(
+                shellPath(input.paths.empty() ? input.opened.directory->displayPath("") : input.paths.front()));
+        }
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "the arguments are swapped: --adopt names the newer cluster, whose topics are "
+                                       "empty. Name the new cluster first: %1"),
+                     {arg::name(escapeName(command))});
+}
+
 } // namespace
 
 Result<std::vector<RepairPlan>> planAdoption(const Case& subject, std::vector<CaseInput> old, const RunContext& context)
 {
+    if (looksSwapped(subject, old, context)) {
+        return swappedArguments(subject, old);
+    }
     const std::optional<Adoption> adoption = adoptionOf(subject, std::move(old), context);
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "cancelled while planning"};

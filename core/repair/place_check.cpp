@@ -11,6 +11,8 @@
 #include "core/compare/compare.h"
 #include "core/io/extended_attributes.h"
 #include "core/payload/cluster_state.h"
+#include "core/segment/scrubbed.h"
+#include "core/segment/walk.h"
 
 namespace core {
 
@@ -37,6 +39,38 @@ bool differsOnlyInContent(const CompareDifference& difference)
     };
     return difference.state == RangeState::Records && a && a->batch && b && b->batch &&
            shape(*a->batch) == shape(*b->batch);
+}
+
+/// The offsets between the intact batches that have corrupt bytes between them.
+std::vector<LostRange> corruptOffsetsOf(const PartitionDir& partition, const RunContext& context)
+{
+    constexpr std::size_t kMostRanges = 10'000;
+    std::vector<LostRange> ranges;
+    for (const Segment& segment : partition.segments) {
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        Offset next = segment.base;
+        std::uint64_t pos = 0; // behind the last intact batch
+        const auto reach = [&](std::uint64_t at, Offset offset) {
+            if (at > pos && offset > next && ranges.size() < kMostRanges) {
+                ranges.push_back({.from = next, .to = offset, .dir = partition.dir});
+            }
+        };
+        const auto takeBlock = [&](const WalkBlock& block) {
+            for (const WalkedBatch& batch : block.batches) {
+                if (batch.crcValid()) {
+                    reach(static_cast<std::uint64_t>(batch.header.pos.value), batch.header.baseOffset);
+                    next = batch.header.nextOffset();
+                    pos = batch.header.end();
+                }
+            }
+            return true;
+        };
+        if (log && walkLog(log.value(), {}, context.withoutProgress(), takeBlock)) {
+            const std::optional<Offset> end = std::max(partition.highWatermark, partition.recoveryPoint);
+            reach(log.value().size(), segment.nextBase.value_or(end.value_or(next)));
+        }
+    }
+    return ranges;
 }
 
 class CopyCheck {
@@ -113,7 +147,8 @@ private:
                 return fits;
             }
         }
-        return markOf(copy_.path, kScrubbedMark) ? Status(scrubbed()) : Done{};
+        const bool marked = markOf(copy_.path, kScrubbedMark) || isScrubbedLogDir(*copy_.opened.directory);
+        return marked && !isScrubbedLogDir(*original_.opened.directory) ? Status(scrubbed()) : Done{};
     }
 
     /// The node's id has another key in ZooKeeper mode.
@@ -163,7 +198,7 @@ private:
         if (!copy) {
             return copy.error();
         }
-        if (markOf(copy_.opened.directory->displayPath(copyDir), kScrubbedMark)) {
+        if (present.value() && bringsFiller(copy.value(), original.value())) {
             return scrubbed();
         }
         if (Status same = checkTopicId(copy.value(), original.value()); !same) {
@@ -177,6 +212,9 @@ private:
             return compared.error();
         }
         addLosses(compared.value(), originalDir);
+        if (const ComparedCopy& old = compared.value().copy(CopySide::A); old.damagedBytes > 0 || old.unsound > 0) {
+            std::ranges::move(corruptOffsetsOf(original.value(), context_), std::back_inserter(loss_.givenUp));
+        }
         return checkRecords(compared.value(), originalDir);
     }
 
@@ -245,7 +283,7 @@ private:
                 loss_.ranges.back().to = std::max(loss_.ranges.back().to, to);
                 loss_.ranges.back().bytes += bytes;
             } else if (from < to) {
-                loss_.ranges.push_back({from, to, bytes});
+                loss_.ranges.push_back({.from = from, .to = to, .bytes = bytes, .dir = dir});
             }
         };
         auto unlisted = compared.batches;

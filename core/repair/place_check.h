@@ -21,6 +21,7 @@ struct PlacedDir {
 
 struct PlaceLoss {
     std::vector<LostRange> ranges;
+    std::vector<LostRange> givenUp = {}; // as in RepairPlan
     std::vector<std::string> partitions; // that have such ranges
 };
 

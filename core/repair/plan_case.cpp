@@ -7,6 +7,7 @@
 #include "core/repair/plan_changes.h"
 #include "core/repair/restore.h"
 #include "core/segment/open_input.h"
+#include "core/segment/scrubbed.h"
 
 namespace core {
 
@@ -409,6 +410,11 @@ Result<RequestedPlan> planRestore(const RepairTarget& target, const RepairReques
                                           : glancePartition(target.logDir, dir, root.value());
         if (!own) {
             return own.error();
+        }
+        for (const ReplicaFiles& copy : files) {
+            if (bringsFiller(copy.files, own.value())) {
+                return scrubbedSource(copy.shown);
+            }
         }
         files.insert(files.begin(), {std::move(own).value(), target.logDir->displayPath(dir)});
         const Result<SurveyedPartition> surveyed = surveyCopies(std::move(files), absent, broker, request, quiet);

@@ -52,6 +52,16 @@ void replaceCrc(MutableBytes entry, bool valid)
     storeBe(&entry[crcAt(magicOf(entry))], valid ? crc : ~crc);
 }
 
+void markAsScrubbed(MutableBytes entry, const BatchHeader& batch)
+{
+    if (batch.isLegacy()) {
+        std::byte& attributes = entry[at(kMessageV1, "attributes")];
+        attributes = (attributes & std::byte{0x0f}) | static_cast<std::byte>(batch.scrubMark());
+    } else if ((batch.attributes & 0xff00) == 0) { // other bits there are a finding, which the copy keeps
+        storeBe(&entry[kAttributesAt], static_cast<std::int16_t>(batch.attributes | batch.scrubMark()));
+    }
+}
+
 /// Keeps the finding for a record that breaks a deserializer.
 void imitateFormat(Bytes value, MutableBytes out)
 {
@@ -339,6 +349,7 @@ std::vector<std::byte> scrubBatch(Bytes entry, ScrubState& state)
     } else {
         scrubCompressed(rewrite, batch, payload);
     }
+    markAsScrubbed(out, batch);
     replaceCrc(out, true);
     ++state.result.batches;
     return out;

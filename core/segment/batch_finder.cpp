@@ -71,10 +71,11 @@ bool plausibleHeader(const BatchHeader& header)
     }
     if (header.isLegacy()) {
         const std::int16_t used = header.magic == 0 ? kUsedBitsV0 : kUsedBitsV1;
-        return (header.attributes & ~used) == 0 && header.codec() != CodecId::Zstd;
+        return (header.attributesWithoutMark() & ~used) == 0 && header.codec() != CodecId::Zstd;
     }
-    return (header.attributes & ~kUsedBitsV2) == 0 && header.count >= 0 && header.partitionLeaderEpoch >= -1 &&
-           header.producerId >= -1 && header.producerEpoch >= -1 && header.baseSequence >= -1;
+    return (header.attributesWithoutMark() & ~kUsedBitsV2) == 0 && header.count >= 0 &&
+           header.partitionLeaderEpoch >= -1 && header.producerId >= -1 && header.producerEpoch >= -1 &&
+           header.baseSequence >= -1;
 }
 
 std::optional<FoundBatch> BatchFinder::tryAt(std::uint64_t pos, const Bounds& bounds)

@@ -2,6 +2,7 @@
 // Offsets that readers can't get any more.
 
 #include <cstdint>
+#include <string>
 
 #include "core/base/id.h"
 
@@ -13,6 +14,7 @@ struct LostRange {
     std::uint64_t bytes = 0;
     /// All records that go, where valid batches repeat earlier offsets and so the range does not count them; else 0.
     std::uint64_t records = 0;
+    std::string dir = {}; // the partition dir
     friend bool operator==(const LostRange&, const LostRange&) = default;
 };
 

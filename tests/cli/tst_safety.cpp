@@ -219,8 +219,8 @@ private Q_SLOTS:
         QCOMPARE(unlessGives("scrub d -o scrubbed", 0), "");
         QCOMPARE(refused("scrubbed d", "scrubbed"), "");
         shell("cp -r scrubbed unmarked; cp -r scrubbed/prices-0 part");
-        QCOMPARE(refused("unmarked d", "as a scrubbed copy does"), "");
-        QCOMPARE(refused("part d/prices-0", "as a scrubbed copy does"), "");
+        QCOMPARE(refused("unmarked d", "it was scrubbed"), "");
+        QCOMPARE(refused("part d/prices-0", "it was scrubbed"), "");
         QVERIFY(!fs::exists("state"));
     }
 

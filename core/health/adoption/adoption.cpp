@@ -3,63 +3,33 @@
 #include <algorithm>
 
 #include "core/format/producer_snapshot.h"
+#include "core/health/adoption/old_replicas.h"
 #include "core/input/log_dir_set.h"
+#include "core/segment/scrubbed.h"
 
 namespace core {
 
 namespace {
 
 using Holds = AdoptedPartition::Target::Holds;
-using ReplicasByKey = std::map<PartitionKey, std::vector<PartitionDir>>;
 
-/// The records of the other internal topics refer to topic IDs, and mean nothing in another cluster.
-bool isAdoptable(const std::string& topic)
+std::string locationOfLogDir(const Directory& logDir)
 {
-    return topic != kMetadataTopic && topic != kShareStateTopic && topic != kRemoteLogMetadataTopic;
-}
-
-void addReplicasIn(const std::shared_ptr<const Directory>& logDir, PartitionDirState state, ReplicasByKey& replicas,
-                   const std::string& only = {})
-{
-    const Result<LogDirListing> listing = listLogDir(*logDir);
-    const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
-    if (!listing || !root) {
-        return;
-    }
-    for (const std::string& dir : listing.value().partitionDirs) {
-        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-        if (!name || name->state != state || !isAdoptable(name->topic) || !(only.empty() || only == dir)) {
-            continue;
-        }
-        // One that cannot be listed gets an unreadable segment, so that it is not mistaken for empty.
-        Result<PartitionDir> partition = glancePartition(logDir, dir, root.value());
-        replicas[{name->topic, name->partition}].push_back(
-            partition ? std::move(partition).value()
-                      : PartitionDir{logDir, dir, name, {}, {}, {Segment{}}, {}, {}, root.value(), {}, {}, {}, {}});
-    }
-}
-
-ReplicasByKey liveReplicasIn(const Case& subject, const std::vector<std::size_t>& logDirs)
-{
-    ReplicasByKey replicas;
-    for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(logDirs)) {
-        addReplicasIn(logDir, PartitionDirState::Live, replicas);
-    }
-    return replicas;
-}
-
-bool hasLogBytes(const PartitionDir& partition)
-{
-    return partition.logBytes() > 0;
+    const std::string path = logDir.displayPath("");
+    return realPath(path).value_or(path);
 }
 
 /// A broker that started without its metadata has renamed its partitions to -stray.
-ReplicasByKey oldReplicasIn(const std::vector<CaseInput>& inputs, ReplicasByKey& strays)
+/// In the log dirs `own` of the new cluster, only those are old.
+ReplicasByKey oldReplicasIn(const std::vector<CaseInput>& inputs, const std::set<std::string>& own,
+                            ReplicasByKey& strays)
 {
     ReplicasByKey live;
     for (const CaseInput& input : inputs) {
         for (const LogDirSet::Member& member : logDirsIn(input.opened.directory)) {
-            addReplicasIn(member.directory, PartitionDirState::Live, live, input.opened.partitionDir);
+            if (!own.contains(locationOfLogDir(*member.directory))) {
+                addReplicasIn(member.directory, PartitionDirState::Live, live, input.opened.partitionDir);
+            }
             addReplicasIn(member.directory, PartitionDirState::Stray, strays, input.opened.partitionDir);
         }
     }
@@ -69,36 +39,6 @@ ReplicasByKey oldReplicasIn(const std::vector<CaseInput>& inputs, ReplicasByKey&
         }
     }
     return live;
-}
-
-std::string topicIdIn(const PartitionDir& partition)
-{
-    return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
-}
-
-bool anyReplica(const ReplicasByKey& replicas, const std::function<bool(const PartitionDir&)>& test)
-{
-    return std::ranges::any_of(replicas, [&](const auto& each) { return std::ranges::any_of(each.second, test); });
-}
-
-bool knowsRecordsOf(const ClusterState* cluster, const ReplicasByKey& replicas)
-{
-    return cluster != nullptr && anyReplica(replicas, [cluster](const PartitionDir& each) {
-               return hasLogBytes(each) && cluster->topicOfId(topicIdIn(each)) != nullptr;
-           });
-}
-
-bool isCompleteMetadata(const ClusterState* cluster)
-{
-    return cluster != nullptr && cluster->quorum.created && cluster->isWhole() && !cluster->quorum.duplicateTopic;
-}
-
-/// Not a proof: producers choose the timestamps.
-bool beginsBeforeCluster(const PartitionDir& partition, const ClusterState& cluster)
-{
-    const std::optional<TimestampMs> first =
-        partition.segments.empty() ? std::nullopt : glanceSegment(partition, partition.segments.front()).firstTimestamp;
-    return first && first->value >= 0 && *first < *cluster.quorum.created;
 }
 
 /// The checkpoints show that the broker last saw this partition empty.
@@ -119,6 +59,14 @@ const ClusterPartition* stateByName(const ClusterState& cluster, const Partition
 {
     const ClusterTopic* const topic = cluster.topicNamed(key.topic);
     return topic != nullptr ? cluster.partitionOf(topic->id, key.partition) : nullptr;
+}
+
+/// A -stray directory with records from before the metadata, of a topic that it never had.
+bool isSetAside(const PartitionDir& partition, const ClusterState& cluster)
+{
+    const std::string id = topicIdIn(partition);
+    return partition.name->state == PartitionDirState::Stray && cluster.topicOfId(id) == nullptr &&
+           !cluster.quorum.deletedTopicIds.contains(id) && beginsBeforeCluster(partition, cluster);
 }
 
 bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& cluster)
@@ -202,16 +150,23 @@ public:
                 }
             }
         }
-        present_ = liveReplicasIn(subject, adoption_.logDirs);
+        present_ = replicasIn(subject, adoption_.logDirs);
+        findSetAside();
     }
 
     Adoption of(std::vector<CaseInput> old) &&
     {
         adoption_.old = std::move(old);
         ReplicasByKey strays;
-        for (const auto& [key, replicas] : oldReplicasIn(adoption_.old, strays)) {
+        std::set<std::string> own;
+        for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(adoption_.logDirs)) {
+            own.insert(locationOfLogDir(*logDir));
+        }
+        own.erase("");
+        for (const auto& [key, replicas] : oldReplicasIn(adoption_.old, own, strays)) {
             add(key, bestOf(replicas, {}, context_), replicas.size());
             AdoptedPartition& added = adoption_.partitions.back();
+            added.scrubbed = scrubbedAmong(replicas);
             for (const PartitionDir& stray : strays[key]) {
                 if (hasLogBytes(stray) && topicIdIn(stray) != topicIdIn(added.best.files)) {
                     added.leftOut = stray.directory->displayPath(stray.dir);
@@ -234,7 +189,7 @@ public:
                 std::ranges::count(adoption_.logDirs, broker.logDirs.front()) > 0) {
                 continue;
             }
-            const ReplicasByKey replicas = liveReplicasIn(case_, broker.logDirs);
+            const ReplicasByKey replicas = replicasIn(case_, broker.logDirs);
             const bool emptied = broker.cluster != nullptr && broker.cluster->topics.empty();
             const bool expected = broker.cluster == nullptr && anyReplica(replicas, [this](const PartitionDir& each) {
                                       return cluster().topicNamed(each.name->topic) != nullptr;
@@ -246,6 +201,37 @@ public:
             }
         }
         return old;
+    }
+
+    /// Where the records of the -stray directories are: in the log dirs of the old cluster if the case has them, since
+    /// their checkpoints have the log start offsets, or else in those directories.
+    std::vector<CaseInput> sourcesOfSetAside() const
+    {
+        std::vector<std::size_t> logDirs;
+        for (const Broker& broker : case_.brokers()) {
+            if (!adoption_.setAside || !broker.inView ||
+                std::ranges::count(adoption_.logDirs, broker.logDirs.front()) > 0) {
+                continue;
+            }
+            const ReplicasByKey replicas = replicasIn(case_, broker.logDirs);
+            if (anyReplica(replicas,
+                           [this](const PartitionDir& each) { return setAsideIds_.contains(topicIdIn(each)); })) {
+                std::ranges::copy(broker.logDirs, std::back_inserter(logDirs));
+            }
+        }
+        // A snapshot can be older than what was set aside.
+        const ReplicasByKey old = replicasIn(case_, logDirs);
+        const bool suffices = !anyReplica(setAside_, [&old](const PartitionDir& stray) {
+            const auto same = old.find({stray.name->topic, stray.name->partition});
+            return same == old.end() || std::ranges::none_of(same->second, [&](const PartitionDir& each) {
+                       return glanceLogEnd(each) >= glanceLogEnd(stray);
+                   });
+        });
+        std::vector<CaseInput> sources;
+        for (const auto& logDir : case_.directoriesOf(suffices ? logDirs : adoption_.logDirs)) {
+            sources.push_back({Opened{.directory = logDir}});
+        }
+        return adoption_.setAside ? sources : std::vector<CaseInput>();
     }
 
     Adoption ofCopiesInside() &&
@@ -272,6 +258,44 @@ public:
 
 private:
     const ClusterState& cluster() const { return *adoption_.cluster; }
+
+    void findSetAside()
+    {
+        if (!isCompleteMetadata(&cluster())) {
+            return;
+        }
+        bool awaited = false;
+        for (const auto& [key, strays] : replicasIn(case_, adoption_.logDirs, PartitionDirState::Stray)) {
+            for (const PartitionDir& stray : strays) {
+                if (isSetAside(stray, cluster())) {
+                    setAside_[key].push_back(stray);
+                    setAsideIds_.insert(topicIdIn(stray));
+                    awaited = awaited || (stateByName(cluster(), key) != nullptr && present_.contains(key) &&
+                                          !std::ranges::all_of(present_.at(key), hasLogBytes));
+                }
+            }
+        }
+        setAsideIds_.erase("");
+        adoption_.setAside = awaited;
+    }
+
+    /// The path of one that would bring filler into the new cluster; empty if there is none.
+    std::string scrubbedAmong(const std::vector<PartitionDir>& replicas) const
+    {
+        PartitionDir unused; // stands for the new partition
+        unused.directory = case_.logDirs()[adoption_.logDirs.front()].directory;
+        unused.root = std::make_shared<const RootState>();
+        std::vector<const PartitionDir*> copies;
+        std::ranges::transform(replicas, std::back_inserter(copies), [](const PartitionDir& each) { return &each; });
+        copies.push_back(&unused);
+        const std::vector<bool> filler = fillerAmong(copies);
+        for (std::size_t i = 0; i < replicas.size(); ++i) {
+            if (filler[i]) {
+                return replicas[i].directory->displayPath(replicas[i].dir);
+            }
+        }
+        return {};
+    }
 
     bool isProvenOld(const AdoptedPartition& partition) const
     {
@@ -339,6 +363,8 @@ private:
     RunContext context_;
     Adoption adoption_;
     ReplicasByKey present_;
+    ReplicasByKey setAside_;
+    std::set<std::string> setAsideIds_;
 };
 
 } // namespace
@@ -352,6 +378,9 @@ bool mayBeAdopted(const PartitionDir& partition, const Broker& broker)
 {
     if (!isCompleteMetadata(broker.cluster.get()) || !partition.name) {
         return false;
+    }
+    if (isSetAside(partition, *broker.cluster)) {
+        return true;
     }
     return partition.name->topic == kOffsetsTopic ? beginsBeforeCluster(partition, *broker.cluster)
                                                   : looksCopiedIn(partition, *broker.cluster);
@@ -369,6 +398,9 @@ std::optional<Adoption> adoptionOf(const Case& subject, std::vector<CaseInput> o
         if (old.empty()) {
             old = builder.brokersToAdopt();
         }
+        if (old.empty()) {
+            old = builder.sourcesOfSetAside();
+        }
         if (!old.empty()) {
             return std::move(builder).of(std::move(old));
         }
@@ -380,6 +412,28 @@ std::optional<Adoption> adoptionOf(const Case& subject, std::vector<CaseInput> o
     return found;
 }
 
+bool looksSwapped(const Case& subject, const std::vector<CaseInput>& old, const RunContext& context)
+{
+    const auto hasOwnRecords = [](const PartitionDir& each) {
+        return hasLogBytes(each) && !each.name->topic.starts_with("__");
+    };
+    const auto isInUse = [&](const Case& cluster) {
+        return std::ranges::any_of(cluster.brokers(), [&](const Broker& each) {
+            return anyReplica(replicasIn(cluster, each.logDirs), hasOwnRecords);
+        });
+    };
+    const auto endOf = [](const Case& cluster) {
+        std::optional<TimestampMs> end;
+        for (const Broker& each : cluster.brokers()) {
+            end = std::max(end, each.cluster != nullptr ? each.cluster->lastTime : std::nullopt);
+        }
+        return end;
+    };
+    const Case other(old, {}, context.withoutProgress());
+    return std::ranges::any_of(other.brokers(), &Broker::kraft) && endOf(other) > endOf(subject) && !isInUse(other) &&
+           isInUse(subject);
+}
+
 std::vector<std::size_t> logDirsWithoutMetadata(const Case& subject)
 {
     std::vector<std::size_t> logDirs;
@@ -389,7 +443,7 @@ std::vector<std::size_t> logDirsWithoutMetadata(const Case& subject)
         }
         std::ranges::copy(broker.logDirs, std::back_inserter(logDirs));
     }
-    ReplicasByKey replicas = liveReplicasIn(subject, logDirs);
+    ReplicasByKey replicas = replicasIn(subject, logDirs);
     for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(logDirs)) {
         addReplicasIn(logDir, PartitionDirState::Stray, replicas);
     }

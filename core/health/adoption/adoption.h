@@ -23,7 +23,8 @@ struct AdoptedPartition {
     std::vector<Target> targets = {};
     const ClusterTopic* topic = nullptr; // of this name in the new cluster
     const ClusterPartition* state = nullptr;
-    std::string leftOut = {}; // the path of a -stray directory with the records of an earlier topic of this name
+    std::string leftOut = {};  // the path of a -stray directory with the records of an earlier topic of this name
+    std::string scrubbed = {}; // the path of an old replica whose records are filler
 
     std::string dir() const { return key.topic + '-' + std::to_string(key.partition); }
     bool anyTargetHolds(Target::Holds what) const;
@@ -34,15 +35,20 @@ struct Adoption {
     std::vector<std::size_t> logDirs = {};       // of the new cluster
     std::vector<CaseInput> old = {};             // empty: the files lie in those log dirs
     std::vector<AdoptedPartition> partitions = {};
+    bool setAside = false; // the new cluster has renamed older partitions to -stray, and has those topics again
 };
 
 /// Whether adoptionOf() may find something because of this partition. Reads a few headers.
 bool mayBeAdopted(const PartitionDir& partition, const Broker& broker);
 
 /// `old` is what the user named with --adopt. Without it, only proof counts: an unused cluster beside brokers that have
-/// lost their metadata, or records that are older than their cluster and contradict it. Nothing if the case has no
+/// lost their metadata, records that are older than their cluster and contradict it, or -stray directories of topics
+/// that were created again. Nothing if the case has no
 /// KRaft node.
 std::optional<Adoption> adoptionOf(const Case& subject, std::vector<CaseInput> old, const RunContext& context);
+
+/// Whether the case is the old cluster, and `old` a new one that has no records of its own.
+bool looksSwapped(const Case& subject, const std::vector<CaseInput>& old, const RunContext& context);
 
 /// The log dirs of the case, if its nodes are of one cluster whose metadata knows none of their records.
 std::vector<std::size_t> logDirsWithoutMetadata(const Case& subject);

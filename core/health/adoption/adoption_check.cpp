@@ -118,6 +118,13 @@ private:
         if (adoption_.old.empty()) {
             return true;
         }
+        block("adopt-pending", Severity::Loss, where([](const auto& each) { return !each.scrubbed.empty(); }),
+              [](FindingDraft& finding, const AdoptedPartition& partition) {
+                  finding.variant("scrubbed").fact("source", escapeName(partition.scrubbed));
+              });
+        if (isBlocked_) {
+            return false;
+        }
         block("adopt-pending", Severity::Loss, where([](const auto& each) { return !each.best.intact; }),
               [this](FindingDraft& finding, const AdoptedPartition& partition) {
                   const PartitionDir& files = partition.best.files;
@@ -238,6 +245,9 @@ private:
         }
         for (FindingDraft& finding : obstacles_) {
             finding.advise(*steps);
+            if (adoption_.setAside) { // so that it explains the -stray directories, and its steps replace theirs
+                finding.severity = Severity::Loss;
+            }
             // Several old partitions leave no doubt, and these steps must come before any that start the cluster.
             finding.inferred = finding.inferred && adoption_.old.empty() && adoption_.partitions.size() == 1;
             for (const auto& [key, command] : commands_) {
@@ -367,8 +377,9 @@ AdoptionChecked checkAdoption(const Case& subject, const Adoption& adoption, con
 
 void offerAdoption(Finding& finding, const Case& subject, const std::string& workingDir)
 {
-    const std::vector<std::size_t> logDirs =
-        offersVariant(finding, "adopt") ? logDirsWithoutMetadata(subject) : std::vector<std::size_t>();
+    const std::vector<std::size_t> logDirs = offersVariant(finding, "adopt") && !finding.has(Trait::ComesFirst)
+                                                 ? logDirsWithoutMetadata(subject)
+                                                 : std::vector<std::size_t>();
     if (logDirs.empty()) {
         return;
     }

@@ -35,10 +35,13 @@ public:
     /// Moves the old partitions into a directory beside their log dir.
     Move movePartitions(const Adoption& adoption) const;
 
-private:
+    /// Not quoted.
     std::string shown(const Directory& directory, const std::string& dir = {}) const;
-    std::string wordOf(const CaseInput& input) const;
+    /// A free path beside a log dir, quoted.
     std::string asideOf(std::size_t logDir) const;
+
+private:
+    std::string wordOf(const CaseInput& input) const;
 
     const Case& case_;
     std::vector<std::size_t> logDirs_;

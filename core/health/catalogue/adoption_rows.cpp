@@ -36,7 +36,7 @@ const std::initializer_list<FactSpec> kAdoptionFacts = {
 const std::initializer_list<Explains> kOneAdoption = {
     {Explains::SameLogDir,
      {Trait::ForeignTopicId, "adopt-topic adopt-producer-id adopt-retention adopt-leader-epoch kraft-metadata-reset "
-                             "startup-stray marker-present-but-dirty lepoch-mismatch-batches"}}};
+                             "dir-stray startup-stray marker-present-but-dirty lepoch-mismatch-batches"}}};
 
 const CheckRow kAdoptionRows[] = {
     {.info = {"adopt-topic", Depth::Walk, CORE_TEXT("core", "Old partition is unknown to the new cluster"),
@@ -108,35 +108,40 @@ const CheckRow kAdoptionRows[] = {
               CORE_TEXT("core", "Every replica of the new partition needs the same old records. An empty one that "
                                 "becomes leader makes the others truncate."),
               kAdoptionSection},
+     .explains = {{Explains::SameLogDir, {{}, "kraft-metadata-reset dir-stray logged-error"}}},
      .facts = kAdoptionFacts,
      .text = {.message = {CORE_TEXT("core", "The new cluster is prepared, and {partition} is still empty in it.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Copy the old files with seglens place --adopt.")},
               .consequence = {CORE_TEXT("core", "The new cluster does not have the old records yet.")}},
-     .variants = {{.variant = "corrupt",
-                   .message = {CORE_TEXT("core", "{source}, the most complete old replica of {partition}, is corrupt, "
-                                                 "incomplete or unreadable.")},
-                   .consequence = {CORE_TEXT("core",
-                                             "The new cluster would lack records of {partition} where the old files "
-                                             "are not intact.")},
-                   .steps = {{CORE_TEXT("core", "Repair the old files first, as their own check says."), "{checkOld}"},
-                             kCheckAdoption}},
-                  {.variant = "stray",
-                   .message = {CORE_TEXT("core", "{source} has the records of an earlier topic with the same name. A "
-                                                 "partition can adopt only one of the two logs.")},
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Keep that directory; seglens records exports it. To adopt it instead, "
-                                             "move the newer directories of {partition} out of the old log dirs.")},
-                   .consequence = {CORE_TEXT("core", "The adoption leaves out the older records of {partition}.")}},
-                  {.variant = "occupied",
-                   .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core",
-                                     "Keep the clients away. Save the new records if you need them, then delete the "
-                                     "new topic and check again. Or adopt the old files into an unused cluster.")},
-                   .consequence = {CORE_TEXT("core",
-                                             "Adopting the old files would overwrite new records of {partition}.")}}}},
+     .variants =
+         {
+             {.variant = "corrupt",
+              .message = {CORE_TEXT("core", "{source}, the most complete old replica of {partition}, is corrupt, "
+                                            "incomplete or unreadable.")},
+              .consequence = {CORE_TEXT("core", "The new cluster would lack records of {partition} where the old files "
+                                                "are not intact.")},
+              .steps = {{CORE_TEXT("core", "Repair the old files first, as their own check says."), "{checkOld}"},
+                        kCheckAdoption}},
+             {.variant = "scrubbed",
+              .message = {CORE_TEXT("core", "{source} was scrubbed, so its records are filler.")},
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Adopt the original files instead.")},
+              .consequence = {CORE_TEXT("core", "The new cluster would serve filler as the records of {partition}.")}},
+             {.variant = "stray",
+              .message = {CORE_TEXT("core", "{source} has the records of an earlier topic with the same name. A "
+                                            "partition can adopt only one of the two logs.")},
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Keep that directory; seglens records exports it. To adopt it instead, "
+                                        "move the newer directories of {partition} out of the old log dirs.")},
+              .consequence = {CORE_TEXT("core", "The adoption leaves out the older records of {partition}.")}},
+             {.variant = "occupied",
+              .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Keep the clients away. Save the new records if you need them, then delete the "
+                                        "new topic and check again. Or adopt the old files into an unused cluster.")},
+              .consequence = {CORE_TEXT("core",
+                                        "Adopting the old files would overwrite new records of {partition}.")}}}},
     {.info = {"adopt-transactions", Depth::Walk, CORE_TEXT("core", "Old transactions have no coordinator"),
               CORE_TEXT("core",
                         "The coordinator ends an open transaction only if __transaction_state has it. Otherwise "

@@ -17,7 +17,7 @@ constexpr Explains kEffectsOnReplicas{Explains::AllReplicas,
                                       {Trait::Replicas | Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap |
                                            Trait::MissingRecords | Trait::BeyondLogEnd | Trait::OffsetIndex |
                                            Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs |
-                                           Trait::SkippedByRecovery,
+                                           Trait::LostMarker | Trait::SkippedByRecovery,
                                        "seg-first-missing seg-active-missing seg-gap kraft-log-gap pid-sequence-gap "
                                        "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
@@ -230,11 +230,15 @@ const CheckRow kReplicaRows[] = {
                                 "them is corrupt and elected, it can make the others truncate."),
               "health checks 12"},
      .traits = Trait::LimitsCoverage | Trait::Routine,
-     .facts = {{"others", FactKind::Words}},
+     .facts = {{"others", FactKind::Words}, {"copy", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "The replicas on {others} were not checked.")},
               .cause = CORE_TEXT("core", "Only some log dirs of the cluster were collected."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Check the log dirs of all brokers together.")}}},
+              .fix = {.how = CORE_TEXT("core", "Check the log dirs of all brokers together.")}},
+     .variants = {{.variant = "scrubbed",
+                   .message = {CORE_TEXT("core", "{copy} was scrubbed, so its records are filler. It is not compared "
+                                                 "with the other replicas, and no repair copies from it.")},
+                   .fix = {.how = CORE_TEXT("core", "Check with the original log dir of that broker instead.")}}}},
     {.info = {"replica-log-dir-empty", Depth::Walk, CORE_TEXT("core", "Log dir of a broker is empty"),
               CORE_TEXT("core", "A broker has replicas by the metadata, and the folder that would be its log dir is "
                                 "empty. Its volume is not mounted, or its disk was replaced."),

@@ -32,6 +32,11 @@ constexpr FixSpec kCompressedLogsFix = {
     CORE_TEXT("core", "Before startup, decompress the files to their original names, for example with gunzip *.log.gz, "
                       "and check again.")};
 
+constexpr StepList kOwnDirectorySteps{
+    kStopStep,
+    {CORE_TEXT("core", "Give Kafka a directory of its own. {file} is not Kafka's, and stays where it is."), "{move}"},
+    {CORE_TEXT("core", "Point log.dirs to the new directory. Check it, then start the broker."), "{check}"}};
+
 const CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
               CORE_TEXT("core", "A checkpoint file holds a version, an entry count and one entry per partition. Most "
@@ -362,7 +367,8 @@ const CheckRow kRootRows[] = {
                                 "name is not in the form TOPIC-PARTITION."),
               kRootSection},
      .traits = Trait::ForeignDirectory | Trait::BeyondPrediction | Trait::DecidedByPrediction | Trait::Routine,
-     .facts = {{"logDir", FactKind::Name}},
+     .explains = {{Explains::SameLogDir, {{}, "marker-present-but-dirty"}}},
+     .facts = {{"logDir", FactKind::Name}, {"move", FactKind::Name}, {"check", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core",
                                     "{file} is not a valid partition directory name (expected TOPIC-PARTITION).")},
               .cause = CORE_TEXT("core", "The log dir is the root of a file system, or contains a backup."),
@@ -385,7 +391,14 @@ const CheckRow kRootRows[] = {
           {.variant = "file-system",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Move Kafka's data into a subdirectory and point log.dirs to it. lost+found "
-                                     "belongs to the file system.")}},
+                                     "belongs to the file system.")},
+           .steps = kOwnDirectorySteps},
+          {.variant = "other-program",
+           .cause = CORE_TEXT("core", "It holds files that are not Kafka's, so another program may use this volume."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Move Kafka's data into a subdirectory and point log.dirs to it. Leave {file} in "
+                                     "place, since its files are not Kafka's.")},
+           .steps = kOwnDirectorySteps},
           {.variant = "container",
            .message = {CORE_TEXT("core", "{file} contains a log directory or partitions, which were not checked.")},
            .cause = CORE_TEXT("core", "The opened path is above the log directory, or contains a backup."),

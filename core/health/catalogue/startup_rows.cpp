@@ -22,6 +22,15 @@ constexpr StepList kRaiseMetadataVersionSteps{
      "kafka-features.sh --bootstrap-server HOST:PORT upgrade --metadata 3.3"},
     kCheckStep};
 
+constexpr const char* kSwitchedToKraft =
+    CORE_TEXT("core", "The settings or the image were changed to KRaft without a migration.");
+constexpr const char* kStayWithZooKeeper =
+    CORE_TEXT("core", "Go back to the earlier Kafka version and settings: broker.id={node}, zookeeper.connect, and no "
+                      "process.roles. The topics are still in ZooKeeper.");
+constexpr StepSpec kMigrateOrAdopt{
+    CORE_TEXT("core", "To change to KRaft, follow Kafka's migration procedure with Kafka 3.9. If the data of ZooKeeper "
+                      "is gone, a new cluster can adopt the records: see seglens explain adoption.")};
+
 const CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
               CORE_TEXT("core", "Each Kafka version supports a range of metadata.version levels. Once the level has "
@@ -180,6 +189,8 @@ const CheckRow kStartupRows[] = {
      .facts = {{"move", FactKind::Name},
                {"newClusterId", FactKind::Name},
                {"check", FactKind::Name},
+               {"node", FactKind::Number},
+               {"source", FactKind::Name},
                {"created", FactKind::Time},
                {"age", FactKind::Duration},
                {"topics", FactKind::Count}},
@@ -216,7 +227,75 @@ const CheckRow kStartupRows[] = {
                    CORE_TEXT(
                        "core",
                        "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
-                       "its meta.properties, and rename them back to TOPIC-PARTITION.")}}}},
+                       "its meta.properties. Move any new directory of the same partition out of the log dir, and only "
+                       "then rename them back to TOPIC-PARTITION.")}},
+          {.variant = "controllers-empty",
+           .title = CORE_TEXT("core", "The controllers have lost the metadata"),
+           .message = {CORE_TEXT(
+               "core", "The controllers began a new metadata log at {created}. Only the copies of the "
+                       "brokers, such as {source}, still have the topics.")},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Stop all nodes, and give the controllers the metadata log of a broker.")},
+           .traits = Trait::ComesFirst,
+           .consequence = {CORE_TEXT("core", "All topics will be gone: a broker that joins these controllers can lose "
+                                             "the last copy of the metadata, and sets its partitions aside.")},
+           .steps = {{CORE_TEXT("core", "Stop all brokers and controllers, or keep them stopped.")},
+                     {CORE_TEXT("core", "On every controller, move the new metadata log aside and put this copy in its "
+                                        "place."),
+                      "{move}",
+                      CORE_TEXT("core", "What was created since {created}, and any last changes that this broker had "
+                                        "not fetched.")},
+                     {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
+                      "seglens check {inputs}"}}},
+          {.variant = "copy-unfit",
+           .message = {CORE_TEXT("core", "The controllers began a new metadata log at {created}. {source} cannot "
+                                         "replace it, because it is corrupt or already has records of the new log.")},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Stop all nodes, and keep every partition directory, -stray too. Check again with "
+                                     "a backup of a controller, or with a broker that has stayed down. Without one, a "
+                                     "new cluster can adopt the records: see seglens explain adoption.")},
+           .consequence = {CORE_TEXT("core", "All topics are gone from the metadata, and the brokers set their "
+                                             "partitions aside.")}},
+          {.variant = "zookeeper",
+           .title = CORE_TEXT("core", "Log dir from ZooKeeper mode, settings for KRaft"),
+           .message = {CORE_TEXT(
+               "core", "{source} sets process.roles, but broker {node} wrote this log dir in ZooKeeper "
+                       "mode, and no KRaft metadata knows its topics.")},
+           .cause = kSwitchedToKraft,
+           .fix = {RepairVerb::Propose, false, kStayWithZooKeeper},
+           .traits = Trait::ComesFirst,
+           .consequence = {CORE_TEXT_N("core", "A start in KRaft mode loses all topics: it sets aside or deletes %n "
+                                               "partitions and their records."),
+                           "A start in KRaft mode loses all topics: it sets aside or deletes %n partition and its "
+                           "records."},
+           .steps = {kStopStep,
+                     {CORE_TEXT("core", "Do not start it in KRaft mode, not even with node.id={node}.")},
+                     {kStayWithZooKeeper},
+                     kMigrateOrAdopt,
+                     kCheckStep}},
+          {.variant = "zookeeper-set-aside",
+           .title = CORE_TEXT("core", "Log dir from ZooKeeper mode was started with KRaft"),
+           .message = {CORE_TEXT(
+               "core", "Broker {node} wrote this log dir in ZooKeeper mode, and was then started with "
+                       "KRaft metadata that knows none of its topics.")},
+           .cause = kSwitchedToKraft,
+           .inService = CORE_TEXT("core", "The broker keeps these directories, but does not serve them."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Keep the -stray directories, rename them back, and start the broker in ZooKeeper "
+                                     "mode again.")},
+           .traits = Trait::ComesFirst,
+           .consequence = {CORE_TEXT_N("core", "All topics are gone since the start in KRaft mode. The records of %n "
+                                               "partitions are still in -stray directories."),
+                           "All topics are gone since the start in KRaft mode. The records of %n partition are still "
+                           "in a -stray directory."},
+           .steps = {kStopStep,
+                     {CORE_TEXT("core", "Move aside what KRaft has created, and rename the -stray directories back. Do "
+                                        "the same on every broker. Records that kafka-delete-records had hidden can "
+                                        "return."),
+                      "{move}"},
+                     {kStayWithZooKeeper},
+                     kMigrateOrAdopt,
+                     kCheckStep}}}},
     {.info = {"kraft-log-dir-replaced", Depth::Glance, CORE_TEXT("core", "Replicas are on a new disk"),
               CORE_TEXT("core", "The metadata places the replicas in a log dir that the broker no longer has. If it is "
                                 "their last known leader, the controller does not elect it at its first start."),

@@ -50,6 +50,7 @@ enum class Trait : std::uint8_t {
     Symptom,        // as information, it is rare and explains a common complaint, so it leads the notes
     Overview,       // routine, but shown to someone with a complaint that nothing else explains
     ConcernsBroker, // it changes the answer for every partition
+    ComesFirst,     // as a problem it leads, and takes in the others of its log dir, whose steps must wait
     LimitsCoverage, // it says that something was not checked
     TitleNamesSegment,
 

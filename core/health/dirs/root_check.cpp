@@ -192,9 +192,10 @@ private:
                 finding.variant("unpacked");
             } else if (dir == "lost+found") {
                 finding.variant("file-system");
-            } else if (const auto entries = facts_.directory->names(dir);
-                       entries && evidenceOf(entries.value()).segmentFiles) {
+            } else if (std::ranges::count(facts_.partitions, dir, &PartitionFacts::dir) > 0) {
                 finding.variant("holds-segments");
+            } else if (const auto entries = facts_.directory->names(dir); !entries || !entries.value().empty()) {
+                finding.variant("other-program");
             }
             if (nested != facts_.nestedLogDirs.end()) {
                 finding.variant("container").fact("logDir", nested->second);

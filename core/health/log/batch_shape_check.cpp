@@ -43,7 +43,7 @@ public:
         if (header.lastOffsetDelta < 0 || header.lastOffsetDelta < std::int64_t{header.count} - 1) {
             badDelta_.add(header);
         }
-        if ((static_cast<std::uint16_t>(header.attributes) & ~kKnownBits) != 0) {
+        if ((static_cast<std::uint16_t>(header.attributesWithoutMark()) & ~kKnownBits) != 0) {
             unknownBits_.add(header, static_cast<std::uint64_t>(header.pos.value) + at(kBatchV2, "attributes"),
                              fixedSize(FieldType::Int16));
         }

@@ -11,6 +11,7 @@
 #include "core/input/lone_file.h"
 #include "core/insight/group_table.h"
 #include "core/payload/cluster_settings.h"
+#include "core/segment/scrubbed.h"
 
 namespace core {
 
@@ -209,6 +210,27 @@ private:
         return case_.inputs().size() > 1 ? at.directory->displayPath(dir) : joinPath(at.path, dir);
     }
 
+    /// Beside real data, a scrubbed copy is no replica. It is named once for each log dir.
+    void leaveOutScrubbed(std::vector<ReplicaFiles>& all, std::vector<ReplicaPlace>& places) const
+    {
+        std::vector<const PartitionDir*> copies;
+        std::ranges::transform(all, std::back_inserter(copies), [](const ReplicaFiles& each) { return &each.files; });
+        const std::vector<bool> filler = fillerAmong(copies);
+        for (std::ptrdiff_t i = std::ssize(all) - 1; i >= 0; --i) {
+            const auto at = static_cast<std::size_t>(i);
+            if (!filler[at]) {
+                continue;
+            }
+            if (scrubbed_.insert(places[at].logDir).second) {
+                FindingDraft draft = draftOfLogDir("replica-not-checked", Severity::Info, {}, {});
+                draft.variant("scrubbed").fact("copy", escapeName(all[at].shown));
+                sink_(places[at].logDir, std::move(draft).finish());
+            }
+            all.erase(all.begin() + i);
+            places.erase(places.begin() + i);
+        }
+    }
+
     SurveyedPartition survey(const std::string& dir, const std::vector<ReplicaPlace>& places) const
     {
         const Settings settings =
@@ -225,6 +247,7 @@ private:
                 read.push_back(place);
             }
         }
+        leaveOutScrubbed(all, read);
         const SurveyOptions options = surveyOptionsFor(all, settings);
         // Of equal donors the first is taken. In a compacted log a missing segment leaves no hole, so size must decide.
         std::vector<std::size_t> order(all.size());
@@ -401,6 +424,7 @@ private:
     std::shared_ptr<const ClusterState> cluster_;
     std::shared_ptr<const ElectionRules> rules_;
     Listings listed_;
+    mutable std::set<std::size_t> scrubbed_; // the log dirs that were named as such
 };
 
 } // namespace
@@ -460,10 +484,14 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
                                                                 : std::nullopt;
     }
     std::vector<std::int32_t> nodes = assignment->state.replicas;
+    const auto isScrubbed = [&subject](const Broker& each) {
+        return isScrubbedLogDir(*subject.logDirs()[each.logDirs.front()].directory);
+    };
     const bool alone = nodes.size() == 1; // even if the copy lacks meta.properties
     std::erase_if(nodes, [&](std::int32_t node) {
         return alone || std::ranges::any_of(subject.brokers(), [&](const Broker& each) {
-                   return each.clusterId == broker.clusterId && each.nodeId == node;
+                   return each.clusterId == broker.clusterId && each.nodeId == node &&
+                          (isScrubbed(broker) || !isScrubbed(each));
                });
     });
     return nodes;

@@ -423,11 +423,11 @@ private Q_SLOTS:
 
     void aDirectoryThatIsNoPartition()
     {
-        fs::create_directories(path("backup/deeper"));
-        test::writeFile(path("backup/deeper/file"), test::ofText("kept"));
+        fs::create_directories(path("backup"));
+        test::writeFile(path("backup/00000000000000000000.index"), test::ofText("kept"));
         goesAndComesBack(
             "dir-foreign-name", [&] { QVERIFY(!fs::exists(path("backup"))); }, "");
-        QCOMPARE(test::readFile(path("backup/deeper/file")), test::ofText("kept"));
+        QCOMPARE(test::readFile(path("backup/00000000000000000000.index")), test::ofText("kept"));
     }
 
     void lostAndFoundStays()

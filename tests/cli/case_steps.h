@@ -1,0 +1,61 @@
+#pragma once
+// A scratch working directory with its own backup folder, in which printed steps are run as they are.
+
+#include <QTemporaryDir>
+#include <QtGlobal>
+
+#include <filesystem>
+#include <sstream>
+
+#include "tests/cli/scratch_copy.h"
+
+namespace test {
+
+class StepBench {
+public:
+    StepBench()
+    {
+        std::filesystem::current_path(temporary_.path().toStdString());
+        qputenv("XDG_STATE_HOME", (std::filesystem::current_path() / "state").c_str());
+    }
+    StepBench(const StepBench&) = delete;
+    StepBench& operator=(const StepBench&) = delete;
+    ~StepBench() { std::filesystem::current_path(home_); }
+
+    /// No word of `line` may contain a blank.
+    static CliRun run(const std::string& line)
+    {
+        std::istringstream stream(line);
+        return runCli({std::istream_iterator<std::string>(stream), {}});
+    }
+
+    /// The incidents that are worse than a note.
+    static std::vector<Json> problems(const std::string& paths)
+    {
+        std::vector<Json> incidents = run("check --json " + paths).json().at("incidents");
+        std::erase_if(incidents, [](const Json& each) { return each.at("severity") == "info"; });
+        return incidents;
+    }
+
+    /// Runs the commands of an incident up to the first that fails, and returns that with its output.
+    static std::string follow(const Json& incident)
+    {
+        const std::string own = "seglens ";
+        for (const Json& step : incident.at("steps")) {
+            const std::string command = step.at("command").is_string() ? step.at("command").get<std::string>() : "";
+            const char* const yes = command.starts_with("seglens check") ? "" : " --yes";
+            const CliRun done = command.starts_with(own) ? run(command.substr(own.size()).append(yes))
+                                                         : CliRun{std::system(command.c_str()), {}, {}};
+            if (done.exitCode != 0) {
+                return std::string(command).append("\n").append(done.out).append(done.err);
+            }
+        }
+        return {};
+    }
+
+private:
+    std::filesystem::path home_ = std::filesystem::current_path();
+    QTemporaryDir temporary_;
+};
+
+} // namespace test
