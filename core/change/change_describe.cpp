@@ -34,6 +34,7 @@ public:
         journal.logDirPath = plan_.logDirPath.empty() ? "" : realPath(plan_.logDirPath).value_or(plan_.logDirPath);
         journal.startedMs = nowMs;
         journal.group = plan_.group;
+        journal.gaps = gapsOf(plan_);
         for (const PlanStep& step : plan_.steps) {
             Result<JournalStep> described = describe(step);
             if (!described) {
@@ -204,6 +205,19 @@ Result<Journal> describeChange(const RepairPlan& plan, const std::string& rootPa
                                const RunContext& context)
 {
     return Describing(plan, rootPath, context).run(nowMs);
+}
+
+std::vector<LostRange> gapsOf(const RepairPlan& plan)
+{
+    std::vector<LostRange> gaps;
+    for (const std::vector<LostRange>* const ranges : {&plan.lost, &plan.givenUp}) {
+        for (const LostRange& range : *ranges) {
+            gaps.push_back({.from = range.from,
+                            .to = range.to,
+                            .dir = range.dir.empty() ? lastName(plan.partitionPath) : range.dir});
+        }
+    }
+    return gaps;
 }
 
 FileAttributes attributesAfter(const PlanStep& step, const FileAttributes& before)

@@ -11,6 +11,9 @@ namespace core {
 Result<Journal> describeChange(const RepairPlan& plan, const std::string& rootPath, std::int64_t nowMs,
                                const RunContext& context);
 
+/// The offsets that a plan gives up, each with its partition dir.
+std::vector<LostRange> gapsOf(const RepairPlan& plan);
+
 /// What an Attributes step gives.
 FileAttributes attributesAfter(const PlanStep& step, const FileAttributes& before);
 

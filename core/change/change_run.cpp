@@ -1,5 +1,6 @@
 #include "core/change/change_run.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <sys/stat.h>
 
@@ -58,6 +59,31 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
         return saved.error();
     }
     return recordOf(journalPath, journal);
+}
+
+Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& context)
+{
+    const auto isDone = [](const OpenChange& each) { return each.journal.state == ChangeRecord::State::Done; };
+    for (OpenChange& change : changes) {
+        if (isDone(change)) {
+            continue;
+        }
+        // Only renames are left, and a broker that is done may have been started since.
+        const RunContext own = std::ranges::any_of(changes, isDone) ? RunContext{{}, context.progress} : context;
+        const Result<ChangeRecord> taken = takeSteps(change.path, change.journal, own);
+        if (taken) {
+            continue;
+        }
+        for (OpenChange& other : changes) {
+            if (change.journal.state == ChangeRecord::State::Undone && &other != &change) {
+                if (const Result<ChangeRecord> back = takeBackSteps(other.path, other.journal, {}); !back) {
+                    return back.error();
+                }
+            }
+        }
+        return taken.error();
+    }
+    return Done{};
 }
 
 Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& journal, const RunContext& context)

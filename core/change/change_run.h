@@ -9,6 +9,12 @@ namespace core {
 
 /// Takes the steps from where the journal stands, and marks it done. When stopped, takes everything back.
 Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal, const RunContext& context);
+struct OpenChange {
+    std::string path;
+    Journal journal;
+};
+/// takeSteps() for each journal of one change that is not done. It can be stopped only until the first one is.
+Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& context);
 /// Takes everything back, and marks the journal undone. Nothing is looked at first (change_check.h).
 Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& journal, const RunContext& context);
 

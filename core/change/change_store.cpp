@@ -16,6 +16,7 @@
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/change/change_group.h"
 #include "core/change/preflight.h"
 #include "core/io/directory.h"
 #include "core/io/syscalls.h"
@@ -245,6 +246,20 @@ Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::stri
     return ChangeLocks{std::move(own).value(), std::move(root), std::move(broker).value()};
 }
 
+Status GroupLocks::add(const std::string& backupRoot, const std::string& rootPath, const std::string& partitionPath,
+                       const std::string& logDirPath)
+{
+    if (byRoot_.contains(rootPath)) {
+        return Done{};
+    }
+    Result<ChangeLocks> locks = lockForChange(backupRoot, rootPath, partitionPath, logDirPath);
+    if (!locks) {
+        return locks.error();
+    }
+    byRoot_.emplace(rootPath, std::move(locks).value());
+    return Done{};
+}
+
 Status requireReadableBackups(const std::string& backupRoot)
 {
     const bool readable = ::access(joinPath(backupRoot, ".").c_str(), R_OK | X_OK) == 0;
@@ -268,6 +283,8 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
         return names.contains(changed) || names.contains(realPath(changed).value_or(""));
     };
     std::map<std::string, std::string> around;
+    GroupStates states;
+    std::map<std::size_t, std::string> groups; // by place in `changes`
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::Directory) {
             continue;
@@ -286,6 +303,7 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
             }
             continue;
         }
+        states.add(journal.value());
         ChangeRecord record = recordOf(file, journal.value());
         const bool touches =
             isWanted(record.partitionPath) || isWanted(record.rootPath) || isWanted(journal.value().logDirPath) ||
@@ -293,8 +311,12 @@ std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& 
             std::ranges::any_of(record.dirs,
                                 [&](const std::string& dir) { return isWanted(joinPath(record.rootPath, dir)); });
         if (touches) {
+            groups.emplace(changes.size(), journal.value().group);
             changes.push_back(std::move(record));
         }
+    }
+    for (const auto& [place, group] : groups) {
+        states.apply(group, changes[place]);
     }
     // Names begin with the time, so two of one millisecond keep the order in which they were made.
     std::ranges::reverse(changes);
@@ -315,7 +337,7 @@ std::optional<ChangeRecord> lastChange(const std::string& path, const std::strin
 Result<ChangeRecord> dropChange(const std::string& journalPath)
 {
     const std::string path = realPath(journalPath).value_or(journalPath);
-    Result<Journal> journal = loadJournal(path);
+    const Result<Journal> journal = loadJournal(path);
     if (!journal) {
         return journal.error();
     }
@@ -328,11 +350,11 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     if (!own) {
         return own.error();
     }
-    journal = loadJournal(path);
-    if (!journal) {
-        return journal.error();
+    Result<ChangeRecord> change = changeAt(path);
+    if (!change) {
+        return change;
     }
-    const ChangeRecord record = recordOf(path, journal.value());
+    const ChangeRecord& record = change.value();
     if (record.state != ChangeRecord::State::Done && record.state != ChangeRecord::State::Undone) {
         return makeError(Errc::Refused,
                          CORE_TEXT("core", "the change is incomplete: its backup is needed to resume or undo it"));
@@ -350,7 +372,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     if (failed) {
         return ioError("remove", changeDir, failed.value());
     }
-    return record;
+    return change;
 }
 
 } // namespace core

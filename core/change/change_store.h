@@ -2,6 +2,7 @@
 // Where changes are kept: BACKUPROOT/ID/journal.json and the backups beside it, and the locks that executor and undo
 // work under.
 
+#include <map>
 #include <string>
 
 #include "core/change/journal.h"
@@ -30,6 +31,16 @@ struct ChangeLocks {
 /// Refused when a broker holds `logDirPath`/.lock, or another program of ours is at work under `rootPath`.
 Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::string& rootPath,
                                   const std::string& partitionPath, const std::string& logDirPath);
+
+/// The locks of all log dirs of one change. Two of its plans can have the same root.
+class GroupLocks {
+public:
+    Status add(const std::string& backupRoot, const std::string& rootPath, const std::string& partitionPath,
+               const std::string& logDirPath);
+
+private:
+    std::map<std::string, ChangeLocks> byRoot_;
+};
 
 /// A program of ours, this one or another, is making or taking back a change under `rootPath` now. Takes nothing.
 bool isBeingChanged(const std::string& backupRoot, const std::string& rootPath);

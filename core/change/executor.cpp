@@ -1,5 +1,6 @@
 #include "core/change/executor.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -15,55 +16,46 @@ namespace core {
 
 namespace {
 
-class Execution {
+using PlanList = std::vector<const RepairPlan*>;
+
+Error stopped()
+{
+    return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
+}
+
+/// All that one plan needs before its first step. The phases are called in their order.
+class Preparation {
 public:
-    Execution(const RepairPlan& plan, Journal journal, const std::string& backupRoot, const RunContext& context)
+    Preparation(const RepairPlan& plan, OpenChange& change, const std::string& backupRoot, const RunContext& context,
+                std::function<void(std::uint64_t)> progress)
         : plan_(plan)
-        , journal_(std::move(journal))
+        , journal_(change.journal)
+        , journalPath_(change.path)
         , backupRoot_(backupRoot)
         , context_(context)
-        , total_(plan.backupBytes() + plan.newBytes())
+        , progress_(std::move(progress))
     {
     }
 
-    Result<ChangeRecord> run()
-    {
-        if (Status done = prepare(); !done) {
-            // No file has been touched yet: nothing to undo, so nothing to keep.
-            if (!journalPath_.empty()) {
-                const StepWork work(journal_, journalPath_);
-                const bool tidied = work.removeTemporaries() && work.restoreDirTimes();
-                std::error_code ignored;
-                if (tidied) {
-                    std::filesystem::remove_all(parentPath(journalPath_), ignored);
-                }
-            }
-            return done.error();
-        }
-        // All that could fail for want of room or time is done.
-        return takeSteps(journalPath_, journal_, RunContext{context_.stop});
-    }
-
-private:
-    void progress(std::uint64_t bytes) { context_.report(done_ += bytes, total_); }
-
-    // The journal first, as it tells what the backups are of; all backups and all new contents before the first change.
-    Status prepare()
+    /// First, as it tells what the backups are of.
+    Status writeJournal()
     {
         Result<std::string> changeDir = makeChangeDir(backupRoot_, journal_.partitionPath, journal_.startedMs);
         if (!changeDir) {
             return changeDir.error();
         }
         journalPath_ = journalPathIn(changeDir.value());
-        if (Status done = saveJournal(journalPath_, journal_); !done) {
-            return done;
-        }
+        return saveJournal(journalPath_, journal_);
+    }
+
+    Status writeContents()
+    {
         for (std::size_t i = 0; i < plan_.steps.size(); ++i) {
             if (Status done = backUp(i); !done) {
                 return done;
             }
         }
-        if (Status done = syncDirectory(changeDir.value()); !done) {
+        if (Status done = syncDirectory(parentPath(journalPath_)); !done) {
             return done;
         }
         for (std::size_t i = 0; i < plan_.steps.size(); ++i) {
@@ -76,25 +68,35 @@ private:
                 return done;
             }
         }
+        return Done{};
+    }
+
+    Status markReady()
+    {
         if (const PreflightLine line = checkFiles(plan_); !line.ok) {
             return refusalOf(line);
         }
         if (context_.stopRequested()) {
             return stopped();
         }
-        const std::int64_t preparing = std::exchange(journal_.step, 0);
-        if (Status done = saveJournal(journalPath_, journal_); !done) {
-            journal_.step = preparing;
-            return done;
-        }
-        return Done{};
+        journal_.step = 0;
+        return saveJournal(journalPath_, journal_);
     }
 
-    static Error stopped()
+    /// No file has been touched yet: nothing to undo, so nothing to keep.
+    void discard()
     {
-        return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
+        if (journalPath_.empty()) {
+            return;
+        }
+        journal_.step = -1;
+        const StepWork work(journal_, journalPath_);
+        if (std::error_code ignored; work.removeTemporaries() && work.restoreDirTimes()) {
+            std::filesystem::remove_all(parentPath(journalPath_), ignored);
+        }
     }
 
+private:
     Status backUp(std::size_t i)
     {
         const JournalStep& step = journal_.steps[i];
@@ -128,7 +130,7 @@ private:
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 has changed since the plan was made"),
                              {arg::path(from)});
         }
-        progress(plan_.steps[i].backupBytes);
+        progress_(plan_.steps[i].backupBytes);
         return Done{};
     }
 
@@ -152,54 +154,179 @@ private:
             !done) {
             return done;
         }
-        progress(step.bytesChanged());
+        progress_(step.bytesChanged());
         return Done{};
     }
 
     const RepairPlan& plan_;
-    Journal journal_;
+    Journal& journal_;
+    std::string& journalPath_;
     const std::string& backupRoot_;
     const RunContext& context_;
-    std::uint64_t total_;
-    std::uint64_t done_ = 0;
-    std::string journalPath_;
+    std::function<void(std::uint64_t)> progress_;
 };
+
+/// One change: a plan, or the plans of a group.
+class Execution {
+public:
+    Execution(PlanList plans, const RunContext& context)
+        : plans_(std::move(plans))
+        , context_(context)
+    {
+    }
+
+    /// A later change of one command does not search the journals for an interrupted one again: each adds a journal, so
+    /// that would take quadratic time.
+    Status run(const std::string& backupRoot, bool first)
+    {
+        Status done = context_.stopRequested() ? stopped() : openBackups(backupRoot);
+        for (auto plan = plans_.begin(); done && plan != plans_.end(); ++plan) {
+            done = describe(**plan, first);
+        }
+        done = done ? prepare() : done;
+        // All that could fail for want of room or time is done.
+        return done ? takeStepsOfAll(changes_, RunContext{context_.stop}) : done;
+    }
+
+    /// The journals on disk.
+    std::vector<ChangeRecord> records(bool finished) const
+    {
+        std::vector<ChangeRecord> all;
+        for (const OpenChange& change : changes_) {
+            const Result<ChangeRecord> record = finished              ? recordOf(change.path, change.journal)
+                                                : change.path.empty() ? Result<ChangeRecord>(Error{})
+                                                                      : changeAt(change.path);
+            if (record && record.value().state != ChangeRecord::State::Undone) {
+                all.push_back(record.value());
+            }
+        }
+        return all;
+    }
+
+private:
+    Status openBackups(const std::string& backupRoot)
+    {
+        for (const RepairPlan* const plan : plans_) {
+            if (const PreflightLine line = checkBackup(*plan, backupRoot); !line.ok) {
+                return refusalOf(line);
+            }
+        }
+        Status made = makeDirs(backupRoot);
+        backups_ = realPath(backupRoot).value_or(backupRoot);
+        return made;
+    }
+
+    Status describe(const RepairPlan& plan, bool first)
+    {
+        const std::string root = realPath(plan.rootPath).value_or(plan.rootPath);
+        if (Status locked = locks_.add(backups_, root, plan.partitionPath, plan.logDirPath); !locked) {
+            return locked;
+        }
+        const PreflightLine interrupted = first ? checkInterrupted(plan, backups_) : PreflightLine{true, {}};
+        for (const PreflightLine& line : {interrupted, checkFiles(plan), checkPlaces(plan), checkWritable(plan)}) {
+            if (!line.ok) {
+                return refusalOf(line);
+            }
+        }
+        Result<Journal> journal = describeChange(plan, root, context_.clock().value, context_);
+        if (!journal) {
+            return journal.error();
+        }
+        journal.value().groupSize = plan.group.empty() ? 0 : std::ssize(plans_);
+        changes_.push_back({{}, std::move(journal).value()});
+        return Done{};
+    }
+
+    Status prepare()
+    {
+        std::uint64_t total = 0;
+        std::uint64_t written = 0;
+        std::vector<Preparation> all;
+        all.reserve(plans_.size());
+        for (std::size_t i = 0; i < plans_.size(); ++i) {
+            total += plans_[i]->backupBytes() + plans_[i]->newBytes();
+            all.emplace_back(*plans_[i], changes_[i], backups_, context_,
+                             [&](std::uint64_t bytes) { context_.report(written += bytes, total); });
+        }
+        for (const auto phase : {&Preparation::writeJournal, &Preparation::writeContents, &Preparation::markReady}) {
+            for (Preparation& each : all) {
+                if (Status done = (each.*phase)(); !done) {
+                    std::for_each(all.rbegin(), all.rend(), [](Preparation& begun) { begun.discard(); });
+                    return done;
+                }
+            }
+        }
+        return Done{};
+    }
+
+    PlanList plans_;
+    const RunContext& context_;
+    std::string backups_;
+    GroupLocks locks_;
+    std::vector<OpenChange> changes_;
+};
+
+std::vector<PlanList> changesAmong(std::span<const RepairPlan> plans)
+{
+    std::vector<PlanList> changes;
+    for (const RepairPlan& plan : plans) {
+        if (plan.steps.empty()) {
+            continue;
+        }
+        if (changes.empty() || plan.group.empty() || plan.group != changes.back().back()->group) {
+            changes.emplace_back();
+        }
+        changes.back().push_back(&plan);
+    }
+    return changes;
+}
 
 } // namespace
 
-Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context,
-                             PlanOrder order)
+Status mayExecute(std::span<const RepairPlan> plans, const std::string& backupRoot)
 {
-    if (context.stopRequested()) {
-        return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
-    }
-    if (plan.steps.empty()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "the plan changes nothing"));
-    }
-    if (const PreflightLine line = checkBackup(plan, backupRoot); !line.ok) {
-        return refusalOf(line);
-    }
-    if (const Status made = makeDirs(backupRoot); !made) {
-        return made.error();
-    }
-    const std::string backups = realPath(backupRoot).value_or(backupRoot);
-    const std::string root = realPath(plan.rootPath).value_or(plan.rootPath);
-    const Result<ChangeLocks> locks = lockForChange(backups, root, plan.partitionPath, plan.logDirPath);
-    if (!locks) {
-        return locks.error();
-    }
-    const PreflightLine interrupted =
-        order == PlanOrder::First ? checkInterrupted(plan, backups) : PreflightLine{true, {}};
-    for (const PreflightLine& line : {interrupted, checkFiles(plan), checkPlaces(plan), checkWritable(plan)}) {
-        if (!line.ok) {
-            return refusalOf(line);
+    for (const RepairPlan& plan : plans) {
+        for (const PreflightLine& line :
+             plan.steps.empty() ? std::vector<PreflightLine>() : preflight(plan, backupRoot)) {
+            if (!line.ok) {
+                return makeError(Errc::Refused, "%1", {arg::text(line.text)});
+            }
         }
     }
-    Result<Journal> journal = describeChange(plan, root, context.clock().value, context);
-    if (!journal) {
-        return journal.error();
+    return Done{};
+}
+
+Executed executeAll(std::span<const RepairPlan> plans, const std::string& backupRoot, const RunContext& context,
+                    const std::function<void(const RepairPlan&, const ChangeRecord&)>& finished)
+{
+    if (const Status may = mayExecute(plans, backupRoot); !may) {
+        return {.failure = may.error()};
     }
-    return Execution(plan, std::move(journal).value(), backups, context).run();
+    Executed executed;
+    for (const PlanList& change : changesAmong(plans)) {
+        Execution execution(change, context);
+        const Status done = execution.run(backupRoot, executed.changes.empty());
+        const std::vector<ChangeRecord> records = execution.records(bool(done));
+        std::ranges::copy(records, std::back_inserter(executed.changes));
+        if (!done) {
+            executed.failure = done.error();
+            break;
+        }
+        for (std::size_t i = 0; finished && i < records.size(); ++i) {
+            finished(*change[i], records[i]);
+        }
+    }
+    return executed;
+}
+
+Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context)
+{
+    if (plan.steps.empty() && !context.stopRequested()) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "the plan changes nothing"));
+    }
+    Execution execution({&plan}, context);
+    const Status done = execution.run(backupRoot, true);
+    return done ? Result<ChangeRecord>(execution.records(true).front()) : done.error();
 }
 
 } // namespace core

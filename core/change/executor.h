@@ -4,7 +4,9 @@
 // its file, then one step after the other: a rename, a deletion or a cut each; a journal tells how far it is.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -16,7 +18,7 @@ namespace core {
 /// $XDG_STATE_HOME/seglens, or ~/.local/state/seglens.
 std::string defaultBackupRoot();
 
-/// What a journal says about one change.
+/// What a journal says about one change. Of a change to several log dirs, `state` and `resumable` are those of all.
 struct ChangeRecord {
     /// Unreadable: the journal is corrupt, forbidden or missing. Only the time and the changed path are known.
     enum class State : std::uint8_t { Started, Done, Undoing, Undone, Unreadable };
@@ -30,18 +32,30 @@ struct ChangeRecord {
     std::string rootPath = {};
     std::vector<std::string> dirs = {}; // partition dirs that it touches, by their names in rootPath
     bool resumable = false;             // interrupted after all new contents were written: resume() can end it
+    bool mayLackBrokers = false;        // begun by 0.2.0, which wrote no journal for the log dirs that it did not reach
     friend bool operator==(const ChangeRecord&, const ChangeRecord&) = default;
 };
 
-/// A later plan of one command, all of which passed preflight(), does not search the journals for an interrupted change
-/// again: each plan adds a journal, so that would take quadratic time.
-enum class PlanOrder : std::uint8_t { First, Later };
+/// The first line of any plan's preflight() that fails.
+Status mayExecute(std::span<const RepairPlan> plans, const std::string& backupRoot);
 
-/// Refused (exit code 4) when a broker holds .lock, a file changed since the plan, the backup has no room or would lie
-/// inside the log dir, or files are not plain ones; Io for failures on the way, which leave a journal that undo() and
-/// resume() accept. Cancelled: everything is as it was.
-Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context,
-                             PlanOrder order = PlanOrder::First);
+struct Executed {
+    std::vector<ChangeRecord> changes = {}; // every journal that was left, finished or not, in the order of the plans
+    std::optional<Error> failure = {};
+};
+/// Carries out all plans of a command, and none unless mayExecute(). Plans without steps are skipped. Neighbours with
+/// the same group are one change: all are staged before the first step of any, so they must not build on each other.
+/// `finished` hears of each plan once its change is complete. Fails like execute().
+Executed executeAll(std::span<const RepairPlan> plans, const std::string& backupRoot, const RunContext& context,
+                    const std::function<void(const RepairPlan&, const ChangeRecord&)>& finished = {});
+
+/// One plan. Refused (exit code 4) when a broker holds .lock, a file changed since the plan, the backup has no room or
+/// would lie inside the log dir, or files are not plain ones; Io for failures on the way, which leave a journal that
+/// undo() and resume() accept. Cancelled: everything is as it was.
+Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context);
+
+/// The change that this journal belongs to.
+Result<ChangeRecord> changeAt(const std::string& journalPath);
 
 /// Takes a change back, finished or not: bytes, names, times, owner and mode. `pathOrJournal`: see journalFor().
 /// Refused when a changed file was changed again since. Undoing what is undone already changes nothing. The
@@ -51,8 +65,8 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
 /// The other changes that undo() of this one takes back, newest first.
 std::vector<ChangeRecord> companionsOf(const std::string& journalPath);
 
-/// Ends an interrupted change as it was planned. Refused when there is none, when it was stopped before its new
-/// contents were complete, when it is being taken back, and when files have changed meanwhile.
+/// Ends an interrupted change as it was planned, in all its log dirs. Refused when there is none, when it was stopped
+/// before its new contents were complete, when it is being taken back, and when files have changed meanwhile.
 Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string& backupRoot, const RunContext& context);
 
 /// What undo() and resume() of a change would say now: the sentence that speaks against each; nothing: none does.

@@ -119,6 +119,7 @@ ChangeRecord recordOf(const std::string& path, const Journal& journal)
     record.startedMs = journal.startedMs;
     record.state = journal.state;
     record.resumable = journal.state == ChangeRecord::State::Started && journal.step >= 0;
+    record.mayLackBrokers = !journal.group.empty() && journal.groupSize == 0;
     std::set<std::string> dirs;
     for (const JournalStep& step : journal.steps) {
         const std::string absolute = joinPath(journal.rootPath, step.path);

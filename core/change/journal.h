@@ -25,7 +25,10 @@
 //                         have "takenOver": {"path", "before", "after"} with such attributes. Attributes may include
 //                         "xattrs": an array of {"name", "value"}
 //     otherLogs           array of {"path", "crc32c"}: see otherLogsOf(). Journals of 0.1.0 have none
-//     group               optional: the changes of one backup folder that have the same are undone together
+//     group               optional: the changes of one backup folder that have the same are one change
+//     groupSize           optional: how many those are. Before 0.3.0 each got its journal only when its turn came
+//     gaps                optional: array of {"dir", "from", "to"}, the offsets that the change gave up; "to" is
+//     exclusive
 //
 // Version 3 is written only if a step of kind write has "pos": it overwrites the bytes from there on in place, and its
 // before, after and backup describe only those.
@@ -90,6 +93,8 @@ struct Journal {
     std::vector<JournalStep> steps;
     std::optional<std::map<std::string, std::uint32_t>> otherLogs = {};
     std::string group = {};
+    std::int64_t groupSize = 0; // 0: unknown
+    std::vector<LostRange> gaps = {};
     friend bool operator==(const Journal&, const Journal&) = default;
 };
 

@@ -296,6 +296,16 @@ public:
         if (change.contains("group")) {
             journal.group = text(member(change, "group"));
         }
+        if (change.contains("groupSize")) {
+            journal.groupSize = number(change, "groupSize");
+        }
+        if (change.contains("gaps")) {
+            for (const json& gap : array(change, "gaps")) {
+                journal.gaps.push_back({.from = Offset{number(gap, "from")},
+                                        .to = Offset{number(gap, "to")},
+                                        .dir = text(member(gap, "dir"))});
+            }
+        }
         if (change.contains("otherLogs")) {
             journal.otherLogs.emplace();
             for (const json& dir : array(change, "otherLogs")) {
@@ -447,6 +457,12 @@ std::string journalText(const Journal& journal)
                    {"steps", json::array()}};
     if (!journal.group.empty()) {
         change["group"] = journal.group;
+    }
+    if (journal.groupSize > 0) {
+        change["groupSize"] = journal.groupSize;
+    }
+    for (const LostRange& gap : journal.gaps) {
+        change["gaps"].push_back({{"dir", nameJson(gap.dir)}, {"from", gap.from.value}, {"to", gap.to.value}});
     }
     if (journal.otherLogs) {
         change["otherLogs"] = json::array();

@@ -119,8 +119,11 @@ struct RepairPlan {
     std::vector<LostRange> lost = {};
     std::vector<std::pair<std::string, FileStamp>> watched; // "dir/file" of what was read and must not change
     std::string command;                                    // the same on the command line
-    std::string group = {}; // shared by the plans for several log dirs that one undo reverts together
+    std::string group = {}; // shared by the plans for several log dirs that are one change
     std::vector<ChangedTransaction> transactions = {};
+
+    /// Offsets that were corrupt before and are absent afterwards. The plan loses nothing by that, but leaves a gap.
+    std::vector<LostRange> givenUp = {};
 
     std::uint64_t backupBytes() const;
     std::uint64_t newBytes() const; // written beside the files until they take their places

@@ -12,6 +12,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/change/change_check.h"
+#include "core/change/change_group.h"
 #include "core/change/change_store.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
@@ -191,10 +192,8 @@ bool awaitsResumeOrUndo(const ChangeRecord& change)
     if (change.state != ChangeRecord::State::Started && change.state != ChangeRecord::State::Undoing) {
         return false;
     }
-    const Result<Journal> journal = loadJournal(change.journal);
-    const auto isRefused = [](const Objection& objection) { return objection && objection.value(); };
-    return !journal || !isRefused(objectionToUndo(journal.value(), change.journal, {})) ||
-           !isRefused(objectionToResume(journal.value(), change.journal, {}));
+    const Result<ChangeOutlook> outlook = outlookByFiles(membersOf(change.journal), {});
+    return !outlook || !outlook.value().undo || !outlook.value().resume;
 }
 
 /// Rebuilding a log dir asks this for each partition. So a journal that was found finished is parsed again only when
@@ -215,6 +214,11 @@ bool hasInterruptedChange(const std::string& backupRoot)
                }
                const ChangeRecord::State state = recordOf(file, journal.value()).state;
                const bool ended = state == ChangeRecord::State::Done || state == ChangeRecord::State::Undone;
+               // An undo that stopped between two brokers leaves only ended journals.
+               if (state == ChangeRecord::State::Undone && journal.value().groupSize > 1 &&
+                   !companionsOf(file).empty()) {
+                   return true;
+               }
                finished[file] = ended ? stamp : FileStamp();
                return !ended;
            });

@@ -279,6 +279,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     plan.partitionPath = to.value().path;
     plan.steps.push_back(moveStep(StepKind::MoveOut, name, {}));
     plan.lost = std::move(loss.value().ranges);
+    plan.givenUp = std::move(loss.value().givenUp);
     if (!plan.lost.empty()) {
         plan.steps.back().why = whyLost(loss.value().partitions);
     }

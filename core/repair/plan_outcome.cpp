@@ -7,33 +7,14 @@ namespace core {
 
 namespace {
 
-/// The broker's log is older than the plan. An error in it that the files explained goes with its cause.
-void dropExplainedErrors(Assessment& after, const Case& before, const AssessOptions& options, const RunContext& context)
+Result<PlanOutcome> outcomeOf(const Case& before, Case after, std::span<const RepairPlan> plans,
+                              const AssessOptions& options, const RunContext& context)
 {
-    const auto isUnexplained = [](const Finding& each) {
-        return each.has(Trait::Logged) && isProblem(each) && !each.evidence.find("confirmedBy");
-    };
-    if (std::ranges::none_of(after.findings, isUnexplained)) {
-        return;
-    }
-    for (const Finding& earlier : assess(before, options, context).findings) {
-        if (earlier.has(Trait::Logged) && earlier.evidence.find("confirmedBy")) {
-            std::erase_if(after.findings, [&](const Finding& each) {
-                return isUnexplained(each) && each.evidence.find("message") == earlier.evidence.find("message");
-            });
-        }
-    }
-    after.verdict = verdictOf(after.findings, after.outlook, after.coverage);
-}
-
-Result<PlanOutcome> outcomeOf(const Case& before, const Case& after, const AssessOptions& options,
-                              const RunContext& context)
-{
+    after.assumeChanges(before, plans);
     Assessment result = assess(after, options, context);
     if (result.error) {
         return *result.error;
     }
-    dropExplainedErrors(result, before, options, context);
     PlanOutcome outcome{std::move(result.verdict)};
     for (const Finding& finding : result.findings) {
         if (isProblem(finding)) {
@@ -61,7 +42,7 @@ Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, con
     std::vector<std::string> renamed;
     std::ranges::transform(dirs, std::back_inserter(renamed),
                            [&](const std::string& dir) { return dirAfter(plan, dir); });
-    return outcomeOf(subject, subject.afterChange(after.value(), renamed, context), options, context);
+    return outcomeOf(subject, subject.afterChange(after.value(), renamed, context), {&plan, 1}, options, context);
 }
 
 Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& subject, const AssessOptions& options,
@@ -89,8 +70,8 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
             }
         }
     }
-    const Case changed(std::move(inputs), subject.given(), context, &subject.evidence());
-    return outcomeOf(subject, changed, options, context);
+    Case changed(std::move(inputs), subject.given(), context, &subject.evidence());
+    return outcomeOf(subject, std::move(changed), plans, options, context);
 }
 
 std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate)

@@ -26,13 +26,15 @@ Cut findCut(const RepairWork& work, const Segment& segment, Offset to)
     const FileContent log = work.open(work.in(segment.log.name));
     Cut cut{log.size(), segment.base};
     bool found = false;
+    std::uint64_t kept = 0;
     const Result<WalkSummary> walked = walkLog(log, {}, work.run(), [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
             if (batch.header.lastOffset >= to) {
-                cut.pos = static_cast<std::uint64_t>(batch.header.pos.value);
+                cut.pos = kept; // corrupt bytes before this batch would be left as the end of the log
                 found = true;
                 return false;
             }
+            kept = batch.header.end();
             cut.end = batch.header.nextOffset();
         }
         return true;

@@ -124,7 +124,8 @@ void RepairWork::omit(std::optional<Offset> segment, const std::string& file, Te
 
 void RepairWork::lose(LostRange range)
 {
-    outcome_.lost.push_back(range);
+    range.dir = dir_;
+    outcome_.lost.push_back(std::move(range));
 }
 
 void RepairWork::regain(Offset offset, std::uint64_t bytes)

@@ -108,7 +108,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
             core::Result<core::ChangeRecord> ended = how == ChangeEnd::Undo
                                                          ? core::undo(journal, backupRoot, context)
                                                          : core::resume(journal, backupRoot, context);
-            for (std::size_t i = 0; ended && how == ChangeEnd::Undo && i < others.size(); ++i) {
+            for (std::size_t i = 0; ended && i < others.size(); ++i) {
                 addChange(ended.value(), others[i]);
             }
             return ended;

@@ -77,6 +77,7 @@ std::vector<std::string> pathsOf(const core::Case& subject, const std::set<std::
 core::Case caseToRepair(const PlanSource& source, const core::RunContext& context)
 {
     core::Case whole({source.input}, source.given, context, source.evidence.get());
+    whole.readChanges(source.backupRoot, context);
     std::vector<std::string> replicas;
     for (const core::CaseLogDir& logDir : whole.logDirs()) {
         for (const std::string& name : source.ofCase.value_or(std::set<std::string>())) {

@@ -186,9 +186,6 @@ void PlanView::takeEnded(ChangeEnd how, const core::Result<core::ChangeRecord>& 
     model_->setExecuted(done);
     bytes_->setExecuted(done);
     setState(done ? State::Done : State::Undone);
-    if (done && planned_.parts != nullptr && journals_.size() < planned_.parts->size()) {
-        makePlan(); // the brokers that the interrupted change never reached have no journal to resume
-    }
     focusNext();
 }
 

@@ -80,7 +80,8 @@ core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<
     }
     const auto options =
         core::AssessOptions::atDepth(source.decoded ? std::optional(core::Depth::Decode) : std::nullopt);
-    const core::Case subject({source.input}, source.given, context, source.evidence.get());
+    core::Case subject({source.input}, source.given, context, source.evidence.get());
+    subject.readChanges(source.backupRoot, context);
     return core::planOutcome(plans.front(), subject, source.dirs, options, context);
 }
 
@@ -182,28 +183,12 @@ ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupR
         std::filesystem::remove_all(output, ignored);
         return {{}, {}, written.error()};
     }
-    if (planned.parts != nullptr) { // no broker is changed unless all can be
-        if (const core::PreflightLine line = checkPlan(planned, backupRoot).lines.front(); !line.ok) {
-            return {{}, {}, core::makeError(core::Errc::Refused, "%1", {core::arg::text(line.text)})};
-        }
-    }
-    ExecutedRepair executed;
-    for (const core::RepairPlan& plan : planned.plans()) {
-        const std::optional<core::ChangeRecord> before = core::lastChange(plan.partitionPath, backupRoot);
-        const core::Result<core::ChangeRecord> done =
-            core::execute(plan, backupRoot, context, executed.change ? core::PlanOrder::Later : core::PlanOrder::First);
-        // What was begun left a journal of its own, by which it can be taken back.
-        std::optional<core::ChangeRecord> change =
-            done ? done.value() : core::lastChange(plan.partitionPath, backupRoot);
-        if (change && (done || !before || change->journal != before->journal)) {
-            addChange(*change, executed.change.value_or(core::ChangeRecord()));
-            executed.journals.push_back(change->journal);
-            executed.change = std::move(change);
-        }
-        if (!done) {
-            executed.failure = done.error();
-            break;
-        }
+    core::Executed all = core::executeAll(planned.plans(), backupRoot, context);
+    ExecutedRepair executed{{}, {}, std::move(all.failure)};
+    for (core::ChangeRecord& change : all.changes) {
+        addChange(change, executed.change.value_or(core::ChangeRecord()));
+        executed.journals.push_back(change.journal);
+        executed.change = std::move(change);
     }
     return executed;
 }

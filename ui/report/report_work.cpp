@@ -107,8 +107,9 @@ core::ReportLanguage reportLanguage(const QString& language)
 
 core::Result<core::Report> reportOf(const ReportSource& source, const core::RunContext& context)
 {
-    const core::Case subject(source.hasData ? std::vector{source.input} : std::vector<core::CaseInput>(), source.given,
+    core::Case subject(source.hasData ? std::vector{source.input} : std::vector<core::CaseInput>(), source.given,
                              context, source.evidence.get());
+    subject.readChanges(source.options.backupRoot, context);
     return core::makeReport(source.dirs.empty() ? subject : subject.narrowedTo(source.dirs), source.options, context);
 }
 

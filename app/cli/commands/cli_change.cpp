@@ -2,6 +2,7 @@
 
 #include <cctype>
 #include <strings.h>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
@@ -11,11 +12,6 @@
 #include "core/report/tables/change_rows.h"
 
 namespace app {
-
-std::string backupRootOf(const Arguments& arguments)
-{
-    return arguments.backup.empty() ? core::defaultBackupRoot() : arguments.backup;
-}
 
 bool mayChange(Session& session, const std::string& question)
 {
@@ -170,54 +166,49 @@ std::string PlanRun::question(std::size_t steps) const
 /// What keeps a plan from being carried out is told before anybody is asked.
 bool PlanRun::mayExecute()
 {
-    if (!outputDir_.empty() || session_.arguments().dryRun) {
-        return true;
+    const Arguments& arguments = session_.arguments();
+    const bool asks = outputDir_.empty() && !arguments.dryRun && !arguments.yes;
+    const core::Status may = asks ? core::mayExecute(plans_, backupRoot_) : core::Done{};
+    if (!may) {
+        session_.fail(may.error());
     }
-    for (const core::RepairPlan& plan : plans_) {
-        if (plan.steps.empty()) {
-            continue;
-        }
-        for (const core::PreflightLine& line : core::preflight(plan, backupRoot_)) {
-            if (!line.ok) {
-                session_.fail({core::Errc::Refused, session_.say(line.text)});
-                return false;
-            }
-        }
-    }
-    return true;
+    return bool(may);
 }
 
 void PlanRun::executeAll()
 {
     const Changing changing(session_);
-    document_.beginRows("changes");
-    core::PlanOrder order = core::PlanOrder::First;
+    bool listing = false; // a refusal has no list of changes
     std::string undoAll;
-    for (const core::RepairPlan& plan : plans_) {
-        if (plan.steps.empty() || session_.mustEnd()) {
-            continue;
+    const auto show = [&](const core::RepairPlan& plan, const core::ChangeRecord& change) {
+        if (!std::exchange(listing, true)) {
+            document_.beginRows("changes");
         }
-        const core::Result<core::ChangeRecord> change = core::execute(plan, backupRoot_, session_.context(), order);
-        order = core::PlanOrder::Later;
-        if (!change) {
-            session_.fail(change.error());
-            tellUnfinished(session_, change.error(), plan.partitionPath);
-            break;
-        }
-        document_.object([&](core::JsonWriter& json) { core::writeChange(json, change.value()); });
-        const std::string undo = "seglens undo " + core::shellPath(change.value().journal);
-        document_.line(
-            session_.say(core::sentence(plan.group.empty() ? CORE_TEXT("core", "Written: %1, files %2. To revert: %3")
-                                                           : CORE_TEXT("core", "Written: %1, files %2."),
-                                        {core::arg::path(plan.partitionPath),
-                                         core::arg::count(std::ssize(change.value().files)), core::arg::name(undo)})));
+        document_.object([&](core::JsonWriter& json) { core::writeChange(json, change); });
+        const std::string undo = "seglens undo " + core::shellPath(change.journal);
+        document_.line(session_.say(core::sentence(
+            plan.group.empty() ? CORE_TEXT("core", "Written: %1, files %2. To revert: %3")
+                               : CORE_TEXT("core", "Written: %1, files %2."),
+            {core::arg::path(plan.partitionPath), core::arg::count(std::ssize(change.files)), core::arg::name(undo)})));
         undoAll = plan.group.empty() ? "" : undo;
+    };
+    const core::Executed executed = core::executeAll(plans_, backupRoot_, session_.context(), show);
+    if (executed.failure) {
+        if (executed.failure->code != core::Errc::Refused && !std::exchange(listing, true)) {
+            document_.beginRows("changes");
+        }
+        session_.fail(*executed.failure);
+        if (!executed.changes.empty()) {
+            tellUnfinished(session_, *executed.failure, executed.changes.back().partitionPath);
+        }
     }
     if (!undoAll.empty()) {
         document_.line(
             session_.say(core::sentence(CORE_TEXT("core", "To revert all of it: %1"), {core::arg::name(undoAll)})));
     }
-    document_.endRows();
+    if (listing) {
+        document_.endRows();
+    }
 }
 
 /// The copy takes the place of the path; the steps of the plans are then taken in it.

@@ -6,13 +6,11 @@
 #include <vector>
 
 #include "app/cli/frame/cli_session.h"
+#include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/change/plan.h"
 
 namespace app {
-
-/// Where backups and journals go.
-std::string backupRootOf(const Arguments& arguments);
 
 /// Whether the change that was shown may be made: --yes, or an answer at the terminal. --dry-run is a no. Neither a
 /// terminal nor --yes is a usage failure.

@@ -32,12 +32,12 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
         return std::nullopt;
     }
     const core::Result<std::string> file = core::journalFor(path, backupRoot, false);
-    const core::Result<core::Journal> journal = file ? core::loadJournal(file.value()) : file.error();
-    if (!journal) {
-        session.fail(journal.error());
+    core::Result<core::ChangeRecord> change = file ? core::changeAt(file.value()) : file.error();
+    if (!change) {
+        session.fail(change.error());
         return std::nullopt;
     }
-    return core::recordOf(file.value(), journal.value());
+    return std::move(change).value();
 }
 
 void showChange(core::DocumentWriter& document, const core::ChangeRecord& change, const char* what)
@@ -163,9 +163,7 @@ void runUndo(Session& session)
     }
     std::size_t files = change->files.size();
     for (const core::ChangeRecord& other : core::companionsOf(change->journal)) {
-        if (!showUnlessRefused(session, other, "will be restored", &core::ChangeOutlook::undo)) {
-            return;
-        }
+        showChange(session.document(), other, "will be restored");
         files += other.files.size();
     }
     if (!mayChange(session, "Restore " + std::to_string(files) + (files == 1 ? " file?" : " files?"))) {
@@ -197,8 +195,13 @@ void runResume(Session& session)
         return;
     }
     writeMember(session, "plan", *change);
-    if (!showUnlessRefused(session, *change, "will be changed as planned", &core::ChangeOutlook::resume) ||
-        !mayChange(session, "Resume the interrupted change?")) {
+    if (!showUnlessRefused(session, *change, "will be changed as planned", &core::ChangeOutlook::resume)) {
+        return;
+    }
+    for (const core::ChangeRecord& other : core::companionsOf(change->journal)) {
+        showChange(session.document(), other, "will be changed as planned");
+    }
+    if (!mayChange(session, "Resume the interrupted change?")) {
         return;
     }
     const Changing changing(session);
@@ -209,8 +212,15 @@ void runResume(Session& session)
         return;
     }
     writeMember(session, "resumed", resumed.value());
-    session.document().line("Completed as planned. To revert: seglens undo " +
-                            core::shellPath(resumed.value().journal));
+    const std::string revert = "To revert: seglens undo " + core::shellPath(resumed.value().journal);
+    if (resumed.value().mayLackBrokers) {
+        session.document().line("Completed in " + core::escapeName(resumed.value().partitionPath) + ". " + revert);
+        session.document().line("An earlier version began this change, and did not record the brokers that it had not "
+                                "reached. Run the same " +
+                                resumed.value().verb + " again before any broker starts.");
+    } else {
+        session.document().line("Completed as planned. " + revert);
+    }
 }
 
 void runHistory(Session& session)

@@ -291,9 +291,10 @@ CommandSpec checkSpec()
             .help = "Find what is wrong and list the steps that fix it",
             .positionalHelp = "Log directories, partitions, files or archives, or - for a tar stream; also server.log, "
                               "server.properties and the output of kafka-topics.sh --describe",
-            .options = joined(
-                {judging(), own, adopting("Log dirs of a cluster whose metadata is gone: show how PATH can adopt them"),
-                 failOn(), limit("List at most N findings"), release(), config(), language(), output(), threads()})};
+            .options = joined({judging(), own,
+                               adopting("Log dirs of a cluster whose metadata is gone: show how PATH can adopt them"),
+                               failOn(), limit("List at most N findings"), backup(), release(), config(), language(),
+                               output(), threads()})};
 }
 
 CommandSpec previewSpec()

@@ -5,6 +5,7 @@
 
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/history_rows.h"
 
 namespace core {
 
@@ -40,6 +41,7 @@ const std::vector<CheckRow>& allRows()
                                    {predictionRows(), Trait::BeyondPrediction},
                                    {adoptionRows(), Trait::BeyondPrediction | Trait::ConcernsBroker},
                                    {readingRows()},
+                                   {historyRows()},
                                    {evidenceRows(), Trait::BeyondPrediction},
                                    {clusterRows(), Trait::BeyondPrediction | Trait::Topic},
                                    {topicRows(), Trait::Topic},

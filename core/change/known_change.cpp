@@ -1,0 +1,106 @@
+#include "core/change/known_change.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "core/change/change_describe.h"
+#include "core/change/change_group.h"
+#include "core/change/change_store.h"
+
+namespace core {
+
+namespace {
+
+/// Of a whole log dir that `place` replaces, the root is its parent.
+const std::string& logDirOfChange(const std::string& logDirPath, const std::string& rootPath)
+{
+    return logDirPath.empty() ? rootPath : logDirPath;
+}
+
+std::vector<std::string> withDirsOfGaps(std::vector<std::string> dirs, const std::vector<LostRange>& gaps)
+{
+    std::ranges::transform(gaps, std::back_inserter(dirs), &LostRange::dir);
+    std::ranges::sort(dirs);
+    dirs.erase(std::unique(dirs.begin(), dirs.end()), dirs.end());
+    return dirs;
+}
+
+} // namespace
+
+std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
+                                      const RunContext& context)
+{
+    struct Found {
+        ChangeRecord record;
+        std::string group;
+        std::string logDir;
+        std::vector<LostRange> gaps;
+    };
+    std::vector<Found> found;
+    GroupStates states;
+    const std::string backups = realPath(backupRoot).value_or(backupRoot);
+    const auto entries = diskDirectory(backups, false)->names("");
+    for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+        const std::string path = journalPathIn(joinPath(backups, entry.name));
+        const Result<Journal> loaded =
+            entry.kind == EntryKind::Directory && !context.stopRequested() ? loadJournal(path) : Error{};
+        if (!loaded) {
+            continue;
+        }
+        const Journal& journal = loaded.value();
+        states.add(journal);
+        if (const std::string& logDir = logDirOfChange(journal.logDirPath, journal.rootPath);
+            std::ranges::count(logDirs, logDir) > 0) {
+            found.push_back({recordOf(path, journal), journal.group, logDir, journal.gaps});
+        }
+    }
+    std::vector<KnownChange> changes;
+    std::map<std::string, ChangeOutlook> outlooks; // by group, or else by journal
+    for (Found& each : found) {
+        ChangeRecord& record = each.record;
+        states.apply(each.group, record);
+        const bool finished = record.state == ChangeRecord::State::Done;
+        if (record.state == ChangeRecord::State::Undone || (!finished && isBeingChanged(backups, record.rootPath))) {
+            continue;
+        }
+        KnownChange change{.journal = record.journal,
+                           .verb = record.verb,
+                           .logDir = each.logDir,
+                           .dirs = withDirsOfGaps(std::move(record.dirs), each.gaps),
+                           .gaps = std::move(each.gaps),
+                           .startedMs = record.startedMs,
+                           .endedMs = (stampOf(record.journal).mtimeSeconds + 1) * 1000};
+        if (!finished) {
+            const auto [outlook, isNew] = outlooks.try_emplace(each.group.empty() ? record.journal : each.group);
+            if (isNew) { // if the files cannot be read, resume and undo say so themselves
+                const Result<ChangeOutlook> read = outlookByFiles(membersOf(record.journal), context);
+                outlook->second = read ? read.value() : ChangeOutlook();
+            }
+            change.state = record.state == ChangeRecord::State::Started ? KnownChange::State::Interrupted
+                                                                        : KnownChange::State::UndoInterrupted;
+            change.canResume = record.resumable && !outlook->second.resume;
+            change.canUndo = !outlook->second.undo;
+        }
+        changes.push_back(std::move(change));
+    }
+    std::ranges::stable_sort(changes, {}, &KnownChange::startedMs);
+    return changes;
+}
+
+KnownChange plannedChange(const RepairPlan& plan)
+{
+    constexpr std::int64_t kAfterEverything = std::numeric_limits<std::int64_t>::max() / 2;
+    const std::string& logDir = logDirOfChange(plan.logDirPath, plan.rootPath);
+    std::vector<std::string> dirs;
+    std::ranges::transform(plan.steps, std::back_inserter(dirs), &PlanStep::dir);
+    std::erase(dirs, "");
+    const std::vector<LostRange> gaps = gapsOf(plan);
+    return {.verb = plan.verb,
+            .logDir = realPath(logDir).value_or(logDir),
+            .dirs = withDirsOfGaps(std::move(dirs), gaps),
+            .gaps = gaps,
+            .startedMs = kAfterEverything,
+            .endedMs = kAfterEverything};
+}
+
+} // namespace core

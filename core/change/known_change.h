@@ -1,0 +1,35 @@
+#pragma once
+// What a case needs to know of the changes that Seglens has made, or is about to make, to its log dirs.
+
+#include <string>
+#include <vector>
+
+#include "core/base/run_context.h"
+#include "core/start/lost_range.h"
+
+namespace core {
+
+struct RepairPlan;
+
+struct KnownChange {
+    enum class State : std::uint8_t { Finished, Interrupted, UndoInterrupted };
+    State state = State::Finished;
+    std::string journal = {}; // empty: it is only planned
+    std::string verb = {};
+    std::string logDir = {};            // its path without links; without root files, the parent of the partitions
+    std::vector<std::string> dirs = {}; // the partition dirs that it touches
+    std::vector<LostRange> gaps = {};   // the offsets that it announced as lost, or found corrupt and removed
+    std::int64_t startedMs = 0;
+    std::int64_t endedMs = 0;
+    bool canResume = false; // of one that is not finished, as far as the files go
+    bool canUndo = false;
+};
+
+/// The changes to these log dirs that are not undone, oldest first. A journal that cannot be read is left out.
+std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
+                                      const RunContext& context);
+
+/// As it will be known once it is executed, which is after everything that was logged.
+KnownChange plannedChange(const RepairPlan& plan);
+
+} // namespace core

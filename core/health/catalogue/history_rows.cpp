@@ -1,0 +1,53 @@
+#include "core/health/catalogue/history_rows.h"
+
+namespace core {
+
+namespace {
+
+constexpr StepSpec kResumeChange{CORE_TEXT("core", "Complete the change as it was planned."),
+                                 "seglens resume {journal}"};
+
+const CheckRow kHistoryRows[] = {
+    {.info = {"change-interrupted", Depth::Glance, CORE_TEXT("core", "A change by Seglens was interrupted"),
+              CORE_TEXT("core", "Until it is resumed or undone, some files or brokers have the change and others do "
+                                "not. No other repair runs there."),
+              "health checks 10"},
+     .traits = Trait::ComesFirst | Trait::ConcernsBroker | Trait::BeyondPrediction | Trait::Transient,
+     .facts = {{"journal", FactKind::Name, CORE_TEXT("core", "Journal")},
+               {"verb", FactKind::Name},
+               {"started", FactKind::Time}},
+     .text = {.message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish.")},
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Before any broker starts, complete it with seglens resume, or revert it with "
+                                        "seglens undo.")},
+              .consequence = {CORE_TEXT("core", "An interrupted change must be completed or undone before a broker "
+                                                "starts.")},
+              .steps = {kStopStep,
+                        {CORE_TEXT("core", "Complete the change as it was planned. To revert it instead, run seglens "
+                                           "undo with the same journal."),
+                         kResumeChange.command},
+                        kCheckStep}},
+     .variants =
+         {{.variant = "only-resume", .steps = {kStopStep, kResumeChange, kCheckStep}},
+          {.variant = "only-undo",
+           .steps = {kStopStep,
+                     {CORE_TEXT("core", "Revert the change, since it cannot be completed."), "seglens undo {journal}"},
+                     kCheckStep}},
+          {.variant = "undoing",
+           .message = {CORE_TEXT("core", "Undoing seglens {verb} of {started} did not finish.")},
+           .steps = {kStopStep, {CORE_TEXT("core", "Continue the undo."), "seglens undo {journal}"}, kCheckStep}},
+          {.variant = "overtaken",
+           .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
+                                         "changed since, so it can be neither resumed nor undone.")},
+           .fix = {.how = CORE_TEXT("core", "Its backups are beside {journal}.")}}}},
+};
+
+} // namespace
+
+std::span<const CheckRow> historyRows()
+{
+    return kHistoryRows;
+}
+
+} // namespace core
