@@ -25,17 +25,4 @@ inline std::vector<std::string_view> piecesOf(std::string_view text, std::string
     return pieces;
 }
 
-/// Browsers and editors put no-break spaces into copied text.
-inline std::string withPlainSpaces(std::string_view text)
-{
-    constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
-    std::string plain;
-    for (std::size_t at = text.find(kNoBreakSpace); at != std::string_view::npos; at = text.find(kNoBreakSpace)) {
-        plain.append(text.substr(0, at)).append(" ");
-        text.remove_prefix(at + kNoBreakSpace.size());
-    }
-    plain.append(text);
-    return plain;
-}
-
 } // namespace core

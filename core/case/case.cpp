@@ -4,7 +4,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-#include "core/evidence/case_evidence.h"
+#include "core/case/open_case.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/insight/retention.h"
@@ -125,6 +125,7 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     for (std::size_t i = 0; i < inputs_.size(); ++i) {
         addInput(i, known);
     }
+    takeInventory();
     groupBrokers();
     for (const std::shared_ptr<const Directory>& other : given_.otherLogDirs) {
         if (!brokers_.empty() && known.emplace(identityOfLogDir(*other, {}), logDirs_.size()).second) {
@@ -158,11 +159,7 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
 void Case::gatherEvidence(const CaseEvidence* named, const RunContext& context)
 {
     CaseEvidence all = named != nullptr ? *named : CaseEvidence();
-    for (const CaseInput& input : inputs_) {
-        if (input.opened.surroundings != nullptr && input.opened.match != Opened::Match::Nothing) {
-            addEvidenceIn(all, *input.opened.surroundings, context);
-        }
-    }
+    addEvidenceAround(all, inputs_, context);
     all.stories = storiesOf(all.logs);
     if (inputs_.empty() && !all.empty()) {
         hasData_ = false;
@@ -177,10 +174,6 @@ void Case::addInput(std::size_t input, std::map<std::string, std::size_t>& known
     const std::shared_ptr<const Directory> top = opened.logDirs != nullptr ? opened.logDirs : opened.directory;
     if (const auto* const set = dynamic_cast<const LogDirSet*>(top.get())) {
         origin_ = std::max(origin_, set->origin());
-        std::ranges::copy(set->emptyDirs(), std::back_inserter(emptyDirs_));
-        if (set->unsearched()) {
-            unsearched_.push_back(*set->unsearched());
-        }
     }
     for (const LogDirSet::Member& member : logDirsIn(top)) {
         const std::string own = member.partial && !member.partitions.empty() ? member.partitions.front() : "";
@@ -205,6 +198,60 @@ void Case::addInput(std::size_t input, std::map<std::string, std::size_t>& known
         }
         logDirs_[at->second].views.push_back(std::move(view));
     }
+}
+
+void Case::takeInventory()
+{
+    std::set<std::string> emptyOnDisk;
+    for (const CaseInput& input : inputs_) {
+        if (const LogDirSet* const set = input.opened.logDirs != nullptr
+                                             ? input.opened.logDirs.get()
+                                             : dynamic_cast<const LogDirSet*>(input.opened.directory.get())) {
+            for (const std::string& dir : set->emptyDirs()) {
+                emptyDirs_.push_back(dir);
+                emptyOnDisk.insert(realPath(set->displayPath(dir)).value_or(dir));
+            }
+            for (const Error& error : set->unsearched()) {
+                unread_.push_back({Unread::Kind::Data, error});
+            }
+        }
+        if (input.opened.archive != nullptr && input.opened.archive->damage) {
+            unread_.push_back({Unread::Kind::Data, *input.opened.archive->damage});
+        }
+    }
+    for (const GivenPath& given : evidence_->given) {
+        const bool empty = given.role == GivenPath::Role::EmptyFolder;
+        if (given.why) {
+            unread_.push_back({empty ? Unread::Kind::EmptyFolder : Unread::Kind::Data, *given.why, given.path});
+        }
+        if (empty && emptyOnDisk.insert(realPath(given.path).value_or(given.path)).second) {
+            emptyDirs_.push_back(diskDirectory(given.path, false)->displayPath(""));
+        }
+    }
+    for (const Error& error : evidence_->unread) {
+        unread_.push_back({Unread::Kind::Evidence, error});
+    }
+    std::set<std::string> told; // the searches for data and for evidence meet the same closed folder
+    std::erase_if(unread_, [&told](const Unread& each) { return !told.insert(each.why.detail).second; });
+}
+
+std::vector<std::string> Case::paths() const
+{
+    std::vector<std::string> paths;
+    if (!evidence_->given.empty() &&
+        std::ranges::none_of(inputs_, [](const CaseInput& input) { return input.paths.empty(); })) {
+        std::ranges::transform(evidence_->given, std::back_inserter(paths), &GivenPath::path);
+        return paths;
+    }
+    for (const CaseInput& input : inputs_) {
+        const Opened& opened = input.opened;
+        if (input.paths.empty()) {
+            paths.push_back(opened.directory->displayPath(joinPath(opened.partitionDir, opened.file)));
+        }
+        std::ranges::copy(input.paths, std::back_inserter(paths));
+    }
+    std::ranges::copy(evidence_->paths, std::back_inserter(paths));
+    return paths;
 }
 
 void Case::groupBrokers()
@@ -389,6 +436,18 @@ Case Case::afterChange(std::shared_ptr<const Directory> changed, const std::vect
     other.readBroker(other.brokers_[logDir.broker], context); // the change may have repaired the metadata log
     other.applyGiven();
     return other;
+}
+
+void addEvidenceAround(CaseEvidence& evidence, const std::vector<CaseInput>& inputs, const RunContext& context)
+{
+    std::set<std::string> searched; // several partitions of one log dir may be given
+    for (const CaseInput& input : inputs) {
+        const std::shared_ptr<const Directory>& folder = input.opened.surroundings;
+        if (folder != nullptr && input.opened.match != Opened::Match::Nothing &&
+            searched.insert(identityOfLogDir(*folder, {})).second) {
+            addEvidenceIn(evidence, *folder, context);
+        }
+    }
 }
 
 Case caseOf(std::shared_ptr<const Directory> logDir, StartOptions given, const RunContext& context)

@@ -8,6 +8,7 @@
 // narrows what is in view; the rest stays as context, so the answer about that part does not change.
 
 #include "core/case/writer_version.h"
+#include "core/change/known_change.h"
 #include "core/input/brokers.h"
 #include "core/segment/open.h"
 #include "core/segment/partition.h"
@@ -34,12 +35,25 @@ struct CaseLogDir {
     std::shared_ptr<const Directory> directory;
     std::string path = {}; // within the set that it came from
     std::size_t broker = 0;
-    std::vector<CaseView> views = {}; // empty: it is only context
+    std::vector<CaseView> views = {};      // empty: it is only context
+    std::vector<KnownChange> changes = {}; // that Seglens has made here, oldest first
 
     /// The partition dirs in view; nothing: all.
     std::optional<std::vector<std::string>> onlyDirs() const;
     /// The first view that has this partition dir; null if there is none.
     const CaseView* viewOf(const std::string& dir) const;
+};
+
+/// An entry of the inventory: something that was given or found, and was not read or only in part.
+struct Unread {
+    enum class Kind : std::uint8_t {
+        Data,       // it holds log dirs, or may
+        Evidence,   // a log, settings or tool output
+        EmptyFolder // it was given, and may be an unmounted disk. A finding can tell whose it is.
+    };
+    Kind kind = Kind::Data;
+    Error why;
+    std::string path = {}; // if it is one of the given paths
 };
 
 struct Broker {
@@ -87,8 +101,11 @@ public:
     /// False if there are only logs and settings.
     bool hasData() const { return hasData_; }
     LogDirOrigin origin() const { return origin_; }
-    /// Why there may be further log dirs.
-    const std::vector<Error>& unsearched() const { return unsearched_; }
+    /// All paths as they were given, in their order: data, evidence and those that could not be used. For a case that
+    /// did not come from openCase(), or of which the window shows a part, those of the inputs and of the evidence.
+    std::vector<std::string> paths() const;
+    /// The inventory. With an entry, the case is not fully checked.
+    const std::vector<Unread>& unread() const { return unread_; }
     /// Empty folders beside the log dirs, which may be the lost log dirs of other brokers.
     const std::vector<std::string>& emptyDirs() const { return emptyDirs_; }
     /// How several inputs were grouped into brokers; empty for one.
@@ -108,6 +125,13 @@ public:
     /// The same with the broker's clock and disk, for a prediction.
     StartOptions startOptions(std::size_t logDir) const;
 
+    /// Reads the journals in this backup folder. Without this call, the case knows of no change.
+    void readChanges(const std::string& backupRoot, const RunContext& context);
+    /// The folder that readChanges() was given.
+    const std::string& backupRoot() const { return backupRoot_; }
+    /// For a case that stands for `before` after these plans: takes over its changes, and adds the plans as finished.
+    void assumeChanges(const Case& before, std::span<const RepairPlan> plans);
+
     /// The same files with other statements of the user. Reads nothing.
     Case assuming(StartOptions given) const;
     /// Only these partition dirs stay in view. They are named as in the input. A file widens to its partition.
@@ -119,6 +143,7 @@ public:
 private:
     void addInput(std::size_t input, std::map<std::string, std::size_t>& known);
     void gatherEvidence(const CaseEvidence* named, const RunContext& context);
+    void takeInventory();
     void groupBrokers();
     void readBroker(Broker& broker, const RunContext& context) const;
     void applyGiven();
@@ -131,9 +156,10 @@ private:
     std::vector<Broker> brokers_;
     std::vector<std::optional<TimestampMs>> fileTimes_; // by broker
     LogDirOrigin origin_ = LogDirOrigin::Listed;
-    std::vector<Error> unsearched_;
+    std::vector<Unread> unread_;
     std::vector<std::string> emptyDirs_;
     Text takenAs_;
+    std::string backupRoot_;
 };
 
 /// A case of one log dir, or of a set of them.

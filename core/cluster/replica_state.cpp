@@ -161,7 +161,7 @@ void ReplicaCollector::add(const PartitionChecked& one)
     entryOf(one.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
 
-std::vector<LogDirReplicas> ReplicaCollector::finish(const std::vector<std::string>& paths) &&
+std::vector<LogDirReplicas> ReplicaCollector::finish() &&
 {
     for (const Broker& broker : case_.brokers()) {
         if (!broker.inView || case_.logDirs()[broker.logDirs.front()].onlyDirs()) {
@@ -190,9 +190,9 @@ std::vector<LogDirReplicas> ReplicaCollector::finish(const std::vector<std::stri
     for (auto& each : logDirs_) {
         all.push_back(std::move(each.second));
     }
-    for (const std::string& path : paths) {
-        if (const auto folder = diskDirectory(path, false); isEmptyFolder(*folder, "")) {
-            all.push_back({.path = escapeName(path), .empty = true});
+    for (const Unread& unread : case_.unread()) {
+        if (unread.kind == Unread::Kind::EmptyFolder) {
+            all.push_back({.path = escapeName(unread.path), .empty = true});
         }
     }
     return all;

@@ -48,8 +48,8 @@ public:
 
     void add(const Finding& finding);
     void add(const PartitionChecked& one);
-    /// With the replicas that are absent, and those of `paths` that are empty folders.
-    std::vector<LogDirReplicas> finish(const std::vector<std::string>& paths) &&;
+    /// With the replicas that are absent, and the given folders that are empty.
+    std::vector<LogDirReplicas> finish() &&;
 
 private:
     LogDirReplicas& entryOf(std::size_t logDir, const RootState& root);

@@ -452,7 +452,7 @@ const LogMessage kBrokerMessages[] = {
       "Should not have ZK migrations enabled"},
      "0.9+",
      "",
-     {},
+     {.ids = "setting-invalid"},
      CORE_TEXT("core", "A setting is missing or invalid"),
      CORE_TEXT("core", "Kafka rejected its configuration. The message names the setting or its value. A comment or "
                        "quotes on the same line count as part of the value."),

@@ -42,13 +42,16 @@ constexpr auto kUsedSettings = std::to_array<UsedSetting>({
     {"log.segment.bytes", "1073741824"},
     {"log.segment.delete.delay.ms", "60000"},
     {"message.max.bytes", "1048588"},
+    {"metadata.log.dir", "null"},
     {"min.insync.replicas", "1"},
     {"node.id", "-1"},
     {"offsets.retention.minutes", "10080"},
     {"offsets.topic.replication.factor", "3"},
+    {"process.roles", "[]"},
     {"transaction.max.timeout.ms", "900000"},
     {"transaction.state.log.min.isr", "2"},
     {"transaction.state.log.replication.factor", "3"},
+    {"unclean.leader.election.enable", "false"},
 });
 
 struct MistakenName {

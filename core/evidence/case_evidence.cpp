@@ -2,19 +2,20 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fcntl.h>
 #include <sys/stat.h>
 
 #include "core/base/pieces.h"
+#include "core/base/plain_text.h"
 #include "core/evidence/broker_settings.h"
 #include "core/evidence/log_lines.h"
+#include "core/evidence/settings_files.h"
 #include "core/format/file_name.h"
 #include "core/format/java_text.h"
-#include "core/format/text_files.h"
 #include "core/input/foreign_layout.h"
 #include "core/io/archive_reader.h"
 #include "core/io/archive_signature.h"
+#include "core/io/atomic_file.h"
 #include "core/io/disk_file.h"
 #include "core/io/syscalls.h"
 #include "core/io/text_blocks.h"
@@ -26,12 +27,19 @@ namespace {
 
 constexpr std::size_t kSampleBytes = 65'536;
 constexpr std::size_t kMaxSettingsBytes = std::size_t{64} << 20; // of all files together
-constexpr std::size_t kMaxSearchedEntries = 5'000;
-constexpr int kMaxSearchDepth = 12;
+constexpr std::size_t kMaxSearchedDirs = 50'000;
+constexpr int kMaxSearchDepth = 64;
+// Files are sampled up to these bytes, each counting as at least a page. Those named like evidence have their own.
+constexpr std::uint64_t kMaxSampledBytes = std::uint64_t{320} << 20;
+constexpr std::uint64_t kLeastSampledBytes = 4'096;
+constexpr std::size_t kMaxLikelyFiles = 20'000;
+constexpr std::uint64_t kMaxInnerArchiveBytes = std::uint64_t{256} << 20;
+constexpr std::size_t kMostNamedUnread = 20;
 
 /// Asked: the user said that it is a log. Named: it was among the paths. Found: it lay in a folder.
 enum class Origin : std::uint8_t { Asked, Named, Found };
-enum class TextKind : std::uint8_t { Other, Log, Properties, Deployment, Description };
+/// MaybeLog: only its name says so, and the whole text decides.
+enum class TextKind : std::uint8_t { Other, MaybeLog, Log, Properties, Deployment, Description };
 
 /// Without the zeros and the byte order mark of UTF-16.
 std::string narrowed(std::string_view text)
@@ -64,18 +72,16 @@ TextKind kindOfText(std::string_view sample, Origin origin)
         return TextKind::Log;
     }
     const std::string text = narrowed(sample);
+    if (describesCluster(text)) {
+        return TextKind::Description;
+    }
+    const std::string plain = plainText(text);
     bool properties = false;
-    for (std::string_view line : piecesOf(text, "\r\n")) {
+    for (const std::string_view line : piecesOf(plain, "\r\n")) {
         const std::string_view key = withoutBlanks(line.substr(0, line.find('=')));
         properties =
             properties || (line.starts_with(key) && (key == "log.dirs" || key == "log.dir" || key == "process.roles" ||
                                                      key == "log.retention.hours" || key == "zookeeper.connect"));
-        line = withoutBlanks(line);
-        if ((line.starts_with("Topic:") && line.find("Partition") != std::string_view::npos) ||
-            line.starts_with("Dynamic configs for ") || line.starts_with("All configs for ") ||
-            line.starts_with("Configs for ")) {
-            return TextKind::Description;
-        }
     }
     MessageScanner scanner;
     scanner.feed(text);
@@ -99,110 +105,36 @@ TextKind kindOfText(std::string_view sample, Origin origin)
     // A renamed meta.properties has a node.id too, and so has a tar file with a corrupt header.
     const bool isData = ('\n' + text).find("\nversion=") != std::string::npos ||
                         sample.find(std::string_view("\0\0\0\0", 4)) != std::string_view::npos;
-    return origin == Origin::Named && !isData && !propertiesInDeployment(text).empty() ? TextKind::Deployment
-                                                                                       : TextKind::Other;
+    return origin == Origin::Named && !isData && !propertiesInDeployment(plain).empty() ? TextKind::Deployment
+                                                                                        : TextKind::Other;
 }
 
-std::optional<std::int32_t> numberAtStart(std::string_view text)
+bool containsAny(std::string_view text, std::initializer_list<std::string_view> parts)
 {
-    std::int32_t number = 0;
-    const bool parsed = std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc{};
-    return parsed ? std::optional(number) : std::nullopt;
+    return std::ranges::any_of(parts, [text](std::string_view part) { return text.find(part) != std::string::npos; });
 }
 
-/// Of "Topic: t  Partition: 0  Leader: 1  Replicas: 1,2  Isr: 1"; nothing if the line lacks the label.
-std::optional<std::string_view> describedValue(std::string_view line, std::string_view label)
+/// Brokers and their services call their logs and settings so, also when they are rotated or compressed.
+bool isNamedLikeEvidence(std::string_view path)
 {
-    const std::size_t at = line.find(label);
-    if (at == std::string_view::npos) {
-        return std::nullopt;
-    }
-    line = withoutBlanks(line.substr(at + label.size()));
-    const std::string_view word = line.substr(0, line.find_first_of(" \t"));
-    return word.ends_with(':') ? std::string_view() : word;
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return containsAny(name, {"server.log", "controller.log", "state-change.log", "log-cleaner.log", "kafkaServer.out",
+                              "kafka.log", "kafka.out", "broker.log", "server.properties", "broker.properties",
+                              "controller.properties", "kafka.properties"});
 }
 
-void readDescribedPartitions(CaseEvidence& evidence, std::string_view text)
+/// A log that was rotated by truncation starts with as many zeros as it had bytes. A segment starts with a few.
+std::string_view withoutLeadingZeros(std::string_view block, bool afterZeros)
 {
-    constexpr std::size_t kMostPartitions = 500'000;
-    LineReader lines(text);
-    for (auto line = lines.next(); line && evidence.partitions.size() < kMostPartitions; line = lines.next()) {
-        const auto nodes = [&](std::string_view label) {
-            constexpr std::size_t kLongestList = 1'024;
-            std::vector<std::int32_t> ids;
-            for (const std::string_view id :
-                 piecesOf(describedValue(line->text, label).value_or("").substr(0, kLongestList), ",")) {
-                if (const std::optional<std::int32_t> number = numberAtStart(id)) {
-                    ids.push_back(*number);
-                }
-            }
-            return ids;
-        };
-        const auto topic = describedValue(line->text, "Topic:");
-        const auto partition = describedValue(line->text, "Partition:");
-        const auto leader = describedValue(line->text, "Leader:");
-        if (!topic || !partition || !leader || !describedValue(line->text, "Isr:")) {
-            continue;
-        }
-        if (const std::string name = std::string(*topic) + '-' + std::string(*partition); parsePartitionDirName(name)) {
-            evidence.partitions[name] = {.replicas = nodes("Replicas:"),
-                                         .isr = nodes("Isr:"),
-                                         .directories = {},
-                                         .leader = numberAtStart(*leader).value_or(-1),
-                                         .elr = nodes("Elr:")};
-        }
-    }
+    constexpr std::size_t kMoreThanOfSegment = 32;
+    const std::size_t zeros = std::min(block.find_first_not_of('\0'), block.size());
+    const bool leads = afterZeros || zeros >= kMoreThanOfSegment || headOf(block.substr(zeros)).time != 0;
+    return block.substr(leads ? zeros : 0);
 }
 
-void readProperties(SettingsFile& file)
+Error notText(const std::string& name)
 {
-    constexpr std::size_t kMostMistakes = 20;
-    for (const auto& [name, value] : readMetaProperties(bytesOf(file.text)).properties) {
-        if (name.starts_with("controller.quorum.") || defaultOfSetting(name) != nullptr) {
-            std::string& known = file.properties.try_emplace(name, withoutBlanks(value)).first->second;
-            if (known != withoutBlanks(value) && defaultOfSetting(name) != nullptr) {
-                file.repeated.insert(name);
-            }
-            known = withoutBlanks(value);
-        } else if (file.mistaken.size() < kMostMistakes && !settingMeantBy(name).empty()) {
-            file.mistaken.insert(name);
-        }
-    }
-    // Unlike in --config-file, the name of a topic's setting means nothing here.
-    std::string used;
-    LineReader lines(file.text);
-    while (const std::optional<TextLine> line = lines.next()) {
-        const std::string name(withoutBlanks(line->text.substr(0, line->text.find_first_of("=:"))));
-        used.append(file.mistaken.contains(name) ? "" : line->text).append("\n");
-    }
-    used.resize(std::min(used.size(), file.text.size()));
-    file.text = std::move(used);
-}
-
-void addSettingsFile(CaseEvidence& evidence, std::string source, std::string text, TextKind kind, Origin origin)
-{
-    if (kind == TextKind::Deployment) {
-        text = propertiesInDeployment(text);
-    }
-    Settings tried;
-    if (const Result<std::size_t> read = readConfigFile(tried, text); !read) {
-        // One that merely lies in the folder is often a template, with placeholders for values.
-        if (origin != Origin::Found) {
-            const std::string masked = safeQuote(read.error().detail);
-            const Error cause = masked.find("***") == std::string::npos ? read.error() : Error{Errc::Malformed, masked};
-            evidence.unread.push_back(
-                makeError(Errc::Malformed, CORE_TEXT("core", "%1: %2"), {arg::path(source), arg::error(cause)}));
-        }
-        return;
-    }
-    SettingsFile file{std::move(source), std::move(text), kind == TextKind::Description};
-    if (file.describesCluster) {
-        readDescribedPartitions(evidence, file.text);
-    } else {
-        file.nodeId = configuredNodeId(tried);
-        readProperties(file);
-    }
-    evidence.settings.push_back(std::move(file));
+    return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not a text file"), {arg::path(name)});
 }
 
 /// Takes the blocks of one text, and decides from the first of them what it is.
@@ -227,17 +159,32 @@ public:
         if (!kind_) {
             decide();
         }
-        if (kind_ == TextKind::Other) {
+        std::optional<LogDigest> log = isScanned() ? std::optional(scanner_.finish()) : std::nullopt;
+        if (kind_ == TextKind::Other || (kind_ == TextKind::MaybeLog && !log->ofBroker)) {
+            if (origin_ == Origin::Found && isNamedLikeEvidence(source_) && (!read || !isText_)) {
+                evidence_.unread.push_back(read ? notText(source_) : read.error());
+            }
             return false;
         }
         evidence_.bytes += bytes_;
         if (!read) {
             evidence_.unread.push_back(read.error());
         }
-        if (kind_ == TextKind::Log) {
-            evidence_.logs.push_back(scanner_.finish());
+        if (log) {
+            if (log->oldestLeftOut) {
+                evidence_.unread.push_back(
+                    makeError(Errc::Unsupported,
+                              CORE_TEXT("core", "%1 has its newest line first, so only its first %2 were read"),
+                              {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
+            }
+            evidence_.logs.push_back(std::move(*log));
         } else if (text_.size() <= roomForSettings()) {
-            addSettingsFile(evidence_, source_, narrowed(text_), *kind_, origin_);
+            const std::string text = narrowed(text_);
+            addSettingsFile(evidence_,
+                            {.source = source_,
+                             .text = kind_ == TextKind::Deployment ? propertiesInDeployment(plainText(text)) : text,
+                             .describesCluster = kind_ == TextKind::Description,
+                             .named = origin_ != Origin::Found});
         } else {
             evidence_.unread.push_back(makeError(Errc::Unsupported,
                                                  CORE_TEXT("core", "%1 exceeds the limit of 64 MiB for settings"),
@@ -247,6 +194,8 @@ public:
     }
 
 private:
+    bool isScanned() const { return kind_ == TextKind::Log || kind_ == TextKind::MaybeLog; }
+
     std::size_t roomForSettings() const
     {
         std::size_t room = kMaxSettingsBytes;
@@ -263,17 +212,29 @@ private:
                                                            "log-cleaner.log", "state-change.log", "controller.log"},
                                                 [this](const char* name) { return source_.ends_with(name); });
         kind_ = unused ? TextKind::Log : kindOfText(std::string_view(text_).substr(0, kSampleBytes), origin_);
-        if (kind_ == TextKind::Log) {
+        isText_ = isText(text_) && (bytes_ == 0 || !text_.empty());
+        if (kind_ == TextKind::Other && isText_ && text_.size() > kSampleBytes &&
+            (origin_ == Origin::Named || isNamedLikeEvidence(source_))) {
+            kind_ = TextKind::MaybeLog;
+        }
+        if (isScanned()) {
             scanner_.feed(std::exchange(text_, {}));
         }
     }
 
     bool take(std::string_view block)
     {
-        bytes_ += block.size();
-        if (kind_ == TextKind::Log) {
+        const bool afterZeros = std::exchange(bytes_, bytes_ + block.size()) > 0;
+        if (isScanned()) {
             scanner_.feed(block);
             return true;
+        }
+        if (text_.empty()) {
+            block = withoutLeadingZeros(block, afterZeros);
+            if (block.empty()) { // disk images and preallocated files are not read to their end
+                return origin_ != Origin::Found ||
+                       containsAny(source_.substr(source_.rfind('/') + 1), {"log", ".out", ".txt"});
+            }
         }
         text_ += block;
         if (!kind_ && text_.size() >= kSampleBytes) {
@@ -289,12 +250,22 @@ private:
     std::optional<TextKind> kind_;
     std::string text_;
     std::uint64_t bytes_ = 0;
+    bool isText_ = true;
 };
 
 /// Reports name it, so it has no more of a local path than the user typed.
 std::string sourceNameOf(const std::string& path)
 {
     return path.starts_with('/') ? path.substr(path.rfind('/') + 1) : path;
+}
+
+/// Of several files with one name, the newest counts.
+void keepTimeOf(CaseEvidence& evidence, const std::string& source, const std::string& path)
+{
+    if (const Result<FileAttributes> file = readAttributes(path)) {
+        std::int64_t& time = evidence.modifiedMs[source];
+        time = std::max(time, file.value().mtimeSeconds * 1000 + file.value().mtimeNanoseconds / 1'000'000);
+    }
 }
 
 bool addContent(CaseEvidence& evidence, const FileContent& content, const std::string& source, Origin origin,
@@ -307,62 +278,145 @@ bool addContent(CaseEvidence& evidence, const FileContent& content, const std::s
 
 class EvidenceSearch {
 public:
-    EvidenceSearch(CaseEvidence& evidence, const Directory& top, const RunContext& context)
+    /// `prefix` names the archive that `top` is, if that was found in another search.
+    EvidenceSearch(CaseEvidence& evidence, const Directory& top, const RunContext& context, std::string prefix = {})
         : evidence_(evidence)
         , top_(top)
         , context_(context.withoutProgress())
+        , prefix_(std::move(prefix))
     {
     }
 
-    void search(const std::string& dir, int depth)
+    void run()
     {
-        const Result<std::vector<DirEntry>> entries = top_.names(dir);
-        const DirEvidence data = entries ? evidenceOf(entries.value()) : DirEvidence();
-        if (!entries || data.rootFiles || data.segmentFiles || data.partitionFiles ||
-            (top_.diskPath() && !visited_.insert(realPath(top_.displayPath(dir)).value_or(dir)).second)) {
-            return;
+        const std::size_t before = evidence_.unread.size();
+        search("", 0, false);
+        if (const std::size_t named = before + kMostNamedUnread; evidence_.unread.size() > named) {
+            const auto more = static_cast<std::int64_t>(evidence_.unread.size() - named + 1);
+            evidence_.unread.resize(named - 1);
+            evidence_.unread.push_back(
+                makeError(Errc::Io, CORE_TEXT("core", "%1 more files or folders were not read"), {arg::count(more)}));
         }
-        for (const DirEntry& entry : entries.value()) {
-            const std::string path = joinPath(dir, entry.name);
-            if (context_.stopRequested() || entries_ > kMaxSearchedEntries) {
-                return;
-            }
-            if (entry.kind == EntryKind::Directory && !isSystemDir(entry.name) && depth < kMaxSearchDepth) {
-                entries_ += parsePartitionDirName(entry.name) ? 0U : 1U;
-                search(path, depth + 1);
-            } else if (entry.kind == EntryKind::File && isWorthReading(entry.name)) {
-                ++entries_;
-                read(path);
-            }
+        if (firstSkipped_) {
+            evidence_.unread.push_back(makeError(
+                Errc::Unsupported,
+                CORE_TEXT("core",
+                          "%1 has too many files or levels to search them all for logs; the first one left out is %2"),
+                {arg::path(top_.displayPath("")), arg::path(*firstSkipped_)}));
         }
     }
-
-    bool isIncomplete() const { return entries_ > kMaxSearchedEntries; }
 
 private:
-    static bool isWorthReading(std::string_view name)
+    /// Among Kafka's data, only files that are named like evidence are opened, and partitions are not entered.
+    void search(const std::string& dir, int depth, bool amongData)
     {
-        const auto has = [&](std::string_view part) { return name.find(part) != std::string_view::npos; };
-        // Requests and authorisations are large, personal and say nothing about the broker. The rest is Seglens's own.
-        return !isKafkaFileName(name) && !has("kafka-request") && !has("kafka-authorizer") && !has(".html") &&
-               !has(".md") && !has("log4j") && !has(".jar") && !name.starts_with("._");
+        const Result<std::vector<DirEntry>> entries = top_.names(dir);
+        if (!entries && !amongData) { // the check of a log dir tells what it cannot read there
+            evidence_.unread.push_back(entries.error());
+        }
+        if (!entries || wasSearched(dir, entries.value())) {
+            return;
+        }
+        const DirEvidence data = evidenceOf(entries.value());
+        amongData = amongData || data.rootFiles || data.segmentFiles || data.partitionFiles;
+        above_.push_back(&entries.value());
+        for (auto entry = entries.value().begin(); entry != entries.value().end() && !context_.stopRequested();
+             ++entry) {
+            if (entry->kind == EntryKind::File) {
+                take(joinPath(dir, entry->name), entry->name, amongData);
+            } else if (entry->kind == EntryKind::DanglingLink && isNamedLikeEvidence(entry->name)) {
+                evidence_.unread.push_back(ioError("open", top_.displayPath(joinPath(dir, entry->name)), ENOENT));
+            } else if (entry->kind != EntryKind::Directory || isSystemDir(entry->name) ||
+                       (amongData && parsePartitionDirName(entry->name))) {
+                continue;
+            } else if (depth < kMaxSearchDepth && ++dirs_ <= kMaxSearchedDirs) {
+                search(joinPath(dir, entry->name), depth + 1, amongData);
+            } else {
+                firstSkipped_ = firstSkipped_.value_or(joinPath(dir, entry->name));
+            }
+        }
+        above_.pop_back();
     }
 
-    void read(const std::string& path)
+    /// Links can form cycles. In an archive, one shows as a folder with the very entries of a folder above it.
+    bool wasSearched(const std::string& dir, const std::vector<DirEntry>& entries)
     {
+        if (top_.diskPath()) {
+            return !visited_.insert(realPath(top_.displayPath(dir)).value_or(dir)).second;
+        }
+        return entries.size() > 1 && std::ranges::any_of(above_, [&](const auto* each) { return *each == entries; });
+    }
+
+    static bool isWorthReading(std::string_view name)
+    {
+        // Requests and authorisations are large, personal and say nothing about the broker. The rest is Seglens's own.
+        return !isKafkaFileName(name) && !name.starts_with("._") && !name.ends_with(".swp") &&
+               !containsAny(name, {"kafka-request", "kafka-authorizer", ".html", ".md", "log4j", ".jar"});
+    }
+
+    void take(const std::string& path, std::string_view name, bool amongData)
+    {
+        const bool likely = isNamedLikeEvidence(name);
+        if (!isWorthReading(name) || (amongData && !likely)) {
+            return;
+        }
+        if (likely ? ++likelyFiles_ > kMaxLikelyFiles : sampledBytes_ > kMaxSampledBytes) {
+            firstSkipped_ = firstSkipped_.value_or(path);
+            return;
+        }
         const Result<FileContent> content = top_.open(path);
-        if (content) {
-            addContent(evidence_, content.value(), path, Origin::Found, context_);
-        } else if (path.find("server.") != std::string::npos) {
-            evidence_.unread.push_back(content.error());
+        if (!content) {
+            if (likely) {
+                evidence_.unread.push_back(content.error());
+            }
+            return;
+        }
+        sampledBytes_ +=
+            likely ? 0 : std::clamp<std::uint64_t>(content.value().size(), kLeastSampledBytes, kSampleBytes);
+        if (isArchiveOfLogs(name, content.value())) {
+            searchArchive(joinPath(prefix_, path), content.value());
+        } else if (addContent(evidence_, content.value(), joinPath(prefix_, path), Origin::Found, context_) &&
+                   top_.diskPath()) {
+            keepTimeOf(evidence_, joinPath(prefix_, path), top_.displayPath(path));
+        }
+    }
+
+    /// By its name, since unpacking every backup of a log dir would take too long.
+    static bool isArchiveOfLogs(std::string_view name, const FileContent& content)
+    {
+        return containsAny(name, {"log", "Log"}) && !containsAny(name, {"kafka-logs", "kraft-", "backup", "data"}) &&
+               (containsAny(name, {".tar", ".tgz", ".txz", ".tzst", ".zip"}) &&
+                archiveKind(content.bytes(0, kArchiveHeadBytes)) != ArchiveKind::None);
+    }
+
+    void searchArchive(const std::string& source, const FileContent& content)
+    {
+        Result<ArchiveTree> read =
+            prefix_.empty() && content.size() <= kMaxInnerArchiveBytes
+                ? readArchive(content, source, context_)
+                : makeError(Errc::Unsupported, CORE_TEXT("core", "%1 was not unpacked: add it to the paths"),
+                            {arg::path(source)});
+        if (!read) {
+            evidence_.unread.push_back(read.error());
+            return;
+        }
+        const auto tree = std::make_shared<const ArchiveTree>(std::move(read).value());
+        EvidenceSearch(evidence_, *archiveDirectory(tree, "", false), context_, source).run();
+        if (tree->damage()) {
+            evidence_.unread.push_back(*tree->damage());
         }
     }
 
     CaseEvidence& evidence_;
     const Directory& top_;
     const RunContext context_;
+    const std::string prefix_;
     std::set<std::string> visited_;
-    std::size_t entries_ = 0;
+    std::vector<const std::vector<DirEntry>*> above_;
+    std::size_t dirs_ = 0;
+    std::size_t likelyFiles_ = 0;
+    std::uint64_t sampledBytes_ = 0;
+    std::optional<std::string> firstSkipped_;
 };
 
 Status addLogsOfContent(CaseEvidence& evidence, const FileContent& content, const std::string& name,
@@ -372,7 +426,7 @@ Status addLogsOfContent(CaseEvidence& evidence, const FileContent& content, cons
         return Done{};
     }
     if (archiveKind(content.bytes(0, kArchiveHeadBytes)) == ArchiveKind::None) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not a text file"), {arg::path(name)});
+        return notText(name);
     }
     Result<ArchiveTree> read = readArchive(content, name, context);
     if (!read) {
@@ -406,7 +460,7 @@ Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, Origin o
         return addLogsOfContent(evidence, packed.value(), name, context);
     }
     if (!taker.finish(Done{})) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not a text file"), {arg::path(name)});
+        return notText(name);
     }
     return Done{};
 }
@@ -456,7 +510,8 @@ const SettingsFile* CaseEvidence::propertiesOf(std::optional<std::int32_t> nodeI
             all.push_back(&file);
         }
     }
-    const SettingsFile* const file = itemOfNode(all, nodeId, alone);
+    const bool ofAll = all.size() == 1 && all.front()->named && !all.front()->nodeId;
+    const SettingsFile* const file = itemOfNode(all, nodeId, alone || ofAll);
     const LogStory* const story = storyOf(nodeId, alone);
     // Images contain a sample file that the broker does not use.
     const bool unused =
@@ -464,13 +519,13 @@ const SettingsFile* CaseEvidence::propertiesOf(std::optional<std::int32_t> nodeI
     return unused ? nullptr : file;
 }
 
-void CaseEvidence::addSettings(Settings& given, std::optional<std::int32_t> nodeId, bool alone) const
+void CaseEvidence::addSettings(Settings& stated, std::optional<std::int32_t> nodeId, bool alone) const
 {
     const SettingsFile* const properties = propertiesOf(nodeId, alone);
-    // A file does not replace known values. All were validated when they were read.
+    // A file does not replace known values. What is invalid was told when they were read.
     for (const SettingsFile& file : settings) {
         if (file.describesCluster || &file == properties) {
-            static_cast<void>(readConfigFile(given, file.text));
+            static_cast<void>(readConfigFile(stated, file.text));
         }
     }
     const LogStory* const story = storyOf(nodeId, alone);
@@ -480,18 +535,18 @@ void CaseEvidence::addSettings(Settings& given, std::optional<std::int32_t> node
     // A printed default says nothing about a topic, whose own settings may be unknown.
     for (const auto& [name, value] : story->printed) {
         if (value != defaultOfSetting(name) && !name.ends_with(".id") && isSettingName(name) &&
-            given.sourceOf(name) == SettingSource::Default) {
-            static_cast<void>(setSetting(given, name, std::string(bareValue(value)), SettingSource::BrokerFile));
+            stated.sourceOf(name) == SettingSource::Default) {
+            static_cast<void>(setSetting(stated, name, std::string(bareValue(value)), SettingSource::BrokerFile));
         }
     }
     if (story->usesZooKeeper && !story->topics.empty()) { // with KRaft, the metadata log knows better
-        TopicSettings topics = given.topics ? *given.topics : TopicSettings();
+        TopicSettings topics = stated.topics ? *stated.topics : TopicSettings();
         topics.insert(story->topics.begin(), story->topics.end());
-        given.topics = std::make_shared<const TopicSettings>(std::move(topics));
+        stated.topics = std::make_shared<const TopicSettings>(std::move(topics));
     }
-    if (story->release && !given.isReleaseGiven()) {
-        given.release = *story->release;
-        given.releaseSource = SettingSource::BrokerFile;
+    if (story->release && !stated.isReleaseGiven()) {
+        stated.release = *story->release;
+        stated.releaseSource = SettingSource::BrokerFile;
     }
 }
 
@@ -506,21 +561,29 @@ bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunC
     const bool added = piped
                            ? bool(*piped)
                            : content && addContent(evidence, content.value(), sourceNameOf(path), Origin::Named, quiet);
+    if (added && !piped) {
+        keepTimeOf(evidence, sourceNameOf(path), path);
+    }
     if (added) {
         evidence.paths.push_back(path);
     }
     return added;
 }
 
+Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& context)
+{
+    Status added = addPipe(evidence, fd, "stdin", Origin::Named, context.withoutProgress());
+    if (added) {
+        evidence.paths.emplace_back("-");
+    } else if (added.error().code == Errc::Unsupported) {
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "- is not a supported archive, a log or settings"));
+    }
+    return added;
+}
+
 void addEvidenceIn(CaseEvidence& evidence, const Directory& top, const RunContext& context)
 {
-    EvidenceSearch search(evidence, top, context);
-    search.search("", 0);
-    if (search.isIncomplete() && !evidence.empty()) {
-        evidence.unread.push_back(makeError(Errc::Unsupported,
-                                            CORE_TEXT("core", "only %1 files and folders were searched for logs"),
-                                            {arg::count(kMaxSearchedEntries)}));
-    }
+    EvidenceSearch(evidence, top, context).run();
 }
 
 Status addLogs(CaseEvidence& evidence, const std::string& path, const RunContext& context)

@@ -11,6 +11,11 @@
 
 namespace core {
 
+struct InvalidSetting {
+    std::string value; // safe to show
+    Text expected;
+};
+
 struct SettingsFile {
     std::string source;
     std::string text;
@@ -19,9 +24,20 @@ struct SettingsFile {
     std::set<std::string> repeated = {};                // of those, the ones with several values
     std::set<std::string> mistaken = {};                // names that the broker ignores
     std::optional<std::int32_t> nodeId = {};
+    std::map<std::string, InvalidSetting> invalid = {}; // by name: Kafka does not start with these
+    bool named = false;                                 // it was among the paths
+};
+
+/// A path that the user gave, and what it turned out to be.
+struct GivenPath {
+    enum class Role : std::uint8_t { Data, Evidence, EmptyFolder, Unread };
+    std::string path;
+    Role role = Role::Data;
+    std::optional<Error> why = {}; // of the last two
 };
 
 struct CaseEvidence {
+    std::vector<GivenPath> given = {};   // all paths of the case in their order; see core/case/open_case.h
     std::vector<std::string> paths = {}; // those that hold nothing else, as given
     std::vector<LogDigest> logs = {};
     std::vector<LogStory> stories = {}; // of the logs; set by the case
@@ -29,6 +45,7 @@ struct CaseEvidence {
     /// Replicas, leader and ISR as kafka-topics.sh printed them, by partition name ("orders-0").
     std::map<std::string, ClusterPartition> partitions = {};
     std::vector<Error> unread = {};
+    std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
     std::uint64_t bytes = 0;
 
     bool empty() const { return logs.empty() && settings.empty() && unread.empty(); }
@@ -36,11 +53,13 @@ struct CaseEvidence {
     const LogStory* storyOf(std::optional<std::int32_t> nodeId, bool alone) const;
     const SettingsFile* propertiesOf(std::optional<std::int32_t> nodeId, bool alone) const;
     /// Adds what is known about this broker to what the user has stated, which stays.
-    void addSettings(Settings& given, std::optional<std::int32_t> nodeId, bool alone) const;
+    void addSettings(Settings& stated, std::optional<std::int32_t> nodeId, bool alone) const;
 };
 
 /// False, without a change, unless the file or pipe is a log or has settings. It may be compressed.
 bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunContext& context);
+/// The same for plain text on standard input, which it then has consumed.
+Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& context);
 /// Adds the logs of brokers and the settings in a folder or an archive, outside its log dirs.
 void addEvidenceIn(CaseEvidence& evidence, const Directory& top, const RunContext& context);
 

@@ -40,8 +40,21 @@ const LogMessage kKilledWhileRunning = {
     CORE_TEXT("core", "The broker was killed without a clean shutdown"),
     CORE_TEXT("core", "A memory limit, a power failure or too short a time for stopping ended the process. Each time, "
                       "the next startup runs log recovery."),
-    CORE_TEXT("core", "Look for OOMKilled in kubectl describe pod or for oom-kill in dmesg. If it was being stopped, "
-                      "raise terminationGracePeriodSeconds or TimeoutStopSec.")};
+    CORE_TEXT("core", "Look up what ended it in the records of its host or container, such as an out-of-memory kill or "
+                      "a reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in "
+                      "Kubernetes, TimeoutStopSec with systemd.")};
+
+const LogMessage kShutdownWithoutZooKeeper = {
+    "shutdown-without-zookeeper",
+    {},
+    "0.8–3.9",
+    "",
+    {},
+    CORE_TEXT("core", "The shutdown hung because ZooKeeper could not be reached"),
+    CORE_TEXT("core", "A broker needs ZooKeeper to shut down, and waits for it. If the process is ended meanwhile, the "
+                      "next startup runs log recovery."),
+    CORE_TEXT("core", "Stop the brokers before ZooKeeper, and wait until they have exited. If one hangs, start "
+                      "ZooKeeper again and let it finish.")};
 
 const LogMessage kStoppedRepeatedly = {
     "stopped-repeatedly",

@@ -169,6 +169,18 @@ void maskSecrets(std::string& text)
         {R"((\buser_[\w.-]+\s*=\s*))" + value, R"(\1***)"}, // of a JAAS login module
         {"(Invalid value ).*( for configuration " + secret + ")", R"(\1***\2)"},
         {R"((://[^/\s:@]*:)[^\s]*@)", R"(\1***@)"},
+        {R"re((\w://[^\s?#"']*[?#])[^\s"')\]]+)re", R"(\1***)"}, // any parameter of a URL can grant access
+        {R"((\b(?:[\w-]*signature|sig|pass|passcode|cookie|sessionkey)\s*=\s*)[^\s&;,]+)", R"(\1***)"},
+        {R"((\bcookie: *)[^\n]+)", R"(\1***)"},
+        {R"re((digest\b["',:= ]+[^\s:"']+:)[^\s"'][^\s,"']*)re", R"(\1***)"}, // an identity of ZooKeeper
+        {R"(((?:^|\s)(?:-u|--user) +[^\s:]+:)\S+)", R"(\1***)"},
+        {R"((jdbc:oracle:\w+:[^\s/@]+/)\S*@)", R"(\1***@)"},
+        {"(<" + secret + ">)[^<]+", R"(\1***)"},
+        {R"re((\bpassw(?:or)?d +)'[^']*'?)re", R"(\1***)"},
+        // These are known by their shape: JWT, keys of AWS, tokens of GitHub, Slack and Vault, Basic authentication.
+        {R"((?-i)\b(?:eyJ[\w-]{8,}\.[\w.-]+|A[KS]IA[A-Z0-9]{16}|gh[pousr]_\w{20,}|xox[a-z]-[\w-]{10,}|hv[sb]\.[\w-]{20,}))",
+         "***"},
+        {R"((?-i)(\bBasic +)[A-Za-z0-9+/]+[A-Z0-9+/][A-Za-z0-9+/]{6,}=*)", R"(\1***)"},
         {R"((\bbearer +)[\w.~+/=-]{8,})", R"(\1***)"},
         {"(-----BEGIN [A-Z ]*KEY-----).*", R"(\1***)"},
     };
@@ -352,18 +364,6 @@ std::optional<std::string> linesOfJsonRecord(std::string_view line)
         ++at;
     }
     return record.message.empty() ? std::nullopt : std::optional(std::move(record).lines());
-}
-
-std::string withoutColours(std::string_view line)
-{
-    std::string plain;
-    for (std::size_t at = line.find("\x1b["); at != std::string_view::npos; at = line.find("\x1b[")) {
-        const std::size_t end = line.find_first_not_of("0123456789;", at + 2);
-        const bool isColour = end != std::string_view::npos && line[end] == 'm';
-        plain.append(line.substr(0, isColour ? at : at + 2));
-        line.remove_prefix(isColour ? end + 1 : at + 2);
-    }
-    return plain.append(line);
 }
 
 std::string withoutHosts(std::string quote)

@@ -28,9 +28,6 @@ BareLine withoutPrefix(std::string_view line);
 /// The lines that a JSON log record stands for; nothing if `line` is not one. The record may be cut off.
 std::optional<std::string> linesOfJsonRecord(std::string_view line);
 
-/// Without the colour codes of a terminal.
-std::string withoutColours(std::string_view line);
-
 /// With HOST in the place of host names and IP addresses, and without the names of users.
 std::string withoutHosts(std::string quote);
 

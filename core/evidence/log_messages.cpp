@@ -41,6 +41,9 @@ const EventRow kEventRows[] = {
     {RunEvent::LoadedLogs, {"Loaded {n} logs in", "Logs loading complete"}},
     {RunEvent::Ready, {"Kafka Server started", "[KafkaServer id={n}] started", "[Kafka Server {n}], started"}},
     {RunEvent::Signal, {"Terminating process due to signal"}},
+    {RunEvent::Stopping,
+     {"[KafkaServer id={n}] shutting down", "[Kafka Server {n}], shutting down",
+      "[BrokerServer id={n}] shutting down"}},
     {RunEvent::ShutDown, {"shut down completed", "App info kafka.server for"}},
     {RunEvent::NoVoters, {"Starting voters are VoterSet(voters=*}) "}},
     {RunEvent::NewMetadata,
@@ -270,9 +273,9 @@ std::span<const LogMessage* const> logMessages()
         std::ranges::stable_sort(joined, {},
                                  [](const LogMessage* each) { return std::max(each->impact, Impact::Note); });
         joined.insert(joined.end(),
-                      {&kKilledInRecovery, &kKilledInStartup, &kKilledWhileRunning, &kStoppedRepeatedly,
-                       &kStillRecovering, &kRestartedEmpty, &kStartedEmpty, &kNewBrokerId, &kVotersMissing,
-                       &kMetadataLost, &kDeletedWhenNew, &kCauseMissing, &kUnknownError});
+                      {&kKilledInRecovery, &kKilledInStartup, &kKilledWhileRunning, &kShutdownWithoutZooKeeper,
+                       &kStoppedRepeatedly, &kStillRecovering, &kRestartedEmpty, &kStartedEmpty, &kNewBrokerId,
+                       &kVotersMissing, &kMetadataLost, &kDeletedWhenNew, &kCauseMissing, &kUnknownError});
         return joined;
     }();
     return all;

@@ -89,6 +89,8 @@ enum class RunEvent : std::uint8_t {
     LoadedLogs,
     Ready,
     Signal,
+    Stopping,
+    StopsWithoutZooKeeper,
     ShutDown,
     StartFailed,
     Halted,

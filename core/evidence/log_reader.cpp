@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/pieces.h"
+#include "core/base/plain_text.h"
 #include "core/evidence/broker_settings.h"
 #include "core/evidence/message_rows.h"
 
@@ -239,8 +240,29 @@ void MessageScanner::feed(std::string_view text)
         }
         text = std::string_view(plain).substr(0, length);
     }
-    head_.append(text.substr(0, kMaxWrappedBytes - head_.size()));
-    scan(text);
+    std::string_view rest = text;
+    if (head_.size() < kMaxWrappedBytes) {
+        rest.remove_prefix(std::min(kMaxWrappedBytes - head_.size(), text.size()));
+        head_.append(text.substr(0, text.size() - rest.size()));
+        newestFirst_ = head_.size() == kMaxWrappedBytes && isNewestFirst(head_);
+    }
+    if (!newestFirst_) {
+        return scan(text);
+    }
+    digest_.oldestLeftOut = digest_.oldestLeftOut || rest.size() > kMostReversedBytes - head_.size();
+    head_.append(rest.substr(0, kMostReversedBytes - head_.size()));
+}
+
+LogDigest MessageScanner::scanReversed() const
+{
+    MessageScanner scanner(digest_.source);
+    scanner.digest_.oldestLeftOut = digest_.oldestLeftOut;
+    for (const NumberedLine& line : inLoggedOrder(head_)) {
+        scanner.reversedLine_ = line.number;
+        scanner.scan(line.text);
+        scanner.endLine();
+    }
+    return scanner.finish();
 }
 
 void MessageScanner::scan(std::string_view text)
@@ -268,8 +290,8 @@ void MessageScanner::endLine()
 void MessageScanner::takeLine(std::string_view line, bool mayBeJson)
 {
     std::string plain;
-    if (line.find('\x1b') != std::string_view::npos || line.find('\xC2') != std::string_view::npos) {
-        line = plain = withPlainSpaces(withoutColours(line));
+    if (containsText(line, "\x1b") || containsText(line, "\xa0") || containsText(line, "\xe2\x80")) {
+        line = plain = plainText(line);
     }
     const BareLine bare = withoutPrefix(line);
     framed_ = framed_ || bare.text.size() < line.size();
@@ -280,12 +302,14 @@ void MessageScanner::takeLine(std::string_view line, bool mayBeJson)
     if (!record) {
         MessageScanner& scanner = selected_ == 0 ? *this : others_[selected_ - 1];
         scanner.lineNumber_ = lineNumber_;
+        scanner.reversedLine_ = reversedLine_;
         const std::string_view text = bare.text.substr(0, kMaxEntryBytes);
         if (!scanner.takeText(text,
                               !digest_.source.empty() && container_.empty() && others_.size() + 1 < kMaxContainers)) {
             MessageScanner& next = others_.emplace_back(digest_.source);
             selected_ = others_.size();
             next.lineNumber_ = lineNumber_;
+            next.reversedLine_ = reversedLine_;
             next.takeText(text, false);
         }
         return;
@@ -417,7 +441,7 @@ bool MessageScanner::takeSetting(std::string_view line)
 
 void MessageScanner::beginEntry(std::string_view line, const LineHead& head)
 {
-    digest_.end = entryAt_ = {std::max(digest_.end.time, head.time), lineNumber_};
+    digest_.end = entryAt_ = {std::max(digest_.end.time, head.time), lineNumber_, reversedLine_};
     textStart_ = head.size;
     textEnd_ = line.size();
     if (head.level == LogLevel::None) { // it continues a message of several lines, unless the JVM printed it
@@ -488,6 +512,12 @@ void MessageScanner::endEntry()
     EntryMatch found = matchEntry(entry_, level_ >= LogLevel::None);
     found.event = eventOfEntry(found.event);
     takeEvent(found.event);
+    static const LogMessage* const noZooKeeper = &logMessage("zookeeper-unreachable");
+    if (const std::deque<LogDigest::Event>& events = digest_.events;
+        found.message == noZooKeeper && !events.empty() &&
+        (events.back().kind == RunEvent::Signal || events.back().kind == RunEvent::Stopping)) {
+        takeEvent(RunEvent::StopsWithoutZooKeeper);
+    }
     found.message = inContext(found);
     const bool isError = level_ >= LogLevel::Error
                              ? textStart_ > 0 || hasException_ || endsRun(found.event)
@@ -682,7 +712,7 @@ void MessageScanner::count(LogMatch& match, EntryMatch found)
     constexpr std::int64_t kMinuteMs = 60'000;
     constexpr std::int64_t kOneFailureMs = kMinuteMs;
     constexpr std::int64_t kLongPauseMs = 15 * kMinuteMs;
-    match.firstLine = ++match.count == 1 ? entryAt_.line : match.firstLine;
+    match.firstLine = ++match.count == 1 ? entryAt_.lineInFile() : match.firstLine;
     match.over = false;
     LogQuote& quote = match.last;
     if (match.count == 1 || entryAt_.time > quote.at.time + kLongPauseMs) {
@@ -772,6 +802,9 @@ void MessageScanner::finishOthers()
 
 LogDigest MessageScanner::finish()
 {
+    if (newestFirst_ || (head_.size() < kMaxWrappedBytes && isNewestFirst(head_))) {
+        return scanReversed();
+    }
     if (!line_.empty()) {
         endLine();
     }

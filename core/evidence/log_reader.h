@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/base/release.h"
+#include "core/evidence/line_order.h"
 #include "core/evidence/log_lines.h"
 #include "core/evidence/log_messages.h"
 
@@ -16,6 +17,9 @@ namespace core {
 struct LogMoment {
     std::int64_t time = 0; // as in LineHead, but it never decreases within a log
     std::int64_t line = 0;
+    std::int64_t reversedLine = 0; // its number in a file with the newest line first
+
+    std::int64_t lineInFile() const { return reversedLine > 0 ? reversedLine : line; }
     // NOLINTNEXTLINE(modernize-use-nullptr)
     friend auto operator<=>(const LogMoment&, const LogMoment&) = default;
 };
@@ -77,6 +81,7 @@ struct LogDigest {
     std::int64_t otherErrors = 0;       // lines of earlier kinds
     std::deque<Event> events = {};      // the latest
     LogMoment end = {};
+    bool oldestLeftOut = false; // beyond kMostReversedBytes
     bool hasLevels = false;
     bool ofBroker = false;
     std::optional<std::int32_t> nodeId = {};
@@ -101,6 +106,7 @@ public:
 
 private:
     void scan(std::string_view text);
+    LogDigest scanReversed() const;
     void finishOthers();
     LogDigest scanUnwrapped(bool insideWords) const;
     void endLine();
@@ -128,7 +134,9 @@ private:
     void count(LogMatch& match, EntryMatch found);
 
     LogDigest digest_;
-    std::string head_; // the first bytes of the input
+    std::string head_;         // the first bytes of the input
+    bool newestFirst_ = false; // then head_ grows on, and is scanned at the end
+    std::int64_t reversedLine_ = 0;
     std::string line_;
     bool afterCr_ = false;
     bool framed_ = false; // some lines had a prefix or were JSON, so none was wrapped

@@ -40,6 +40,8 @@ struct BrokerRun {
     std::optional<LogMoment> noVoters = {};
     std::optional<LogMoment> ready = {};
     std::optional<LogMoment> signal = {};
+    std::optional<LogMoment> stopping = {};
+    std::optional<LogMoment> stopsWithoutZooKeeper = {};
     std::optional<LogMoment> dirFailed = {};
     std::optional<LogMoment> failed = {};
     bool failedInStartup = false;
@@ -55,6 +57,10 @@ struct BrokerRun {
         switch (event.kind) {
         case RunEvent::Signal:
             return first(signal);
+        case RunEvent::Stopping:
+            return first(stopping);
+        case RunEvent::StopsWithoutZooKeeper:
+            return first(stopsWithoutZooKeeper);
         case RunEvent::ShutDown:
             shutDown = true;
             return;
@@ -332,7 +338,7 @@ private:
         story_.matches.push_back(
             LogMatch{.message = &message,
                      .count = 1,
-                     .firstLine = at.line,
+                     .firstLine = at.lineInFile(),
                      .last = {.source = (log == logs_.end() ? logs_.back() : *log)->source, .at = at},
                      .standing = standing,
                      .course = std::move(course)});
@@ -479,12 +485,30 @@ private:
             }
         } else if (isKilled(*earlier)) {
             const std::int64_t kills = std::count_if(runs_.begin(), runs_.end() - 1, isKilled);
-            conclude(kKilledWhileRunning, earlier->next, kills > 1 ? Standing::Current : Standing::Past,
+            const Standing standing = kills > 1 ? Standing::Current : Standing::Past;
+            if (earlier->stopsWithoutZooKeeper) {
+                return conclude(kShutdownWithoutZooKeeper, *earlier->stopsWithoutZooKeeper, standing,
+                                sentence(CORE_TEXT("core", "The previous run never finished its shutdown.")));
+            }
+            conclude(kKilledWhileRunning, earlier->next, standing,
                      sentence(earlier->signal ? CORE_TEXT("core", "The previous run got a signal, but did not finish "
                                                                   "its shutdown. Runs without a clean end: %1.")
-                                              : CORE_TEXT("core", "The previous run ends without an error or a signal. "
-                                                                  "Runs without a clean end: %1."),
+                              : earlier->stopping
+                                  ? CORE_TEXT("core", "The previous run began to shut down, but did "
+                                                      "not finish. Runs without a clean end: %1.")
+                                  : CORE_TEXT("core", "The previous run ends without an error or a signal. "
+                                                      "Runs without a clean end: %1."),
                               {arg::count(kills)}));
+        }
+    }
+
+    void judgeHangingShutdown(const BrokerRun& run)
+    {
+        constexpr std::int64_t kLongMs = 60'000;
+        if (const std::optional<LogMoment>& since = run.stopsWithoutZooKeeper; since && run.ready && !run.shutDown) {
+            conclude(kShutdownWithoutZooKeeper, *since,
+                     end_.time - since->time >= kLongMs ? Standing::Current : Standing::Past,
+                     sentence(CORE_TEXT("core", "The log ends during the shutdown.")));
         }
     }
 
@@ -647,6 +671,7 @@ private:
             judgeEarlierRuns();
             judgeRepeatedStops();
             judgeRunningRecovery(run);
+            judgeHangingShutdown(run);
         }
         judgeEmptyStart();
         judgeNewMetadata();
@@ -737,7 +762,7 @@ Text sentenceOf(const LogQuote& quote)
 {
     constexpr std::size_t kUpToSeconds = 19;
     Text where = sentence(quote.at.time == 0 ? CORE_TEXT("core", "%1, line %2") : CORE_TEXT("core", "%1, line %2 (%3)"),
-                          {arg::path(quote.source), arg::number(quote.at.line),
+                          {arg::path(quote.source), arg::number(quote.at.lineInFile()),
                            arg::name(englishTime(quote.at.time).substr(0, kUpToSeconds))});
     if (quote.text.empty()) {
         return sentence(CORE_TEXT("core", "See %1."), {arg::text(std::move(where))});

@@ -15,6 +15,14 @@ std::span<const LogMessage> brokerMessages();
 std::span<const LogMessage> networkMessages();
 std::span<const LogMessage> clientMessages();
 
+/// Something that a broker does to a partition, and the findings that it can leave behind.
+struct BrokerAct {
+    std::string_view messages;
+    FindingSet leaves;
+    const char* cause; // with the name of the log
+};
+std::span<const BrokerAct> brokerActs();
+
 inline Text withFirstNumber(const char* text, TextArg (*kind)(std::int64_t), const LogValues& values)
 {
     return values.numbers.empty() ? Text() : sentence(text, {kind(values.numbers.front())});
@@ -24,6 +32,7 @@ inline Text withFirstNumber(const char* text, TextArg (*kind)(std::int64_t), con
 extern const LogMessage kKilledInRecovery;
 extern const LogMessage kKilledInStartup;
 extern const LogMessage kKilledWhileRunning;
+extern const LogMessage kShutdownWithoutZooKeeper;
 extern const LogMessage kStoppedRepeatedly;
 extern const LogMessage kStillRecovering;
 extern const LogMessage kRestartedEmpty;

@@ -473,4 +473,20 @@ std::span<const LogMessage> segmentMessages()
     return kSegmentMessages;
 }
 
+std::span<const BrokerAct> brokerActs()
+{
+    static constexpr FindingSet kTracesOfTruncation{Trait::DanglingEntry | Trait::BeyondLogEnd,
+                                                    "seg-gap seg-active-missing seg-empty-middle"};
+    static constexpr BrokerAct kBrokerActs[] = {
+        {"recovery-emptied-segment", kTracesOfTruncation,
+         CORE_TEXT("core", "The broker emptied the segment during log recovery, as %1 shows.")},
+        {"recovery-truncated invalid-messages", kTracesOfTruncation,
+         CORE_TEXT("core", "The broker truncated the log during log recovery, as %1 shows.")},
+        {"follower-truncated",
+         {Trait::BeyondLogEnd, "seg-active-missing"},
+         CORE_TEXT("core", "The broker truncated the log to follow its leader, as %1 shows.")},
+    };
+    return kBrokerActs;
+}
+
 } // namespace core

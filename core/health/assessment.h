@@ -21,7 +21,6 @@ struct AssessOptions {
     std::set<std::string> only = {};        // finding ids; empty: all
     std::shared_ptr<CheckCache> cache = {}; // null: every segment is read
     bool sorted = true;                     // otherwise the findings stay in the order of AssessEvents::finding
-    bool inputsMissing = false;             // some that were given could not be opened
     std::string workingDir = {};            // commands name paths below it relative to it
     std::vector<CaseInput> adopt = {};      // the files of an old cluster, which are to go into this one
 

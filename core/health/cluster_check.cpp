@@ -7,7 +7,7 @@
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 

@@ -13,8 +13,9 @@
 #include "core/evidence/message_rows.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/cluster_check.h"
+#include "core/health/history_check.h"
 #include "core/health/settings_check.h"
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -144,6 +145,7 @@ public:
                 checkOffsetsReplicas(broker);
             }
         }
+        checkSettingsFiles();
         std::ranges::move(checkCluster(case_), std::back_inserter(found_));
         for (const LogStory& story : evidence_.stories) {
             const auto owner = std::ranges::find_if(case_.brokers(), [&](const Broker& broker) {
@@ -237,6 +239,26 @@ private:
         }
     }
 
+    /// A file that belongs to no broker or log here is still reviewed if it was given, or is one broker's of a bundle.
+    void checkSettingsFiles()
+    {
+        for (const SettingsFile& file : evidence_.settings) {
+            const auto owner = std::ranges::find(case_.brokers(), &file, [this](const Broker& broker) {
+                return evidence_.propertiesOf(broker.nodeId, alone_);
+            });
+            const Broker* const broker = owner == case_.brokers().end() ? nullptr : &*owner;
+            if (file.describesCluster || (broker != nullptr && !broker->inView)) {
+                continue;
+            }
+            takeSettings(checkInvalidSettings(file), broker);
+            const bool ofBundle = !case_.hasData() && evidence_.propertiesOf(file.nodeId, false) == &file;
+            const bool hasStory = !case_.hasData() && evidence_.storyOf(file.nodeId, false) != nullptr;
+            if (broker == nullptr && !hasStory && (file.named || (ofBundle && evidence_.stories.empty()))) {
+                takeSettings(checkBrokerSettings(nullptr, &file, case_.hasData()), nullptr);
+            }
+        }
+    }
+
     /// Once for a cluster. It is a problem only if a log shows that a group has tried.
     void checkOffsetsReplicas(const Broker& broker)
     {
@@ -248,7 +270,7 @@ private:
             return;
         }
         const bool printed = story != nullptr && story->printed.contains(kFactor);
-        const std::int64_t replicas = printed ? std::strtol(story->printed.at(kFactor).c_str(), nullptr, 10)
+        const std::int64_t replicas = printed ? settingNumber(story->printed.at(kFactor)).value_or(0)
                                               : givenNumber(broker.settings, {kFactor}).value_or(0);
         const std::int64_t brokers = std::ssize(broker.cluster->quorum.brokers);
         if (brokers == 0 || replicas <= brokers) {
@@ -352,7 +374,7 @@ private:
     }
 
     FindingDraft draftOf(const char* id, LoggedKind kind, const LogStory& story, const LogMatch& match,
-                         const LogQuote& quote) const
+                         const LogQuote& quote, const char* otherFix = nullptr) const
     {
         const LogMessage& message = *match.message;
         std::vector<std::string> dirs;
@@ -366,13 +388,13 @@ private:
         }
         finding.fact("message", std::string(message.id))
             .fact("source", escapeName(quote.source))
-            .fact("line", quote.at.line)
+            .fact("line", quote.at.lineInFile())
             .fact("occurrences", match.count)
             .phrase("broker", authorOf(story))
             .phrase("where", where.empty() ? sentence(CORE_TEXT("core", "some partitions")) : where)
             .phrase("problem", sentence(message.title))
             .phrase("meaning", sentence(message.meaning))
-            .phrase("fix", sentence(message.fix));
+            .phrase("fix", sentence(otherFix != nullptr ? otherFix : message.fix));
         return finding;
     }
 
@@ -401,23 +423,45 @@ private:
         }
     }
 
+    /// The files are here, and none of the partitions that the message names has a .deleted file left.
+    bool hasNothingToRescue(const LogMatch& match, const Broker* broker) const
+    {
+        if (broker == nullptr || match.morePlaces || std::string_view(match.message->fix) != kFixRescue) {
+            return false;
+        }
+        return !match.places.empty() && std::ranges::all_of(match.places, [&](const LogPlace& place) {
+            return !place.dir.empty() && std::ranges::any_of(broker->logDirs, [&](std::size_t i) {
+                const Result<std::vector<DirEntry>> files = case_.logDirs()[i].directory->names(place.dir);
+                return files && std::ranges::none_of(files.value(), [](const DirEntry& file) {
+                           return file.name.ends_with(".log.deleted");
+                       });
+            });
+        });
+    }
+
     void tellError(const LogStory& story, const LogMatch& match, const Broker* broker)
     {
         const Finding* const counterpart = counterpartOf(match, broker);
-        const bool outdated = match.standing <= Standing::EndedRun && counterpart == nullptr && broker != nullptr &&
-                              isRepaired(match, broker);
+        const bool confirmed = counterpart != nullptr && isProblem(*counterpart);
+        const bool outdated = (match.standing <= Standing::EndedRun && counterpart == nullptr && broker != nullptr &&
+                               isRepaired(match, broker)) ||
+                              (!confirmed && precedesRepair(match, broker, case_));
         const bool failure = match.standing < Standing::Current && !outdated;
         const LoggedKind kind = outdated  ? LoggedKind{Severity::Info, "note"}
                                 : failure ? kindOfFailure(match.standing)
                                           : kindOfLoggedError(match);
-        const bool confirmed = counterpart != nullptr && isProblem(*counterpart);
         // A finding about the files has the exact steps. It leads unless the log shows something worse or proves it.
         const bool joins = confirmed && (kind.severity == Severity::Info ||
                                          ((!counterpart->inferred || counterpart->evidence.find("command")) &&
                                           counterpart->severity <= std::max(kind.severity, Severity::Loss)));
+        const char* const fix =
+            hasNothingToRescue(match, broker)
+                ? CORE_TEXT("core", "What was removed is no longer in this replica. A follower fetches it from its "
+                                    "leader again. Otherwise only another replica or a backup has it.")
+                : nullptr;
         FindingDraft finding =
-            joins ? draftOf("logged-error", {Severity::Info}, story, match, match.last)
-                  : draftOf(failure ? "logged-failure" : "logged-error", kind, story, match, match.last);
+            joins ? draftOf("logged-error", {Severity::Info}, story, match, match.last, fix)
+                  : draftOf(failure ? "logged-failure" : "logged-error", kind, story, match, match.last, fix);
         const Text repeats = match.count > 1 && !failure
                                  ? sentence(CORE_TEXT("core", "It was logged %1 times."), {arg::count(match.count)})
                                  : Text();

@@ -1,7 +1,6 @@
 #include "core/health/settings_check.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
@@ -9,6 +8,7 @@
 #include "core/evidence/broker_settings.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -17,13 +17,6 @@ namespace {
 using SettingValues = std::map<std::string, std::string>;
 
 constexpr std::int64_t kOneHourMs = 3'600'000;
-
-std::optional<std::int64_t> wholeNumber(std::string_view text)
-{
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
 
 bool isLoopbackListener(std::string_view listener)
 {
@@ -105,7 +98,8 @@ private:
     }
 
     bool isChanged(const std::string& name) const { return value(name) != bareValue(defaultOfSetting(name)); }
-    std::int64_t number(const std::string& name) const { return wholeNumber(value(name)).value_or(-1); }
+    bool isOff(const std::string& name) const { return !settingFlag(value(name)).value_or(true); }
+    std::int64_t number(const std::string& name) const { return settingNumber(value(name)).value_or(-1); }
 
     FindingDraft about(const char* id, const char* variant, const std::string& name) const
     {
@@ -133,8 +127,10 @@ private:
             report(about("setting-ignored", "repeated", name).fact("source", source));
         }
         for (const auto& [name, written] : file_->properties) {
-            const bool comparable = defaultOfSetting(name) != nullptr && !name.ends_with(".id") && wholeNumber(written);
-            if (comparable && written != defaultOfSetting(name) && wholeNumber(written) != wholeNumber(value(name))) {
+            const bool comparable =
+                defaultOfSetting(name) != nullptr && !name.ends_with(".id") && settingNumber(written);
+            if (comparable && written != defaultOfSetting(name) &&
+                settingNumber(written) != settingNumber(value(name))) {
                 FindingDraft finding("setting-ignored", Severity::Info);
                 finding.variant("not-in-use").fact("source", source).fact("name", name).fact("value", written);
                 report(finding.fact("otherValue", escapeName(values_.at(name))));
@@ -170,7 +166,7 @@ private:
     /// With data, the files show whether it matters.
     void checkCleaner(bool hasData)
     {
-        const bool switchedOff = value("log.cleaner.enable") == "false";
+        const bool switchedOff = isOff("log.cleaner.enable");
         if (switchedOff || number("log.cleaner.threads") == 0) {
             FindingDraft finding =
                 about("setting-cleaner-off", nullptr, switchedOff ? "log.cleaner.enable" : "log.cleaner.threads");
@@ -186,7 +182,7 @@ private:
         for (const auto& [each, unitMs] : {std::pair<const char*, std::int64_t>("log.retention.ms", 1),
                                            {"log.retention.minutes", 60'000},
                                            {"log.retention.hours", kOneHourMs}}) {
-            if (name.empty() && wholeNumber(value(each))) {
+            if (name.empty() && settingNumber(value(each))) {
                 name = each;
                 timeMs = std::clamp<std::int64_t>(number(each), -1, INT64_MAX / unitMs) * unitMs;
             } else if (!name.empty() && isChanged(each) && number(each) != timeMs / unitMs &&
@@ -227,7 +223,7 @@ private:
                 about("setting-deletes-early", "offsets", "offsets.retention.minutes").fact("time", minutes * 60'000));
         }
         const bool oldDefault = story_ != nullptr && story_->release && *story_->release < Release{1, 0, 0, 0};
-        if (value("delete.topic.enable") == "false" && !(hasData && oldDefault)) {
+        if (isOff("delete.topic.enable") && !(hasData && oldDefault)) {
             report(about("setting-keeps-data", "topics", "delete.topic.enable"));
         }
     }
@@ -259,7 +255,7 @@ private:
             const std::size_t at = std::min(voter.find('@'), voter.size());
             const std::string_view node = voter.substr(0, at);
             if (const std::string_view first = nodes.try_emplace(voter.substr(at), node).first->second;
-                first != node && at < voter.size() && wholeNumber(first) && wholeNumber(node)) {
+                first != node && at < voter.size() && settingNumber(first) && settingNumber(node)) {
                 FindingDraft finding("setting-voters-share-address", Severity::Degraded);
                 return report(finding.fact("value", std::string(first)).fact("otherValue", std::string(node)));
             }
@@ -294,7 +290,7 @@ void checkShortRetention(std::vector<Finding>& found, const LogStory* story, con
 {
     constexpr const char* kInterval = "log.retention.check.interval.ms";
     const bool printed = story != nullptr && story->printed.contains(kInterval);
-    const std::int64_t interval = printed ? wholeNumber(story->printed.at(kInterval)).value_or(0) : 0;
+    const std::int64_t interval = printed ? settingNumber(story->printed.at(kInterval)).value_or(0) : 0;
     FindingDraft finding("setting-deletes-early", Severity::Info);
     finding.variant(timeMs < interval ? "checked-rarely" : "topic")
         .fact("topic", topic)
@@ -305,7 +301,7 @@ void checkShortRetention(std::vector<Finding>& found, const LogStory* story, con
 
 void checkOwnSettings(std::vector<Finding>& found, const LogStory* story, const std::string& topic, SettingValues own)
 {
-    const auto number = [&](const char* name) { return wholeNumber(own[name]).value_or(0); };
+    const auto number = [&](const char* name) { return settingNumber(own[name]).value_or(0); };
     const auto report = [&](const char* id, const char* variant, const char* name) {
         FindingDraft finding(id, Severity::Info);
         finding.variant(variant).fact("topic", topic).fact("name", name).fact("value", own[name]);
@@ -340,6 +336,21 @@ std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFi
     return BrokerSettingsCheck(story, file).run(hasData);
 }
 
+std::vector<Finding> checkInvalidSettings(const SettingsFile& file)
+{
+    std::vector<Finding> found;
+    for (const auto& [name, invalid] : file.invalid) {
+        FindingDraft finding("setting-invalid", Severity::Fatal);
+        finding.fact("source", escapeName(file.source)).fact("name", name).fact("value", invalid.value);
+        if (invalid.value.find('#') != std::string::npos) {
+            finding.variant("comment");
+        }
+        finding.phrase("expected", invalid.expected);
+        found.push_back(std::move(finding).finish());
+    }
+    return found;
+}
+
 std::vector<Finding> checkTopicSettings(const Broker& broker, const LogStory* story)
 {
     constexpr std::size_t kMostFindings = 10;
@@ -351,7 +362,7 @@ std::vector<Finding> checkTopicSettings(const Broker& broker, const LogStory* st
     }
     std::vector<Finding> found;
     for (auto each = topics.begin(); each != topics.end() && found.size() < kMostFindings; ++each) {
-        checkOwnSettings(found, story, escapeName(each->first), each->second);
+        checkOwnSettings(found, story, escapeName(each->first), canonicalSettings(each->second));
     }
     return found;
 }

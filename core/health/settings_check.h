@@ -14,5 +14,7 @@ std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFi
 
 /// Of the topics that a tool described, or that the metadata log or else the story knows.
 std::vector<Finding> checkTopicSettings(const Broker& broker, const LogStory* story);
+/// The values with which Kafka does not start.
+std::vector<Finding> checkInvalidSettings(const SettingsFile& file);
 
 } // namespace core

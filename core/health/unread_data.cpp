@@ -1,8 +1,10 @@
 #include "core/health/unread_data.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
+#include "core/base/escape.h"
 #include "core/format/file_name.h"
 
 namespace core {
@@ -74,6 +76,27 @@ std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std:
         });
     }
     return found;
+}
+
+std::vector<Error> unexplained(const std::vector<Unread>& inventory, std::span<const Finding> findings)
+{
+    const auto nameOf = [](const std::string& path) {
+        const std::filesystem::path normal = std::filesystem::path(path + '/').lexically_normal();
+        return normal.parent_path().filename().string();
+    };
+    std::set<std::string> explained; // a finding names it relative to the other log dirs
+    for (const Finding& finding : findings) {
+        if (const auto folder = finding.has(Trait::Replicas) ? finding.evidence.find("folder") : std::nullopt) {
+            explained.insert(nameOf(folder->text));
+        }
+    }
+    std::vector<Error> errors;
+    for (const Unread& unread : inventory) {
+        if (unread.kind != Unread::Kind::EmptyFolder || !explained.contains(nameOf(escapeName(unread.path)))) {
+            errors.push_back(unread.why);
+        }
+    }
+    return errors;
 }
 
 void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures)

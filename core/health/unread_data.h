@@ -1,6 +1,7 @@
 #pragma once
 // Keeps a failing disk or a corrupt archive from being reported as a problem of the Kafka data.
 
+#include "core/case/case.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/verdict.h"
 #include "core/io/directory.h"
@@ -14,6 +15,9 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
 /// The failures that can hide a finding of the partition directory `dir`.
 std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std::string& dir,
                                              const ReadFailures& failures);
+
+/// Why the entries of the inventory were not read. An empty folder is left out if a finding tells whose log dir it is.
+std::vector<Error> unexplained(const std::vector<Unread>& inventory, std::span<const Finding> findings);
 
 /// Lists each failure once among the gaps of `coverage`.
 void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures);

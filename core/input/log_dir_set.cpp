@@ -2,7 +2,7 @@
 
 namespace core {
 
-LogDirSet::LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::optional<Error> unsearched,
+LogDirSet::LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::vector<Error> unsearched,
                      LogDirOrigin origin)
     : top_(std::move(top))
     , members_(std::move(members))
@@ -44,9 +44,6 @@ bool isEmptyFolder(const Directory& directory, const std::string& path)
 
 std::vector<std::string> LogDirSet::emptyDirs() const
 {
-    if (members_.empty() && top_ != nullptr && isEmptyFolder(*top_, "")) {
-        return {top_->displayPath("")};
-    }
     std::set<std::string> parents;
     for (const Member& member : members_) {
         if (!member.path.empty() && member.directory->hasRootFiles()) {

@@ -22,11 +22,11 @@ public:
     };
 
     /// `unsearched`: why there may be further log dirs.
-    LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::optional<Error> unsearched = {},
+    LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> members, std::vector<Error> unsearched = {},
               LogDirOrigin origin = LogDirOrigin::Found);
 
     const std::vector<Member>& members() const { return members_; }
-    const std::optional<Error>& unsearched() const { return unsearched_; }
+    const std::vector<Error>& unsearched() const { return unsearched_; }
     LogDirOrigin origin() const { return origin_; }
     /// The folders beside the members that hold nothing, or only lost+found.
     std::vector<std::string> emptyDirs() const;
@@ -44,7 +44,7 @@ public:
 private:
     std::shared_ptr<const Directory> top_;
     std::vector<Member> members_;
-    std::optional<Error> unsearched_;
+    std::vector<Error> unsearched_;
     LogDirOrigin origin_;
     std::map<std::string, Location> partitions_;
 };

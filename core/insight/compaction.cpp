@@ -3,10 +3,9 @@
 #include "core/insight/compaction.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -15,13 +14,9 @@ CleanerSettings cleanerSettingsOf(const Settings& settings)
     constexpr std::int64_t kDefaultMapBytes = 134'217'728;
     constexpr std::int64_t kMapEntryBytes = 24;
     CleanerSettings cleaner;
-    for (const char* const name : {"log.cleaner.min.cleanable.ratio", "min.cleanable.dirty.ratio"}) {
-        if (const auto given = settings.given.find(name); given != settings.given.end()) {
-            double ratio = -1;
-            std::from_chars(given->second.data(), given->second.data() + given->second.size(), ratio);
-            cleaner.minDirtyRatio = ratio >= 0 && ratio <= 1 ? ratio : cleaner.minDirtyRatio;
-        }
-    }
+    const double ratio =
+        givenRatio(settings, {"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"}).value_or(-1);
+    cleaner.minDirtyRatio = ratio >= 0 && ratio <= 1 ? ratio : cleaner.minDirtyRatio;
     const std::int64_t threads = givenNumber(settings, {"log.cleaner.threads"}).value_or(1);
     cleaner.enabled = !isCleanerDisabled(settings);
     cleaner.minLagMs =

@@ -9,7 +9,7 @@
 #include "core/base/hash.h"
 #include "core/codec/batch_writer.h"
 #include "core/insight/compaction.h"
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 #include "core/start/producer_state.h"
 #include "core/start/segment_rebuild.h"
 #include "core/start/start_model.h"

@@ -5,8 +5,8 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/insight/given_setting.h"
 #include "core/insight/remote_uploads.h"
+#include "core/segment/setting_value.h"
 #include "core/segment/walk.h"
 
 namespace core {

@@ -4,8 +4,8 @@
 #include <charconv>
 #include <limits>
 
-#include "core/insight/given_setting.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/setting_value.h"
 #include "core/start/segment_rebuild.h"
 
 namespace core {
@@ -49,10 +49,51 @@ SegmentRoll rollOf(const Segment& segment, const SegmentGlance& glance, const st
     } else if (roll.reason != RollReason::Offsets && roll.waitedMs && roll.bytes > 0 &&
                *roll.waitedMs > segmentMsOf(settings)) {
         roll.reason = RollReason::Time;
+        roll.limitMs = segmentMsOf(settings);
     } else if (roll.reason != RollReason::Offsets && indexFull) {
         roll.reason = RollReason::IndexFull;
     }
     return roll;
+}
+
+/// No segment exceeds segment.bytes or spans more than segment.ms, so the largest and the longest bound both limits.
+/// A roll that would have exceeded only one of the bounds points to that limit, if several do.
+void inferRolls(std::vector<SegmentRoll>& rolls, std::span<const SegmentGlance> glances)
+{
+    constexpr std::ptrdiff_t kLeastAgreeing = 3;
+    std::int64_t largest = 0;
+    std::int64_t longest = 0;
+    for (std::size_t i = 0; i < rolls.size(); ++i) {
+        const SegmentGlance& glance = glances[i];
+        largest = std::max(largest, rolls[i].compacted ? 0 : rolls[i].bytes);
+        if (!rolls[i].compacted && glance.firstTimestamp >= TimestampMs{0} &&
+            glance.lastTimestamp > glance.firstTimestamp) {
+            longest = std::max(longest, *glance.lastTimestamp - *glance.firstTimestamp);
+        }
+    }
+    std::int64_t shortestWait = std::numeric_limits<std::int64_t>::max();
+    for (SegmentRoll& roll : rolls) {
+        const bool full = roll.bytes > largest - roll.nextBytes.value_or(0);
+        const bool old = longest > 0 && roll.waitedMs > longest;
+        if (roll.reason == RollReason::Unknown && !roll.compacted && full != old) {
+            roll.likely = full ? RollReason::Size : RollReason::Time;
+            shortestWait = old ? std::min(shortestWait, roll.waitedMs.value_or(0)) : shortestWait;
+        }
+    }
+    std::int64_t limitMs = longest; // the roundest value that fits
+    for (const std::int64_t unit : {std::int64_t{1000}, kMsPerHour / 60, kMsPerHour, 24 * kMsPerHour}) {
+        const std::int64_t up = (unit - longest % unit) % unit;
+        limitMs = up < shortestWait - longest ? longest + up : limitMs;
+    }
+    for (const RollReason reason : {RollReason::Size, RollReason::Time}) {
+        const bool agreed = std::ranges::count(rolls, reason, &SegmentRoll::likely) >= kLeastAgreeing;
+        for (SegmentRoll& roll : rolls) {
+            if (roll.likely == reason) {
+                roll.likely = agreed ? reason : RollReason::Unknown;
+                roll.limitMs = limitMs;
+            }
+        }
+    }
 }
 
 } // namespace
@@ -72,20 +113,26 @@ std::int64_t segmentMsOf(const Settings& settings)
 
 std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Settings& settings)
 {
-    std::vector<SegmentRoll> rolls;
-    if (partition.segments.empty()) {
-        return rolls;
+    std::vector<SegmentGlance> glances;
+    glances.reserve(partition.segments.size());
+    for (const Segment& segment : partition.segments) {
+        glances.push_back(glanceSegment(partition, segment));
     }
-    SegmentGlance glance = glanceSegment(partition, partition.segments.front());
-    for (std::size_t i = 0; i + 1 < partition.segments.size(); ++i) {
-        SegmentGlance next = glanceSegment(partition, partition.segments[i + 1]);
-        rolls.push_back(rollOf(partition.segments[i], glance, next.firstBatch, settings));
+    return segmentRolls(partition, glances, settings);
+}
+
+std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, std::span<const SegmentGlance> glances,
+                                      const Settings& settings)
+{
+    std::vector<SegmentRoll> rolls;
+    for (std::size_t i = 0; i + 1 < std::min(partition.segments.size(), glances.size()); ++i) {
+        rolls.push_back(rollOf(partition.segments[i], glances[i], glances[i + 1].firstBatch, settings));
         if (partition.cleanerPoint > partition.segments[i].base) {
             rolls.back().compacted = true;
             rolls.back().reason = RollReason::Unknown;
         }
-        glance = std::move(next);
     }
+    inferRolls(rolls, glances);
     return rolls;
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/insight/given_setting.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 

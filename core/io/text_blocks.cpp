@@ -1,6 +1,9 @@
 #include "core/io/text_blocks.h"
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
+#include <fcntl.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -13,6 +16,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kTextBlockBytes = std::size_t{256} << 10;
+constexpr int kStopCheckMs = 100;
 
 std::string_view charsOf(Bytes bytes)
 {
@@ -74,10 +78,32 @@ Status readTextBlocks(const FileContent& content, const std::string& name, const
     return Done{};
 }
 
+bool continuesWithText(int fd, const RunContext& context)
+{
+    for (pollfd wanted{fd, POLLIN, 0}; ::poll(&wanted, 1, kStopCheckMs) == 0;) {
+        if (context.stopRequested()) {
+            return false;
+        }
+    }
+    std::array<std::byte, kArchiveHeadBytes> head = {};
+    ssize_t got = 0;
+    if (const off_t at = ::lseek(fd, 0, SEEK_CUR); at >= 0) {
+        got = ::pread(fd, head.data(), head.size(), at);
+    } else if (std::array<int, 2> ends = {}; ::pipe2(ends.data(), O_CLOEXEC) == 0) {
+        const OpenFile out(ends[0]);
+        const OpenFile in(ends[1]);
+        got = ::tee(fd, in.fd(), head.size(), SPLICE_F_NONBLOCK);
+        got = got > 0 ? ::read(out.fd(), head.data(), head.size()) : 0;
+    }
+    // A whole line tells it from the first bytes of an archive, which may come alone.
+    const Bytes start = Bytes(head).first(static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
+    return std::ranges::count(start, std::byte{0}) == 0 && archiveKind(start) == ArchiveKind::None &&
+           (start.size() == head.size() || std::ranges::count(start, std::byte{'\n'}) > 0);
+}
+
 Result<FileContent> readPipedText(int fd, const std::string& name, const RunContext& context, const TextSink& sink)
 {
     constexpr std::size_t kMaxPackedBytes = std::size_t{256} << 20;
-    constexpr int kStopCheckMs = 100;
     std::vector<std::byte> block(kTextBlockBytes);
     std::vector<std::byte> held; // until its first bytes show that it is plain
     bool plain = false;

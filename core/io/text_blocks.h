@@ -18,6 +18,9 @@ using TextSink = std::function<bool(std::string_view block)>;
 Status readTextBlocks(const FileContent& content, const std::string& name, const RunContext& context,
                       const TextSink& sink);
 
+/// Whether a pipe or file continues with plain text. It waits for the first bytes, but leaves them to be read.
+bool continuesWithText(int fd, const RunContext& context);
+
 /// Passes plain text from a descriptor to `sink`. What is compressed or an archive is returned instead, if it has at
 /// most 256 MiB.
 Result<FileContent> readPipedText(int fd, const std::string& name, const RunContext& context, const TextSink& sink);

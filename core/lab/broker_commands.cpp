@@ -1,7 +1,6 @@
 // The commands that clients and operators give to the broker.
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
@@ -9,6 +8,7 @@
 #include "core/lab/lab_commands.h"
 #include "core/report/sheets/startup_sheet.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/setting_value.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -31,9 +31,8 @@ void checkTopicSetting(const std::string& name, const std::string& value)
         labChoice(value, kChoices.at(name));
     } else if (name.ends_with(".ms") || name == "flush.messages") {
         labNumber(value, name.starts_with("local.") || name == "retention.ms" ? -2 : 0, INT64_MAX);
-    } else if (double ratio = -1; name.ends_with(".ratio")) {
-        const char* const end = value.data() + value.size();
-        if (std::from_chars(value.data(), end, ratio).ptr != end || !(ratio >= 0 && ratio <= 1)) {
+    } else if (name.ends_with(".ratio")) {
+        if (const double ratio = settingRatio(value).value_or(-1); !(ratio >= 0 && ratio <= 1)) {
             labExpected("0.0 ... 1.0", value);
         }
     }

@@ -7,9 +7,9 @@
 #include "core/base/kafka_names.h"
 #include "core/codec/batch_writer.h"
 #include "core/insight/compaction.h"
-#include "core/insight/given_setting.h"
 #include "core/insight/retention.h"
 #include "core/lab/lab_words.h"
+#include "core/segment/setting_value.h"
 #include "core/start/start_model.h"
 
 namespace core {

@@ -4,6 +4,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/segment/lookup.h"
+#include "core/segment/setting_value.h"
 #include "core/start/segment_rebuild.h"
 
 namespace core {
@@ -48,7 +49,7 @@ LabSegment::LabSegment(std::string dir, Offset base, const Settings& settings, T
     , indexBytes_(static_cast<std::uint64_t>(settings.segmentIndexBytes))
     , indexesLastOffsets_(rulesOf(settings.release).entriesHoldLastOffsets)
 {
-    if (settings.isGiven("preallocate") && settings.given.at("preallocate") == "true") {
+    if (givenFlag(settings, {"preallocate"}).value_or(false)) {
         preallocatedBytes_ = static_cast<std::uint64_t>(settings.segmentBytes);
     }
 }

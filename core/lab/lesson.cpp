@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/pieces.h"
+#include "core/base/plain_text.h"
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/io/disk_file.h"
@@ -106,7 +107,7 @@ private:
 
     void takeMarkdown(std::string_view raw, std::string_view trimmed)
     {
-        const std::string plain = withPlainSpaces(trimmed);
+        const std::string plain = plainText(trimmed);
         const std::string_view text = plain;
         if (text.starts_with("```")) {
             const std::string_view language = withoutBlanks(text.substr(3));

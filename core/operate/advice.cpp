@@ -7,8 +7,8 @@
 #include <span>
 
 #include "core/base/parallel.h"
-#include "core/insight/given_setting.h"
 #include "core/payload/internal_topic.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 namespace {

@@ -266,7 +266,12 @@ Text Storage::settingsNote() const
 
 Result<Storage> surveyStorage(const Case& subject, const RunContext& context)
 {
-    Storage storage{.given = subject.contextOf(subject.indexOf()).settings, .errors = subject.unsearched()};
+    Storage storage{.given = subject.contextOf(subject.indexOf()).settings};
+    for (const Unread& unread : subject.unread()) {
+        if (unread.kind != Unread::Kind::Evidence) {
+            storage.errors.push_back(unread.why);
+        }
+    }
     for (const Broker& broker : subject.brokers()) {
         if (broker.clusterError) {
             storage.errors.push_back(*broker.clusterError);

@@ -3,11 +3,13 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
+#include "core/base/plain_text.h"
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
 #include "core/io/read_failures.h"
-#include "core/segment/settings.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -43,6 +45,26 @@ std::optional<std::string_view> textAfter(std::string_view line, std::string_vie
     return at == std::string_view::npos ? std::nullopt : std::optional(trimTyped(line.substr(at + marker.size())));
 }
 
+/// A topic and a broker have it under the same name. The broker's is only a default.
+bool isAlsoOfBroker(std::string_view name)
+{
+    return name == "unclean.leader.election.enable" || name == "min.insync.replicas" ||
+           name.starts_with("compression.");
+}
+
+bool isServerProperties(std::string_view text)
+{
+    LineReader lines(text);
+    while (const std::optional<TextLine> line = lines.next()) {
+        const std::string_view name = withoutBlanks(line->text.substr(0, line->text.find('=')));
+        if ((isBrokerSettingName(name) && isSettingName(name)) || name == "log.dirs" || name == "log.dir" ||
+            name == "process.roles" || name == "zookeeper.connect" || name.ends_with("listeners")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 class ConfigFileReader {
 public:
     explicit ConfigFileReader(Settings& settings)
@@ -52,8 +74,11 @@ public:
     {
     }
 
+    /// Fails with the first invalid line, but takes the valid ones all the same: evidence is used as far as it goes.
     Result<std::size_t> read(std::string_view text)
     {
+        std::optional<Error> first;
+        ofBroker_ = isServerProperties(text);
         LineReader lines(text);
         while (const std::optional<TextLine> line = lines.next()) {
             std::string whole(trimTyped(line->text));
@@ -65,13 +90,13 @@ public:
                 whole += trimTyped(lines.next().value_or(TextLine{}).text);
             }
             readLine(whole);
-            if (error_) {
-                return makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
-                                 {arg::count(static_cast<std::int64_t>(line->number)), arg::error(*error_)});
+            if (error_ && !first) {
+                first = makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
+                                  {arg::count(static_cast<std::int64_t>(line->number)), arg::error(*error_)});
             }
         }
         settings_.topics = std::make_shared<const TopicSettings>(std::move(topics_));
-        return used_;
+        return first ? Result<std::size_t>(*first) : used_;
     }
 
 private:
@@ -82,6 +107,7 @@ private:
             readList(textAfter(line, "Configs:").value_or(""));
         } else if (textAfter(line, " configs for ") || line.starts_with("Configs for ")) { // kafka-configs.sh
             selectTopic(textAfter(line, " for topic "));
+            ofBroker_ = textAfter(line, " for broker").has_value();
             readList(textAfter(line, " are ").value_or(""));
         } else {
             readProperty(line.substr(0, line.find(" sensitive=")));
@@ -118,14 +144,15 @@ private:
     void use(const std::string& name, const std::string& value)
     {
         Settings scratch; // validates a value that does not apply to all topics
-        const SettingSource source = isBrokerSettingName(name) ? SettingSource::BrokerFile : SettingSource::Given;
+        const bool isDefault = isBrokerSettingName(name) || (ofBroker_ && topic_.empty() && isAlsoOfBroker(name));
+        const SettingSource source = isDefault ? SettingSource::BrokerFile : SettingSource::Given;
         const bool applies = topic_.empty() && before_.sourceOf(name) < source;
         const bool described =
             before_.topics && before_.topics->contains(topic_) && before_.topics->at(topic_).contains(name);
         if (const Status set = setSetting(applies ? settings_ : scratch, name, value, source); !set) {
             error_ = set.error();
         } else if (!topic_.empty() && !described) {
-            topics_[topic_][name] = value;
+            topics_[topic_][name] = canonicalSetting(name, value);
         }
         ++used_;
     }
@@ -134,6 +161,7 @@ private:
     const Settings before_;
     TopicSettings topics_;
     std::string topic_; // whose description is being read; empty: none
+    bool ofBroker_ = false;
     std::size_t used_ = 0;
     std::optional<Error> error_;
 };
@@ -159,7 +187,7 @@ Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
 {
     constexpr std::size_t kMaxConfigBytes = std::size_t{64} << 20;
     const bool tooLarge = content.size() > kMaxConfigBytes;
-    const std::string text = narrowConfigText(tooLarge ? "" : content);
+    const std::string text = plainText(narrowConfigText(tooLarge ? "" : content));
     if (tooLarge || hasMoreLinesThan(1'000'000, text)) {
         return makeError(Errc::Malformed,
                          CORE_TEXT("core", "expected a text file of at most 64 MiB and 1 million lines"));

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::size_t kMaxSearchedDirs = 2000;    // links are followed, and may form cycles
 constexpr std::size_t kMaxUnrelatedDirs = 50'000; // enough for the file systems of a few containers
+constexpr std::size_t kMostClosedDirs = 20;       // that are named
 
 /// Returns whether the directory has root files. Many programs have a .lock, so that alone does not count.
 bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, FoundData& found)
@@ -48,6 +49,28 @@ void addEmptyLogDirs(const std::vector<std::string>& roots, FoundData& found)
     }
 }
 
+/// "kafka-3" beside "kafka-1" and "kafka-2" may point to a volume that is not mounted.
+void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
+{
+    const auto withoutDigits = [](std::string path) {
+        std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
+        return path;
+    };
+    std::set<std::string> patterns;
+    for (const auto& [dir, rootFiles] : found.logDirs) {
+        for (std::string above = dir; rootFiles && !above.empty();
+             above.resize(above.find('/') == std::string::npos ? 0 : above.rfind('/'))) {
+            patterns.insert(withoutDigits(above));
+        }
+    }
+    for (const std::string& link : links) {
+        if (patterns.contains(withoutDigits(link)) && found.unsearched.size() < kMostClosedDirs) {
+            found.unsearched.push_back(
+                makeError(Errc::Io, CORE_TEXT("core", "%1 is a link whose target is missing"), {arg::path(link)}));
+        }
+    }
+}
+
 } // namespace
 
 bool isPartitionEvidence(const DirEvidence& evidence)
@@ -64,18 +87,21 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
     };
     FoundData found;
     std::vector<std::string> roots;
+    std::vector<std::string> links;
     std::vector<Pending> queue(1);
     for (std::size_t i = 0; i < queue.size() && !context.stopRequested(); ++i) {
         if (i - found.partitions.size() > kMaxUnrelatedDirs) {
-            found.unsearched = makeError(Errc::Unsupported, CORE_TEXT("core", "too many subdirectories to search"));
+            found.unsearched.push_back(
+                makeError(Errc::Unsupported, CORE_TEXT("core", "too many subdirectories to search")));
             break;
         }
         const std::string dir = queue[i].dir;
         const Pending parent = queue[queue[i].parent];
         const Result<std::vector<DirEntry>> entries = list(dir);
         if (!entries) {
-            if (!parent.rootFiles) { // the check of a log dir reports its own unreadable partitions
-                found.unsearched = entries.error();
+            // The check of a log dir reports its own unreadable partitions.
+            if (!parent.rootFiles && found.unsearched.size() < kMostClosedDirs) {
+                found.unsearched.push_back(entries.error());
             }
             continue;
         }
@@ -92,10 +118,14 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
         for (const DirEntry& entry : entries.value()) {
             if (entry.kind == EntryKind::Directory && !isSystemDir(entry.name)) {
                 queue.push_back({joinPath(dir, entry.name), i});
+            } else if (entry.kind == EntryKind::DanglingLink && !evidence.rootFiles &&
+                       links.size() < kMaxSearchedDirs) {
+                links.push_back(joinPath(dir, entry.name));
             }
         }
     }
     addEmptyLogDirs(roots, found);
+    addDanglingLogDirs(links, found);
     return found;
 }
 

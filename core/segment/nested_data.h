@@ -16,7 +16,7 @@ struct FoundData {
     std::map<std::string, bool> logDirs; // path -> has root files; includes the parent of every partition
     ForeignLayout layout = ForeignLayout::None;
     std::string layoutExample;
-    std::optional<Error> unsearched; // why there may be more
+    std::vector<Error> unsearched; // why there may be more
 };
 
 /// Must list a directory that links lead to only once, and as empty otherwise.

@@ -99,7 +99,7 @@ public:
             return partitionDir(*found_.partitions.begin());
         }
         const auto& [first, rootFiles] = *found_.logDirs.begin();
-        return !top && found_.logDirs.size() == 1 && !found_.unsearched ? logDir(first, rootFiles) : several();
+        return !top && found_.logDirs.size() == 1 && found_.unsearched.empty() ? logDir(first, rootFiles) : several();
     }
 
     std::shared_ptr<const OpenedArchive> facts() const
@@ -135,8 +135,8 @@ private:
                 return *renamed;
             }
         }
-        if (const std::optional<Error>& error = tree_->damage() ? tree_->damage() : found_.unsearched) {
-            return *error;
+        if (tree_->damage() || !found_.unsearched.empty()) {
+            return tree_->damage() ? *tree_->damage() : found_.unsearched.front();
         }
         const bool mayBeBundle = std::ranges::any_of(files, [](const std::string& path) {
             return path.find("log") != std::string::npos || path.ends_with(".properties") || path.ends_with(".out");

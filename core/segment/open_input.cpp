@@ -96,7 +96,7 @@ Opened openFound(const Opened& literal, const FoundData& found)
         members.push_back({dir, diskDirectory(joinPath(top, dir), rootFiles)});
     }
     Opened opened;
-    if (members.size() > 1 || found.unsearched) {
+    if (members.size() > 1 || !found.unsearched.empty()) {
         opened = openLogDirs(diskDirectory(top, false), members, found.unsearched);
     } else {
         opened.directory = members.front().directory;
@@ -133,10 +133,10 @@ Result<Opened> searchFolder(const Opened& literal, const std::string& path, cons
     if (!found.logDirs.empty()) {
         return openFound(literal, found);
     }
-    if (found.unsearched && found.layout < ForeignLayout::TieredStorage) {
+    if (!found.unsearched.empty() && found.layout < ForeignLayout::TieredStorage) {
         return withoutData(path,
                            sentence(CORE_TEXT("core", "No Kafka data found in %1, but the search is incomplete: %2."),
-                                    {arg::path(path), arg::error(*found.unsearched)}));
+                                    {arg::path(path), arg::error(found.unsearched.front())}));
     }
     return withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
 }
@@ -181,27 +181,6 @@ std::string stripCommonAncestor(std::vector<LogDirSet::Member>& members)
     return top.string();
 }
 
-/// It is empty, and beside another of the paths.
-bool mayBeWipedLogDir(const std::string& path, const std::vector<std::string>& paths)
-{
-    const auto parentOf = [](const std::string& each) { return parentPath(realPath(each).value_or(each)); };
-    return isEmptyFolder(*diskDirectory(path, false), "") && std::ranges::count(paths, parentOf(path), parentOf) > 1;
-}
-
-/// Why there is nothing to check at `path`, if so.
-std::optional<Error> whyUnusable(const Result<Opened>& input, const std::string& path)
-{
-    if (!input) {
-        return input.error();
-    }
-    const Opened& opened = input.value();
-    if (opened.match == Opened::Match::Nothing ||
-        (opened.what == Opened::What::File && parseFileName(opened.file).kind == FileKind::Foreign)) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 holds no Kafka data"), {arg::path(path)});
-    }
-    return std::nullopt;
-}
-
 } // namespace
 
 Result<Opened> openInput(const std::string& path, const RunContext& context)
@@ -221,48 +200,29 @@ Result<Opened> openInput(const std::string& path, const RunContext& context)
         }
         return found;
     }
+    // Some installations write server.log into the log dir.
+    const bool inLogDir = literal.directory->hasRootFiles();
+    literal.surroundings = diskDirectory(literal.directory->displayPath(inLogDir ? "" : literal.partitionDir), false);
     if (!literal.directory->hasRootFiles() && !parsePartitionDirName(literal.partitionDir)) {
         literal.takenAs = sentence(CORE_TEXT("core", "Reading %1 as a copy of a partition."), {arg::path(path)});
     }
     return literal;
 }
 
-Result<Opened> openInputs(const std::vector<std::string>& paths, const RunContext& context)
+Opened joinInputs(const std::vector<std::pair<std::string, Opened>>& inputs)
 {
-    if (paths.size() == 1) {
-        return openInput(paths.front(), context);
-    }
     std::vector<LogDirSet::Member> members;
-    std::optional<Error> unread;
+    std::vector<Error> unread;
     LogDirOrigin origin = LogDirOrigin::Listed;
-    for (const std::string& path : paths) {
-        if (mayBeWipedLogDir(path, paths)) { // the assessment tells
-            continue;
+    for (const auto& [path, opened] : inputs) {
+        addInputMembers(members, opened, path.starts_with('/') ? path : joinPath(workingDir().value_or("."), path));
+        if (opened.logDirs != nullptr) {
+            origin = LogDirOrigin::Found;
+            std::ranges::copy(opened.logDirs->unsearched(), std::back_inserter(unread));
         }
-        const Result<Opened> input = openInput(path, context);
-        if (context.stopRequested()) {
-            return Error{Errc::Cancelled, "cancelled while opening"};
+        if (opened.archive != nullptr && opened.archive->damage) {
+            unread.push_back(*opened.archive->damage);
         }
-        std::optional<Error> error = whyUnusable(input, path);
-        if (!error) {
-            const Opened& opened = input.value();
-            addInputMembers(members, opened, path);
-            if (opened.logDirs != nullptr) {
-                origin = LogDirOrigin::Found;
-                error = opened.logDirs->unsearched();
-            }
-            if (opened.archive != nullptr && opened.archive->damage) {
-                error = opened.archive->damage;
-            }
-        }
-        if (error) {
-            unread =
-                unread ? makeError(error->code, CORE_TEXT("core", "%1; %2"), {arg::error(*unread), arg::error(*error)})
-                       : error;
-        }
-    }
-    if (members.empty()) {
-        return unread.value_or(makeError(Errc::Unsupported, CORE_TEXT("core", "The paths hold no Kafka data")));
     }
     const auto top = diskDirectory(stripCommonAncestor(members), false);
     Opened all = openLogDirs(top, members, unread, origin);
@@ -273,7 +233,7 @@ Result<Opened> openInputs(const std::vector<std::string>& paths, const RunContex
 }
 
 Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::Member> members,
-                   std::optional<Error> unsearched, LogDirOrigin origin)
+                   std::vector<Error> unsearched, LogDirOrigin origin)
 {
     for (LogDirSet::Member& member : members) {
         if (const Result<LogDirListing> listing = listLogDir(*member.directory); listing && !member.partial) {

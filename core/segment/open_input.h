@@ -10,13 +10,12 @@ namespace core {
 
 /// Errors as for openPath(). Finding no Kafka data is not an error: see Opened::Match.
 Result<Opened> openInput(const std::string& path, const RunContext& context = {});
-/// Opens absolute paths as one input, which is checked as if they were listed on the command line. A path that cannot
-/// be read makes the check incomplete; it is an error only if none can be read.
-Result<Opened> openInputs(const std::vector<std::string>& paths, const RunContext& context = {});
+/// Several inputs with data, each with its path, as one set of log dirs.
+Opened joinInputs(const std::vector<std::pair<std::string, Opened>>& inputs);
 
 /// Opens log dirs as one LogDirSet, and fills in their partitions.
 Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::Member> members,
-                   std::optional<Error> unsearched = {}, LogDirOrigin origin = LogDirOrigin::Found);
+                   std::vector<Error> unsearched = {}, LogDirOrigin origin = LogDirOrigin::Found);
 
 /// Opens a file in the root of `folder` whose name is not Kafka's; nothing if its content is not either.
 std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name);

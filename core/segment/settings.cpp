@@ -1,13 +1,14 @@
 #include "core/segment/settings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <limits>
 #include <optional>
 #include <string_view>
 
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -70,16 +71,6 @@ constexpr KeptNumber kKeptNumbers[] = {
     {"log.cleaner.max.compaction.lag.ms", 1, kMostLong},
 };
 
-std::optional<std::int64_t> parseNumber(std::string_view text)
-{
-    std::int64_t value = 0;
-    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (parsed.ec != std::errc{} || parsed.ptr != text.data() + text.size()) {
-        return std::nullopt;
-    }
-    return value;
-}
-
 Error notInRange(const std::string& name, const std::string& value, std::int64_t least, std::int64_t most)
 {
     return makeError(Errc::Malformed, CORE_TEXT("core", "%1 expects an integer from %2 to %3, not \"%4\""),
@@ -102,7 +93,7 @@ void note(Settings& settings, const std::string& name, const std::string& value,
 Status setCoarseRetention(Settings& settings, const std::string& name, const std::string& value, SettingSource source)
 {
     const bool hours = name == kRetentionHours;
-    const std::optional<std::int64_t> number = parseNumber(value);
+    const std::optional<std::int64_t> number = settingNumber(value);
     if (!number || *number < -1 || *number > kMostInt) {
         return notInRange(name, value, -1, kMostInt);
     }
@@ -116,28 +107,14 @@ Status setCoarseRetention(Settings& settings, const std::string& name, const std
     return Done{};
 }
 
-/// Kafka reads booleans without regard to case.
-bool isSwitched(const Settings& settings, const char* name, std::string_view state)
-{
-    const auto given = settings.given.find(name);
-    return given != settings.given.end() &&
-           std::ranges::equal(given->second, state, {}, [](char c) { return static_cast<char>(c | 0x20); });
-}
-
 Status setCleanupPolicy(Settings& settings, const std::string& name, const std::string& value, SettingSource source)
 {
-    std::string_view rest = value;
-    while (!rest.empty()) {
-        const std::size_t comma = rest.find(',');
-        std::string_view policy = rest.substr(0, comma);
-        policy.remove_prefix(std::min(policy.find_first_not_of(' '), policy.size()));
-        policy = policy.substr(0, policy.find_last_not_of(' ') + 1);
+    for (const std::string_view policy : piecesOf(value, ",")) {
         if (policy != "compact" && policy != "delete") {
             return makeError(Errc::Malformed,
                              CORE_TEXT("core", "%1 expects compact, delete or both separated by a comma, not \"%2\""),
                              {arg::path(name), arg::path(value)});
         }
-        rest = comma == std::string_view::npos ? std::string_view{} : rest.substr(comma + 1);
     }
     if (!isHeld(settings, kCleanupPolicy, source)) {
         settings.cleanupPolicy = value;
@@ -165,15 +142,19 @@ SettingSource Settings::sourceOf(const std::string& name) const
     return source;
 }
 
-Status setSetting(Settings& settings, const std::string& name, const std::string& value, SettingSource source)
+Status setSetting(Settings& settings, const std::string& name, const std::string& written, SettingSource source)
 {
+    // A broker takes any negative retention time for no limit.
+    const bool unlimited = source == SettingSource::BrokerFile && settingNumber(written).value_or(0) < 0 &&
+                           (name == "log.retention.ms" || name == kRetentionMinutes || name == kRetentionHours);
+    const std::string value = unlimited ? "-1" : canonicalSetting(name, written);
     for (const NumberSetting& setting : kNumbers) {
         if (name != setting.topicName && name != setting.brokerName) {
             continue;
         }
-        const std::optional<std::int64_t> number = parseNumber(value);
+        const std::optional<std::int64_t> number = settingNumber(value);
         if (!number || *number < setting.least || *number > setting.most) {
-            return notInRange(name, value, setting.least, setting.most);
+            return notInRange(name, written, setting.least, setting.most);
         }
         if (!isHeld(settings, setting.topicName, source)) {
             setting.set(settings, *number);
@@ -190,7 +171,7 @@ Status setSetting(Settings& settings, const std::string& name, const std::string
     }
     if (const auto* const kept = std::ranges::find(kKeptNumbers, name, &KeptNumber::name);
         kept != std::end(kKeptNumbers)) {
-        const std::optional<std::int64_t> number = parseNumber(value);
+        const std::optional<std::int64_t> number = settingNumber(value);
         if (!number || *number < kept->least || *number > kept->most) {
             return notInRange(name, value, kept->least, kept->most);
         }
@@ -221,7 +202,7 @@ std::vector<std::string> settingWarnings(const Settings& settings)
     };
     std::vector<std::string> warnings;
     for (const Minimum& minimum : {Minimum{"segment.bytes", 1'048'576, 4}, Minimum{"segment.ms", 1, 2}}) {
-        const auto value = settings.isGiven(minimum.name) ? parseNumber(settings.given.at(minimum.name)) : std::nullopt;
+        const std::optional<std::int64_t> value = givenNumber(settings, {minimum.name});
         if (value && *value < minimum.least && settings.release.major >= minimum.sinceMajor) {
             warnings.push_back(fmt::format("Kafka {} rejects {}={} (the minimum is {}); the value is used anyway",
                                            releaseText(settings.release), minimum.name, *value, minimum.least));
@@ -233,7 +214,7 @@ std::vector<std::string> settingWarnings(const Settings& settings)
 std::optional<std::int32_t> configuredNodeId(const Settings& settings)
 {
     for (const char* const name : {"node.id", "broker.id"}) {
-        const std::int64_t id = settings.isGiven(name) ? parseNumber(settings.given.at(name)).value_or(-1) : -1;
+        const std::int64_t id = givenNumber(settings, {name}).value_or(-1);
         if (id >= 0 && id <= kMostInt) {
             return static_cast<std::int32_t>(id);
         }
@@ -243,19 +224,20 @@ std::optional<std::int32_t> configuredNodeId(const Settings& settings)
 
 bool isCleanerDisabled(const Settings& settings)
 {
-    return isSwitched(settings, "log.cleaner.enable", "false") || isSwitched(settings, "log.cleaner.threads", "0");
+    return !givenFlag(settings, {"log.cleaner.enable"}).value_or(true) ||
+           givenNumber(settings, {"log.cleaner.threads"}) == 0;
 }
 
 bool isTiered(const Settings& settings)
 {
-    return isSwitched(settings, "remote.storage.enable", "true") &&
-           !isSwitched(settings, "remote.log.storage.system.enable", "false");
+    return givenFlag(settings, {"remote.storage.enable"}).value_or(false) &&
+           givenFlag(settings, {"remote.log.storage.system.enable"}).value_or(true);
 }
 
 bool uploadsSegments(const Settings& settings)
 {
-    return isTiered(settings) && !isSwitched(settings, "remote.log.copy.disable", "true") &&
-           !isSwitched(settings, "remote.copy.disable", "true");
+    return isTiered(settings) && !givenFlag(settings, {"remote.log.copy.disable"}).value_or(false) &&
+           !givenFlag(settings, {"remote.copy.disable"}).value_or(false);
 }
 
 } // namespace core

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "core/evidence/case_evidence.h"
+#include "core/case/open_case.h"
 #include "core/health/check_cache.h"
 #include "core/segment/open_input.h"
 #include "ui/document/names.h"
@@ -21,40 +21,31 @@ constexpr int kChangeIntervalMs = 2'000;
 constexpr int kBatchIndexCacheKib = 64 * 1024;
 constexpr std::uint64_t kMostIndexedBytes = std::uint64_t{1} << 32;
 
-/// Sets the logs and settings aside, and opens the rest.
-core::Result<core::Opened> openCase(const std::vector<std::string>& paths, Glance& glance,
+/// The data of all paths as one input. The case is made from it later, since the first page must not wait for that.
+core::Result<core::Opened> openData(const std::vector<std::string>& paths, Glance& glance,
                                     const core::RunContext& context)
 {
-    const auto evidence = std::make_shared<core::CaseEvidence>();
-    glance.evidence = evidence;
-    std::vector<std::string> rest;
-    std::ranges::copy_if(paths, std::back_inserter(rest),
-                         [&](const std::string& path) { return !core::addEvidenceFile(*evidence, path, context); });
-    core::Result<core::Opened> opened = core::Opened{.directory = core::memoryDirectory({})};
-    std::vector<std::shared_ptr<const core::Directory>> folders;
-    for (const std::string& path : rest) {
-        core::Result<core::Opened> one = core::openInput(path, context);
-        const std::shared_ptr<const core::Directory> folder = one ? one.value().surroundings : nullptr;
-        if (folder != nullptr && one.value().match == core::Opened::Match::Nothing) {
-            const std::uint64_t before = evidence->bytes;
-            core::addEvidenceIn(*evidence, *folder, context);
-            if (evidence->bytes > before) {
-                evidence->paths.push_back(path);
-                continue;
-            }
-        } else if (folder != nullptr) {
-            folders.push_back(folder);
+    std::optional<core::Result<core::Opened>> last;
+    const auto open = [&](const std::string& path) { return last.emplace(core::openInput(path, context)); };
+    core::SortedPaths sorted = core::sortPaths(paths, {.open = open, .asOneInput = true}, context);
+    if (context.stopRequested()) {
+        return core::Error{core::Errc::Cancelled, "cancelled while opening"};
+    }
+    const std::vector<core::GivenPath>& given = sorted.evidence.given;
+    const auto unusable = std::ranges::find_if(given, [](const core::GivenPath& path) { return path.why.has_value(); });
+    if (sorted.inputs.empty() && unusable != given.end()) {
+        if (paths.size() > 1) {
+            return *unusable->why;
         }
-        glance.dataPaths.push_back(path);
-        opened = std::move(one);
+        glance.dataPaths = paths; // the pages say what it is instead
+        return *last;
     }
-    if (glance.dataPaths.size() <= 1) {
-        return opened;
+    glance.evidence = std::make_shared<const core::CaseEvidence>(std::move(sorted.evidence));
+    if (sorted.inputs.empty()) {
+        return core::Opened{.directory = core::memoryDirectory({})};
     }
-    for (const auto& folder : folders) { // a set of several paths has no surroundings of its own
-        core::addEvidenceIn(*evidence, *folder, context);
-    }
-    return core::openInputs(glance.dataPaths, context);
+    glance.dataPaths = sorted.inputs.front().paths;
+    return sorted.inputs.front().opened;
 }
 
 std::shared_ptr<const CaseMap> mapAround(const core::Opened& opened)
@@ -79,7 +70,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
     if (known) {
         glance->dataPaths = before != nullptr ? before->dataPaths : paths;
     }
-    auto opened = known ? core::Result<core::Opened>(*known) : openCase(paths, *glance, context);
+    auto opened = known ? core::Result<core::Opened>(*known) : openData(paths, *glance, context);
     if (!opened) {
         return opened.error();
     }
@@ -386,12 +377,14 @@ void Document::recogniseCase()
     run<SharedCase>(
         this, QStringLiteral("case"), QString(),
         [inputs = glance_->dataPaths.empty() && !isPrediction() ? std::vector<core::CaseInput>() : std::vector{input()},
-         evidence = glance_->evidence](const core::RunContext& context) -> core::Result<SharedCase> {
-            auto subject = std::make_shared<const core::Case>(inputs, core::StartOptions{}, context, evidence.get());
+         evidence = glance_->evidence, backups = backupRoot_ ? backupRoot_() : std::string()](
+            const core::RunContext& context) -> core::Result<SharedCase> {
+            auto subject = std::make_shared<core::Case>(inputs, core::StartOptions{}, context, evidence.get());
+            subject->readChanges(backups, context);
             if (context.stopRequested()) { // it may lack the settings and the version
                 return core::Error{core::Errc::Cancelled, {}};
             }
-            return subject;
+            return SharedCase(std::move(subject));
         },
         [this](const core::Result<SharedCase>& result) {
             if (stage_ == Stage::Opening || stage_ == Stage::Failed) {

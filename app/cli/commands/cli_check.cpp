@@ -39,35 +39,6 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
     return options;
 }
 
-/// The paths that can be checked. The others are told as failures.
-std::vector<core::CaseInput> checkableInputs(Session& session, core::CaseEvidence& evidence)
-{
-    std::vector<core::CaseInput> inputs;
-    std::vector<std::string> empty; // beside other brokers, it can be a wiped log dir
-    for (const std::string& path : session.arguments().paths) {
-        if (core::isEmptyFolder(*core::diskDirectory(path, false), "")) {
-            empty.push_back(path);
-            continue;
-        }
-        const std::optional<OpenedPath> target = openTarget(session, path, PathUse::Read, &evidence);
-        if (target && target->opened.what == core::Opened::What::File &&
-            core::parseFileName(target->opened.file).kind == core::FileKind::Foreign) {
-            session.fail({core::Errc::Unsupported, target->shown + " is no file of a partition or a log dir"});
-        } else if (target) {
-            inputs.push_back({target->opened, {path}});
-        }
-    }
-    const bool severalBrokers = inputs.size() > 1;
-    for (const std::string& path : empty) {
-        if (core::Result<core::Opened> opened = core::openInput(path); opened && severalBrokers) {
-            inputs.push_back({std::move(opened).value(), {path}});
-        } else if (const std::optional<OpenedPath> target = openTarget(session, path, PathUse::Read, &evidence)) {
-            inputs.push_back({target->opened, {path}});
-        }
-    }
-    return inputs;
-}
-
 /// One of a broker's disks can still be empty, and a log can tell why all are.
 bool holdsNothing(const core::Case& subject)
 {
@@ -102,7 +73,10 @@ public:
             noteUnreadMetadata(session_, case_);
         }
         // That nothing was found in what could be read would be taken for a clean bill.
-        const bool judged = !session_.failed() || !result.findings.empty();
+        // People are told instead that it was not fully checked.
+        const bool partly = document_.isText() && !result.coverage.unreadable.empty() &&
+                            (result.coverage.partitions > 0 || case_.evidence().bytes > 0);
+        const bool judged = !session_.failed() || !result.findings.empty() || partly;
         std::vector<std::string> read = takenAs();
         if (judged) {
             read.insert(read.begin(), say_(result.summary));
@@ -222,7 +196,7 @@ private:
             core::writeBrokers(json.key("brokers"), case_);
             core::writeIncidents(json.key("incidents"), result, listed_);
             if (isStreaming()) {
-                core::writeLogDirReplicas(json.key("logDirs"), std::move(replicas_).finish(session_.arguments().paths));
+                core::writeLogDirReplicas(json.key("logDirs"), std::move(replicas_).finish());
             }
         });
         document_.member("settings", [&](core::JsonWriter& json) { writeSettings(json); });
@@ -299,11 +273,10 @@ void runCheck(Session& session)
         return;
     }
     session.document().beginRows("findings");
-    core::CaseEvidence evidence;
-    std::vector<core::CaseInput> inputs = checkableInputs(session, evidence);
-    options->inputsMissing = inputs.size() + evidence.paths.size() < session.arguments().paths.size();
-    const std::string first = inputs.empty() ? "" : inputs.front().paths.front();
-    const core::Case subject(std::move(inputs), *given, session.context(), &evidence);
+    core::SortedPaths sorted = sortPaths(session, session.arguments().paths);
+    const std::string first = sorted.inputs.empty() ? "" : sorted.inputs.front().paths.front();
+    core::Case subject(std::move(sorted.inputs), *given, session.context(), &sorted.evidence);
+    subject.readChanges(backupRootOf(session.arguments()), session.context());
     if (!first.empty() && holdsNothing(subject)) {
         session.fail({core::Errc::Io, core::escapeName(first) + " holds no partition"});
     }

@@ -74,7 +74,9 @@ private:
             session_.fail(first.error());
             return false;
         }
-        std::erase_if(others_, [&](const std::string& path) { return core::addEvidenceFile(logs_, path, context); });
+        const core::OpenChoices choices{.open = [this](const std::string& path) { return openOnce(session_, path); }};
+        logs_ = core::sortPaths(others_, choices, context, std::move(logs_)).evidence;
+        std::erase_if(others_, [this](const std::string& path) { return std::ranges::count(logs_.paths, path) > 0; });
         // What could be read is still explained.
         std::ranges::for_each(logs_.unread, [this](const core::Error& error) { session_.fail(error); });
         matches_ = core::matchesOf(logs_.logs);
@@ -228,7 +230,7 @@ private:
             if (!core::isKnown(match)) {
                 json.beginObject();
                 json.member("source", core::escapeName(match.last.source));
-                json.member("line", match.last.at.line);
+                json.member("line", match.last.at.lineInFile());
                 json.member("count", match.count);
                 json.member("text", match.last.text);
                 json.member("cause", match.last.cause);

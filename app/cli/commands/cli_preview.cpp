@@ -333,8 +333,8 @@ void runPreview(Session& session)
                       path->shown + " is a file; preview expects a partition directory or a log directory"});
         return;
     }
-    if (path->opened.logDirs != nullptr && path->opened.logDirs->unsearched()) {
-        session.fail(*path->opened.logDirs->unsearched());
+    if (path->opened.logDirs != nullptr) {
+        std::ranges::for_each(path->opened.logDirs->unsearched(), [&](const core::Error& why) { session.fail(why); });
     }
     if (addLogDirs(session, *options)) {
         PreviewRun(session, *path, caseOf(session, {{path->opened}}, std::move(*options))).run();

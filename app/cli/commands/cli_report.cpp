@@ -7,9 +7,9 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
+#include "core/health/unread_data.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
-#include "core/segment/open_input.h"
 
 namespace app {
 
@@ -65,31 +65,6 @@ std::vector<std::string> absolutePaths(std::vector<std::string> paths)
     return paths;
 }
 
-/// All paths with data as one input; the others go to `evidence` and are removed. Nothing after a failure, which has
-/// been told, and if there is only evidence.
-std::optional<core::Opened> openReported(Session& session, std::vector<std::string>& given,
-                                         core::CaseEvidence& evidence)
-{
-    if (given.size() > 1) {
-        std::erase_if(
-            given, [&](const std::string& path) { return core::addEvidenceFile(evidence, path, session.context()); });
-    }
-    if (given.size() <= 1) {
-        const std::optional<OpenedPath> opened =
-            given.empty() ? std::nullopt : openTarget(session, given.front(), PathUse::Read, &evidence);
-        return opened ? std::optional(opened->opened) : std::nullopt;
-    }
-    std::vector<std::string> paths = given;
-    for (std::string& path : paths) {
-        path = path.starts_with('/') ? path : core::joinPath(core::workingDir().value_or("."), path);
-    }
-    core::Result<core::Opened> all = core::openInputs(paths, session.context());
-    if (!all || all.value().logDirs->unsearched()) {
-        session.fail(all ? *all.value().logDirs->unsearched() : all.error());
-    }
-    return all ? std::optional(std::move(all).value()) : std::nullopt;
-}
-
 } // namespace
 
 void runReport(Session& session)
@@ -101,14 +76,16 @@ void runReport(Session& session)
         return;
     }
     std::optional<core::StartOptions> given = startOptionsOf(session);
-    std::vector<std::string> paths =
-        form == Form::Json ? session.arguments().paths : absolutePaths(session.arguments().paths);
-    core::CaseEvidence evidence;
-    const std::optional<core::Opened> opened = given ? openReported(session, paths, evidence) : std::nullopt;
-    if (!opened && (evidence.empty() || session.failed())) {
+    if (!given) {
         return;
     }
-    if (file != "-" && opened && core::liesIn(file, *opened)) {
+    const std::vector<std::string>& paths = session.arguments().paths;
+    const core::SortedPaths sorted =
+        sortPaths(session, form == Form::Json ? paths : absolutePaths(paths), {.asOneInput = true});
+    if (sorted.inputs.empty() && (sorted.evidence.empty() || session.failed())) {
+        return;
+    }
+    if (file != "-" && !sorted.inputs.empty() && core::liesIn(file, sorted.inputs.front().opened)) {
         session.failUsage("--output: " + core::escapeName(file) + " is inside the directory being reported on");
         return;
     }
@@ -116,21 +93,25 @@ void runReport(Session& session)
         std::error_code absent;
         return std::filesystem::equivalent(path, file, absent);
     };
-    if (std::ranges::any_of(evidence.paths, isOutput)) {
+    if (std::ranges::any_of(sorted.evidence.paths, isOutput)) {
         session.failUsage("--output: " + core::escapeName(file) + " is one of the files being reported on");
         return;
     }
     if (!addLogDirs(session, *given)) {
         return;
     }
-    const core::Case subject =
-        caseOf(session, opened ? std::vector<core::CaseInput>{{*opened, paths}} : std::vector<core::CaseInput>(),
-               *given, &evidence);
+    const core::Case subject = caseOf(session, sorted.inputs, *given, &sorted.evidence);
     const core::Result<core::Report> report =
         core::makeReport(subject, optionsOf(session.arguments(), *form), session.context());
     if (!report) {
         session.fail(report.error());
         return;
+    }
+    // The report says what it lacks. Only data that it lacks is a failure too.
+    std::vector<core::Unread> data = subject.unread();
+    std::erase_if(data, [](const core::Unread& each) { return each.kind == core::Unread::Kind::Evidence; });
+    for (const core::Error& error : core::unexplained(data, report.value().assessment->findings)) {
+        session.fail(error);
     }
     const std::string& language = session.arguments().reportLanguage;
     if (file == "-") {

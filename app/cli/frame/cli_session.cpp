@@ -130,9 +130,10 @@ void Session::fail(const core::Error& error)
         failed_ = kExitInterrupted;
         return;
     }
-    // An unreadable root file or archive fails once for each partition.
+    // An unreadable root file or archive fails once for each partition, and a path when it is opened and assessed.
     const auto told = toldErrors_.lower_bound(error.detail);
-    if (error.code != core::Errc::Io || told == toldErrors_.end() || !told->starts_with(error.detail)) {
+    if (told == toldErrors_.end() ||
+        !(error.code == core::Errc::Io ? told->starts_with(error.detail) : *told == error.detail)) {
         toldErrors_.insert(error.detail);
         fail(exitCode, speaksChinese() ? say(error.message()) : sentenceOf(error));
     }

@@ -4,6 +4,7 @@
 
 #include "app/cli/frame/cli_settings.h"
 #include "core/base/escape.h"
+#include "core/change/executor.h"
 #include "core/format/java_text.h"
 #include "core/io/saved_text.h"
 #include "core/payload/cluster_state.h"
@@ -86,17 +87,38 @@ bool addLogDirs(Session& session, core::StartOptions& options)
     return true;
 }
 
+core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices)
+{
+    choices.open = [&session](const std::string& path) { return openOnce(session, path); };
+    choices.standardInput = session.streams().inIsTerminal ? -1 : session.streams().in;
+    core::SortedPaths sorted = core::sortPaths(paths, choices, session.context());
+    for (const core::GivenPath& given : sorted.evidence.given) {
+        const bool mayBeWiped =
+            given.role == core::GivenPath::Role::EmptyFolder && choices.takesEvidence && !sorted.inputs.empty();
+        if (given.why && !mayBeWiped) {
+            session.fail(*given.why);
+        }
+    }
+    return sorted;
+}
+
 std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const std::vector<std::string>& paths)
 {
-    std::vector<core::CaseInput> inputs;
-    for (const std::string& path : paths) {
-        const std::optional<OpenedPath> target = openTarget(session, path);
-        if (!target || session.failed()) {
-            return std::nullopt;
-        }
-        inputs.push_back({target->opened, {path}});
+    core::SortedPaths sorted = sortPaths(session, paths, {.takesEvidence = false});
+    return session.failed() ? std::nullopt : std::optional(std::move(sorted.inputs));
+}
+
+std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices)
+{
+    std::optional<core::StartOptions> given = startOptionsOf(session);
+    if (!given) {
+        return std::nullopt;
     }
-    return inputs;
+    core::SortedPaths sorted = sortPaths(session, session.arguments().paths, choices);
+    if ((sorted.inputs.empty() && sorted.evidence.empty()) || !addLogDirs(session, *given)) {
+        return std::nullopt;
+    }
+    return caseOf(session, std::move(sorted.inputs), std::move(*given), &sorted.evidence);
 }
 
 void noteUnreadMetadata(Session& session, const core::Case& subject)
@@ -114,10 +136,16 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
     }
 }
 
+std::string backupRootOf(const Arguments& arguments)
+{
+    return arguments.backup.empty() ? core::defaultBackupRoot() : arguments.backup;
+}
+
 core::Case caseOf(Session& session, std::vector<core::CaseInput> inputs, core::StartOptions given,
                   const core::CaseEvidence* evidence)
 {
     core::Case subject(std::move(inputs), std::move(given), session.context(), evidence);
+    subject.readChanges(backupRootOf(session.arguments()), session.context());
     noteUnreadMetadata(session, subject);
     return subject;
 }
@@ -151,13 +179,11 @@ core::SchemaDecoder LazyCase::schemasOf(const core::PartitionDir& partition)
 const core::Case& LazyCase::get()
 {
     if (!case_) {
-        std::vector<core::CaseInput> inputs;
-        for (const std::string& path : session_.arguments().paths) {
-            if (const std::optional<OpenedPath> opened = openTarget(session_, path)) {
-                inputs.push_back({opened->opened, {path}});
-            }
-        }
-        case_ = caseOf(session_, std::move(inputs), given_);
+        // The command itself tells what it cannot use.
+        const core::OpenChoices choices{.open = [this](const std::string& path) { return openOnce(session_, path); },
+                                        .takesEvidence = false};
+        case_ = core::openCase(session_.arguments().paths, given_, session_.context(), choices);
+        noteUnreadMetadata(session_, *case_);
     }
     return *case_;
 }

@@ -3,8 +3,12 @@
 
 #include "app/cli/frame/cli_targets.h"
 #include "core/case/case_schemas.h"
+#include "core/case/open_case.h"
 
 namespace app {
+
+/// Where backups and journals go.
+std::string backupRootOf(const Arguments& arguments);
 
 /// Settings, version, time, kind of shutdown and topic IDs. Nothing after a failure, which has been told.
 std::optional<core::StartOptions> startOptionsOf(Session& session);
@@ -12,8 +16,15 @@ std::optional<core::StartOptions> startOptionsOf(Session& session);
 /// Adds the further disks of --log-dir. False after a failure, which has been told.
 bool addLogDirs(Session& session, core::StartOptions& options);
 
-/// Opens each path. Nothing after a failure, which has been told.
+/// core::sortPaths() with standard input. A path that cannot be used is told as a failure, except an empty folder
+/// beside data, about which the assessment decides.
+core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices = {});
+/// Paths that must all hold data. Nothing after a failure, which has been told.
 std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const std::vector<std::string>& paths);
+
+/// The case of the command's paths and options. Nothing if an option is wrong or no path could be used, which has been
+/// told. If only some could not, the session has failed and they are in Case::unread().
+std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices = {});
 
 void noteUnreadMetadata(Session& session, const core::Case& subject);
 /// Also notes the unread metadata.

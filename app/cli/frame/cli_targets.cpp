@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/evidence/case_evidence.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/disk_file.h"
 #include "core/segment/open_input.h"
@@ -184,8 +183,8 @@ private:
 
     void runMembers(const OpenedPath& path)
     {
-        if (const std::optional<core::Error>& error = path.opened.logDirs->unsearched()) {
-            session_.fail(*error);
+        for (const core::Error& error : path.opened.logDirs->unsearched()) {
+            session_.fail(error);
         }
         for (const core::LogDirSet::Member& member : path.opened.logDirs->members()) {
             memberPath_ = member.path;
@@ -250,50 +249,41 @@ private:
 
 } // namespace
 
-std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use,
-                                     core::CaseEvidence* evidence)
+core::Result<Opened> openOnce(Session& session, const std::string& path, PathUse use)
 {
     if (const auto known = session.openedPaths().find(path); known != session.openedPaths().end()) {
-        return OpenedPath{core::escapeName(path), known->second};
+        return known->second;
     }
-    if (evidence != nullptr && path != "-" && core::addEvidenceFile(*evidence, path, session.context())) {
-        return std::nullopt;
-    }
-    core::Result<core::Opened> opened = openAny(session, path, use);
-    if (!opened) {
-        session.fail(opened.error());
-        return std::nullopt;
-    }
-    if (opened.value().match == Opened::Match::Nothing) {
-        if (evidence != nullptr && opened.value().surroundings != nullptr) {
-            const std::uint64_t before = evidence->bytes;
-            core::addEvidenceIn(*evidence, *opened.value().surroundings, session.context());
-            if (evidence->bytes > before) {
-                evidence->paths.push_back(path);
-                return std::nullopt;
-            }
-        }
-        session.fail({core::Errc::Unsupported, core::english(opened.value().takenAs)});
-        return std::nullopt;
+    core::Result<Opened> opened = openAny(session, path, use);
+    if (!opened || opened.value().match == Opened::Match::Nothing) {
+        return opened;
     }
     if (opened.value().archive != nullptr) {
         session.progress().clear();
         if (opened.value().archive->damage && session.arguments().command == "compare") {
-            session.fail(*opened.value().archive->damage); // it would look like a replica that has diverged
-            return std::nullopt;
+            return *opened.value().archive->damage; // it would look like a replica that has diverged
         }
         tell(session, *opened.value().archive);
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
         const core::Result<core::FileContent> content = core::openDiskFile(path);
-        session.fail(
-            !content ? content.error()
-                     : core::Error{core::Errc::Unsupported,
-                                   core::escapeName(path) +
-                                       " has an archive extension but is not an archive, or its header is corrupt"});
-        return std::nullopt;
+        return !content ? content.error()
+                        : core::Error{core::Errc::Unsupported,
+                                      core::escapeName(path) +
+                                          " has an archive extension but is not an archive, or its header is corrupt"};
     }
     tellTakenAs(session, opened.value());
     session.openedPaths().emplace(path, opened.value());
+    return opened;
+}
+
+std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use)
+{
+    core::Result<Opened> opened = openOnce(session, path, use);
+    if (!opened || opened.value().match == Opened::Match::Nothing) {
+        session.fail(opened ? core::Error{core::Errc::Unsupported, core::english(opened.value().takenAs)}
+                            : opened.error());
+        return std::nullopt;
+    }
     return OpenedPath{core::escapeName(path), std::move(opened).value()};
 }
 

@@ -10,10 +10,6 @@
 #include "core/segment/open.h"
 #include "core/segment/partition.h"
 
-namespace core {
-struct CaseEvidence;
-}
-
 namespace app {
 
 /// A path that was opened. `shown` is the path as it was given, escaped.
@@ -29,11 +25,11 @@ enum class PathUse : std::uint8_t {
     Exact
 };
 
-/// Opens a path, "-" being an archive on standard input; a failure is told and gives nothing. An archive that can only
-/// be read in part is told as a failure too, and opened. With `evidence`, a path that holds only logs or settings is
-/// added to it, and gives nothing without being a failure.
-std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use = PathUse::Read,
-                                     core::CaseEvidence* evidence = nullptr);
+/// Opens a path once, "-" being an archive on standard input, and tells what it was taken for. An archive that can only
+/// be read in part is told as a failure, and opened. An error is left to the caller.
+core::Result<core::Opened> openOnce(Session& session, const std::string& path, PathUse use = PathUse::Read);
+/// The same for a path that must hold data; a failure is told and gives nothing.
+std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use = PathUse::Read);
 
 /// The paths of the log dirs that were found, for a message.
 std::string logDirPaths(const core::Opened& opened);

@@ -39,14 +39,14 @@ public:
         if (!given_) {
             return;
         }
-        for (const std::string& path : session.arguments().paths) {
-            const std::optional<OpenedPath> opened = openTarget(session, path);
-            if (!opened) {
-                unopened_.push_back({core::Errc::Io, "cannot read " + core::escapeName(path)});
-            } else if (opened->opened.what == core::Opened::What::File) {
-                session.fail({core::Errc::Unsupported, opened->shown + " is a single file; pass its directory"});
+        core::SortedPaths sorted = sortPaths(session, session.arguments().paths, {.takesEvidence = false});
+        rest_ = std::move(sorted.evidence);
+        for (core::CaseInput& input : sorted.inputs) {
+            if (input.opened.what == core::Opened::What::File) {
+                session.fail({core::Errc::Unsupported,
+                              core::escapeName(input.paths.front()) + " is a single file; pass its directory"});
             } else {
-                inputs_.push_back({opened->opened, {path}});
+                inputs_.push_back(std::move(input));
             }
         }
         const std::string& file = session.arguments().reportFile;
@@ -60,16 +60,14 @@ public:
 
     std::optional<core::Storage> survey() const
     {
-        const core::Case subject(inputs_, given_.value_or(core::StartOptions{}), session_.context());
+        const core::Case subject(inputs_, given_.value_or(core::StartOptions{}), session_.context(), &rest_);
         core::Result<core::Storage> storage = core::surveyStorage(subject, session_.context());
         if (inputs_.empty() || !succeeded(session_, storage)) {
             return std::nullopt;
         }
-        std::vector<core::Error>& errors = storage.value().errors;
-        for (const core::Error& error : errors) {
+        for (const core::Error& error : storage.value().errors) {
             session_.fail(error);
         }
-        errors.insert(errors.end(), unopened_.begin(), unopened_.end());
         // Kafka compares log dirs by spelling, so links stay as they were given.
         for (const std::string& path : session_.arguments().paths) {
             if (const std::optional<std::size_t> dir = core::findLogDir(storage.value(), path);
@@ -84,7 +82,7 @@ private:
     Session& session_;
     std::optional<core::StartOptions> given_;
     std::vector<core::CaseInput> inputs_;
-    std::vector<core::Error> unopened_;
+    core::CaseEvidence rest_; // with the paths that could not be used
 };
 
 const char* monitorUsageError(const Arguments& arguments)

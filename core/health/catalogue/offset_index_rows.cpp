@@ -217,8 +217,8 @@ const CheckRow kOffsetIndexRows[] = {
               {CORE_TEXT_N("core", "Corrupt offset index: %n entries point outside the complete batches of segment "
                                    "{segment} ({logSize})."),
                "Corrupt offset index: 1 entry points outside the complete batches of segment {segment} ({logSize})."},
-          .cause = CORE_TEXT(
-              "core", "The log was truncated manually or by the file system, or the index is from another replica."),
+          .cause = CORE_TEXT("core",
+                             "Log recovery or something else truncated the log, or the index is from another replica."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxTrusted,
           .fix = kIdxRebuildAndRecover},

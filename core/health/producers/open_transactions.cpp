@@ -1,9 +1,9 @@
 #include "core/health/producers/open_transactions.h"
 
-#include <charconv>
 #include <tuple>
 
 #include "core/base/kafka_commands.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -15,17 +15,8 @@ constexpr std::int64_t kCoordinatorMs = 300'000;
 /// transaction.max.timeout.ms, and five minutes for the coordinator to act.
 std::int64_t longestTransaction(const Settings& settings)
 {
-    std::int64_t most = kMaxTransactionMs;
-    const auto given = settings.given.find("transaction.max.timeout.ms");
-    if (given != settings.given.end()) {
-        const std::string& text = given->second;
-        std::int64_t value = 0;
-        const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
-        if (fault == std::errc() && end == text.data() + text.size() && value > 0 && value < INT64_MAX / 2) {
-            most = value;
-        }
-    }
-    return most + kCoordinatorMs;
+    const std::int64_t given = givenNumber(settings, {"transaction.max.timeout.ms"}).value_or(0);
+    return (given > 0 && given < INT64_MAX / 2 ? given : kMaxTransactionMs) + kCoordinatorMs;
 }
 
 OpenTransaction transactionOf(const ProducerReplay& replay, const ProducerState::Producer& producer, TimestampMs now)

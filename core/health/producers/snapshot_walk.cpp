@@ -1,8 +1,9 @@
 #include "core/health/producers/snapshot_walk.h"
 
 #include <algorithm>
-#include <charconv>
 #include <unordered_set>
+
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -14,12 +15,8 @@ constexpr std::int64_t kShortestExpirationMs = 86'400'000; // of all releases' d
 
 std::int64_t expiration(const CheckContext& context)
 {
-    const auto given = context.settings().given.find("producer.id.expiration.ms");
-    std::int64_t value = kShortestExpirationMs;
-    if (given != context.settings().given.end()) {
-        const std::string& text = given->second;
-        std::from_chars(text.data(), text.data() + text.size(), value);
-    }
+    const std::int64_t value =
+        givenNumber(context.settings(), {"producer.id.expiration.ms"}).value_or(kShortestExpirationMs);
     return std::clamp<std::int64_t>(value, 0, kShortestExpirationMs);
 }
 

@@ -6,7 +6,7 @@
 #include "core/base/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 

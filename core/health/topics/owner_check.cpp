@@ -4,7 +4,7 @@
 
 #include "core/base/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
-#include "core/insight/given_setting.h"
+#include "core/segment/setting_value.h"
 #include "core/segment/topic_owners.h"
 
 namespace core {

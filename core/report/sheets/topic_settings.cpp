@@ -1,12 +1,11 @@
 #include "core/report/sheets/topic_settings.h"
 
-#include <charconv>
-
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/insight/segment_roll.h"
 #include "core/io/saved_text.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -32,9 +31,8 @@ SheetCell meaningOf(const TopicSetting& setting)
 bool isPlausible(const std::string& name, const std::string& value)
 {
     if (name.ends_with(".ratio")) {
-        double ratio = -1;
-        const char* const end = value.data() + value.size();
-        return std::from_chars(value.data(), end, ratio).ptr == end && ratio >= 0 && ratio <= 1;
+        const double ratio = settingRatio(value).value_or(-1);
+        return ratio >= 0 && ratio <= 1;
     }
     const bool canBeUnlimited = name.starts_with("retention.") || name.starts_with("local.");
     return name == "cleanup.policy" || parseTypedNumber(value) >= (canBeUnlimited ? -2 : 0);

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/case/open_case.h"
 #include "core/codec/exact_size.h"
 #include "core/payload/internal_record.h"
 #include "core/payload/privacy.h"
@@ -71,7 +72,7 @@ std::vector<std::int64_t> shapeOf(const std::string& log)
     std::map<std::string, std::int64_t> keys;
     decoded(log, [&](const core::BatchHeader& batch, const core::Record& record) {
         shape.insert(shape.end(),
-                     {batch.pos.value, batch.attributes, record.offset.value, record.timestamp.value,
+                     {batch.pos.value, batch.attributesWithoutMark(), record.offset.value, record.timestamp.value,
                       record.value ? std::ssize(*record.value) : -1, record.headersCount,
                       record.key ? keys.emplace(test::asText(*record.key), record.offset.value).first->second : -1});
     });
@@ -324,9 +325,11 @@ private Q_SLOTS:
                  core::Errc::Cancelled);
         QVERIFY(!fs::exists(scrubbed.in));
 
-        QVERIFY(
-            core::scrub(core::openInputs({copy.path + "/prices-0", copy.path + "/__consumer_offsets-0"}, {}).value(),
-                        scrubbed.in, {}));
+        QVERIFY(core::scrub(
+            core::sortPaths({copy.path + "/prices-0", copy.path + "/__consumer_offsets-0"}, {.asOneInput = true}, {})
+                .inputs.front()
+                .opened,
+            scrubbed.in, {}));
         QVERIFY(fs::exists(scrubbed.in + "/prices-0") && !fs::exists(scrubbed.in + "/orders-0"));
     }
 };

@@ -11,7 +11,7 @@
 #include <set>
 
 #include "core/base/pieces.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/open_case.h"
 #include "core/health/assessment.h"
 #include "core/segment/open_input.h"
 #include "tests/cli/scratch_copy.h"
@@ -62,15 +62,7 @@ Answer answerOf(const core::Case& subject)
 
 core::Case caseAt(const std::vector<std::string>& paths)
 {
-    std::vector<core::CaseInput> inputs;
-    inputs.reserve(paths.size());
-    core::CaseEvidence evidence;
-    for (const std::string& path : paths) {
-        if (!core::addEvidenceFile(evidence, path, {})) {
-            inputs.push_back({core::openInput(path).value()});
-        }
-    }
-    return {inputs, {}, {}, &evidence};
+    return core::openCase(paths, {}, {});
 }
 
 std::vector<std::string> logDirsOf(const core::Case& subject)

@@ -45,7 +45,7 @@ void TestSegmentSettings::takeTopicAndBrokerNames()
     QCOMPARE(settings.retentionMs, -1);
     QCOMPARE(settings.fileDeleteDelayMs, 0);
     QCOMPARE(settings.maxMessageBytes, 2'147'483'647);
-    QCOMPARE(settings.cleanupPolicy, std::string("compact, delete"));
+    QCOMPARE(settings.cleanupPolicy, std::string("compact,delete"));
     QVERIFY(settings.isGiven("segment.bytes")); // by the topic's name too
     QVERIFY(settings.isGiven("log.segment.bytes"));
     QCOMPARE(settings.given.at("min.insync.replicas"), std::string("two"));

@@ -1,0 +1,36 @@
+#pragma once
+// The one way from the paths that a user gave to a case, for every command and the window. Each path is data, evidence
+// (a log, settings, tool output, or a folder or archive of those), an empty folder, or could not be read.
+
+#include "core/case/case.h"
+#include "core/evidence/case_evidence.h"
+
+namespace core {
+
+struct OpenChoices {
+    /// Opens a path that is no evidence file; by default openInput(). The command line adds standard input.
+    std::function<Result<Opened>(const std::string& path)> open = {};
+    bool takesEvidence = true;
+    /// All data as one set of log dirs, whose names are relative to their common folder: for a tree or a report.
+    bool asOneInput = false;
+    int standardInput = -1; // where "-" may be a log or settings
+};
+
+/// The first half of openCase(). It lists directories and reads evidence, but no metadata log.
+struct SortedPaths {
+    std::vector<CaseInput> inputs;
+    CaseEvidence evidence; // with the role of each given path
+};
+
+/// Never fails: what cannot be used has its reason in `evidence.given`. `known` is evidence that was read before.
+SortedPaths sortPaths(const std::vector<std::string>& paths, const OpenChoices& choices, const RunContext& context,
+                      CaseEvidence known = {});
+
+/// Adds the logs and settings in the folders and archives in which the data was found.
+void addEvidenceAround(CaseEvidence& evidence, const std::vector<CaseInput>& inputs, const RunContext& context);
+
+/// What could not be read is in Case::unread().
+Case openCase(const std::vector<std::string>& paths, StartOptions given, const RunContext& context,
+              const OpenChoices& choices = {});
+
+} // namespace core

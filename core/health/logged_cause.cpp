@@ -1,0 +1,62 @@
+#include "core/health/logged_cause.h"
+
+#include <algorithm>
+
+#include "core/base/pieces.h"
+#include "core/evidence/case_evidence.h"
+#include "core/evidence/message_rows.h"
+
+namespace core {
+
+namespace {
+
+std::optional<Offset> numberNamed(const Finding& finding, const char* key)
+{
+    const std::optional<TextArg> fact = finding.evidence.find(key);
+    return fact ? std::optional(Offset{fact->number}) : std::nullopt;
+}
+
+/// A truncation is at a segment or an offset. It explains what is missing there, and a log that ends there.
+bool isAtFinding(const LogPlace& place, const LogQuote& quote, const Finding& finding)
+{
+    if (!place.segment) {
+        return !quote.values.numbers.empty() && numberNamed(finding, "logEnd") == Offset{quote.values.numbers.front()};
+    }
+    if (const std::optional<Offset> previous = numberNamed(finding, "previous")) {
+        return previous == place.segment;
+    }
+    if (const std::optional<Offset> end = numberNamed(finding, "logEnd")) {
+        return end >= place.segment;
+    }
+    return finding.segment == place.segment;
+}
+
+} // namespace
+
+void takeCauseFromLog(Finding& finding, const Case& subject)
+{
+    const LogStory* const story =
+        finding.cause.empty() || finding.harmless || subject.evidence().stories.empty()
+            ? nullptr
+            : subject.evidence().storyOf(subject.brokerOf(finding.logDir).nodeId, subject.brokers().size() == 1);
+    if (story == nullptr) {
+        return;
+    }
+    for (const BrokerAct& act : brokerActs()) {
+        for (const LogMatch& match : story->matches) {
+            if (!act.leaves.contains(finding.id) ||
+                std::ranges::count(piecesOf(act.messages, " "), match.message->id) == 0) {
+                continue;
+            }
+            for (std::size_t i = 0; i < match.places.size(); ++i) {
+                const LogQuote& quote = i < match.byPartition.size() ? match.byPartition[i] : match.last;
+                if (match.places[i].dir == finding.partition() && isAtFinding(match.places[i], quote, finding)) {
+                    finding.cause = sentence(act.cause, {arg::path(quote.source)});
+                    return;
+                }
+            }
+        }
+    }
+}
+
+} // namespace core
