@@ -105,9 +105,6 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
     const std::vector<LostMarker> found = orThrow(findLostMarkers(
         partition, {work.outcome().lost, beyondEnd, partitionBefore(*work.overlay(), work.dir()), witnesses},
         work.run()));
-    if (!found.empty()) {                                  // REFUSE
-        refuse(lostMarkerText(found.front(), work.dir())); // REFUSE
-    }                                                      // REFUSE
     Offset end = glanceLogEnd(partition).value_or(Offset{0});
     std::map<Offset, std::vector<const LostMarker*>> bySegment;
     for (const LostMarker& lost : found) {

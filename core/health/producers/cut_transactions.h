@@ -18,6 +18,7 @@ struct LogHole {
     std::int32_t epochBefore = -1; // leader epochs of the batches around it
     std::int32_t epochAfter = INT32_MAX;
     std::int64_t dataOffsets = 0; // that sequence numbers or corrupt batches show to be no markers
+    bool hasBytes = false;        // in the replica's own files
 
     bool holds(Offset offset) const { return from <= offset && offset < to; }
     bool mayHoldMarker() const { return dataOffsets != to - from; }

@@ -92,7 +92,9 @@ private:
     void askCoordinator()
     {
         const auto isAsked = [this](const CutTransaction& cut) {
-            return cut.outcome == TxnEnd::Unknown && isInDoubt(cut);
+            // Corrupt bytes at the end are normal after a crash, so only the coordinator can raise a doubt about them.
+            return cut.outcome == TxnEnd::Unknown &&
+                   (isInDoubt(cut) || std::ranges::any_of(placesOf(cut), &LogHole::hasBytes));
         };
         std::set<std::int64_t> producerIds;
         for (const CutTransaction& cut : cuts_.list) {

@@ -80,7 +80,7 @@ public:
         }
         for (const auto& [hole, offsets] : dataOffsets_) {
             if (offsets == hole->to - hole->from) {
-                cuts_.holes[static_cast<std::size_t>(hole - cuts_.holes.data())].dataOffsets = offsets;
+                changeable(hole).dataOffsets = offsets;
             }
         }
         for (CutTransaction* const cut : asked_) {
@@ -92,6 +92,10 @@ public:
     }
 
 private:
+    LogHole& changeable(const LogHole* hole)
+    {
+        return cuts_.holes[static_cast<std::size_t>(hole - cuts_.holes.data())];
+    }
     bool reaches(const LogHole& hole) const { return own_ || hole.to != kNoEnd; }
 
     /// The last of the producer's transactions whose records lie before `offset`.
@@ -256,6 +260,7 @@ private:
             return nullptr;
         }
         visit_->filled.insert(hole);
+        changeable(hole).hasBytes = hole->hasBytes || own_;
         return hole;
     }
 
@@ -462,9 +467,10 @@ void consultCoordinator(CutTransaction& cut, const TransactionHistory& history)
         return;
     }
     const TransactionDecision& decision = decisions[*own];
-    if (next == own || (isLast && !decision.completed)) { // in the second case the coordinator sends the marker again
+    // Until a decision is completed, its marker may not have been written, and the producer can start nothing new.
+    if (next == own || (isLast && !decision.completed && cut.next != kNoEnd)) {
         cut.wentOn = cut.wentOn || !cut.ended;
-    } else if (!cut.successor) {
+    } else if (!cut.successor && decision.completed) {
         cut.ended = true;
     }
     if (cut.outcome == TxnEnd::Unknown && next != own) {
