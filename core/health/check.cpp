@@ -16,6 +16,7 @@
 #include "core/health/producers/snapshot_glance.h"
 #include "core/health/producers/txn_index_glance.h"
 #include "core/payload/transaction_log.h"
+#include "core/start/walked_recovery.h"
 
 namespace core {
 
@@ -24,8 +25,9 @@ namespace {
 /// Feeds all checks that read the log from one walk.
 class CheckWalk {
 public:
-    CheckWalk(CheckContext& context, const RunContext& run)
+    CheckWalk(CheckContext& context, WalkedRecoveries* recoveries, const RunContext& run)
         : context_(context)
+        , recoveries_(recoveries)
     {
         checks_.push_back(makeReadingCheck(context));
         checks_.push_back(makeLogDamageCheck(context));
@@ -51,6 +53,9 @@ public:
     bool block(const Segment& segment, const WalkBlock& block)
     {
         start(segment);
+        if (recovery_) {
+            recovery_->take(block.batches);
+        }
         std::span<const WalkedBatch> rest = block.batches;
         for (const DamagedRange& range : block.damage) {
             const auto after = std::ranges::partition_point(
@@ -87,6 +92,11 @@ public:
         for (const auto& check : checks_) {
             check->endSegment(summary.value());
         }
+        if (std::optional<WalkedRecovery> walked = recovery_ ? recovery_->finish() : std::nullopt;
+            walked && !summary.value().fileChanged) {
+            recoveries_->keep(segment.log, context_.settings(), std::move(*walked));
+        }
+        recovery_.reset();
         scanned_.bytes += summary.value().bytes;
         scanned_.batches += summary.value().batches;
         scanned_.records += summary.value().records;
@@ -104,6 +114,7 @@ public:
 
 private:
     static constexpr std::size_t kRun = 256; // batches that stay in the cache while all checks look at them
+    static constexpr std::uint64_t kLeastFollowedBytes = std::uint64_t{64} << 10;
 
     void start(const Segment& segment) // a segment without batches is heard of at its end only
     {
@@ -115,6 +126,20 @@ private:
         context_.startSegment();
         for (const auto& check : checks_) {
             check->startSegment(*segment_);
+        }
+        followRecovery();
+    }
+
+    /// Reading a small segment again costs less than opening it once more.
+    void followRecovery()
+    {
+        recovery_.reset();
+        if (recoveries_ == nullptr || recoveries_->isFull() || segment_->log.size < kLeastFollowedBytes ||
+            context_.recovers(*segment_) != Tri::Yes) {
+            return;
+        }
+        if (Result<FileContent> log = openFile(context_.partition(), segment_->log.name)) {
+            recovery_.emplace(std::move(log).value(), segment_->base, context_.settings());
         }
     }
 
@@ -190,6 +215,8 @@ private:
     }
 
     CheckContext& context_;
+    WalkedRecoveries* recoveries_;
+    std::optional<RecoveryFollower> recovery_;
     OffsetSequence sequence_;
     std::vector<std::unique_ptr<WalkCheck>> checks_;
     const Segment* segment_ = nullptr;
@@ -212,10 +239,10 @@ void glanceAtFiles(CheckContext& context)
     glanceLeaderEpochs(context);
 }
 
-Result<CheckScanned> walkBatches(CheckContext& context, const RunContext& runContext)
+Result<CheckScanned> walkBatches(CheckContext& context, WalkedRecoveries* recoveries, const RunContext& runContext)
 {
     const PartitionDir& partition = context.partition();
-    CheckWalk walk(context, runContext);
+    CheckWalk walk(context, recoveries, runContext);
     const Status walked = walkPartition(
         partition, partition.segments, runContext,
         [&](const Segment& segment, const WalkBlock& block) {
@@ -262,7 +289,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     }
     CheckScanned scanned;
     if (effective.depth != Depth::Glance) {
-        const auto read = [&] { return walkBatches(context, runContext); };
+        const auto read = [&] { return walkBatches(context, options.recoveries.get(), runContext); };
         const Result<CheckScanned> walked =
             options.cache != nullptr ? options.cache->walk(context, effective, read) : read();
         if (!walked) {

@@ -16,6 +16,7 @@
 #include "core/io/syscalls.h"
 #include "core/payload/transaction_log.h"
 #include "core/start/start_node.h"
+#include "core/start/walked_recovery.h"
 
 namespace core {
 
@@ -286,7 +287,8 @@ private:
     {
         const PartitionDir& partition = one.files;
         if (!error && needsPrediction(partition, findings)) {
-            if (const Result<StartHandle> start = predictors_[logDir].ofPartition(partition, context_)) {
+            if (const Result<StartHandle> start =
+                    predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
                 one.start = start.value();
                 one.outlook = startOutlook(*one.start, partition.highWatermark, isStartKnown(partition));
                 one.outlook.stray = isChanging(partition) ? Text{} : one.outlook.stray;
@@ -364,6 +366,7 @@ private:
         InternalTopics& internal = internalTopicsFor(partition.value());
         CheckOptions own = options_;
         own.transactionLog = internal.transactions;
+        own.recoveries = walked_ = std::make_shared<WalkedRecoveries>();
         own.depth = takeDepth(partition.value().logBytes());
         own.settings = broker_.settingsOf(partition.value());
         std::optional<CachedReads> cached(std::in_place, partition.value(), context_);
@@ -382,6 +385,7 @@ private:
             checked_.scanned.records += scanned.value().records;
             checked_.scanned.wrappers += scanned.value().wrappers;
         }
+        own.recoveries.reset();
         internal.checks.check(partition.value(), findings, own, onlyDirs_[logDir], context_, [&](Finding finding) {
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
@@ -458,6 +462,7 @@ private:
     std::vector<LogDirFacts> logDirs_;
     std::vector<std::optional<std::vector<std::string>>> onlyDirs_;
     std::vector<StartPredictor> predictors_;
+    std::shared_ptr<WalkedRecoveries> walked_; // of the partition in hand
     BrokerEffect rootFailure_ = BrokerEffect::Normal;
     std::set<std::pair<std::size_t, std::string>> knownStrays_;
     std::map<std::string, std::optional<std::string>> siblingIds_;

@@ -121,9 +121,11 @@ Result<StartPrediction> StartPredictor::ofRoot(const RunContext& context) const
     return predictStart(frozenIfRunning(logDir_), start, context);
 }
 
-Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, const RunContext& context) const
+Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, const RunContext& context,
+                                                std::shared_ptr<const WalkedRecoveries> walked) const
 {
     StartOptions start = partitionOptions_;
+    start.walked = std::move(walked);
     if (start.kind == (partition.root->cleanMarker ? StartOptions::Kind::Clean : StartOptions::Kind::Unclean)) {
         start.kind = StartOptions::Kind::Auto;
     }

@@ -23,6 +23,16 @@ struct RecoveredBatches {
     std::vector<EpochEntry> epochs = {}; // each higher than all before it
     std::optional<Offset> producersEnd = {};
     bool hasMarkers = false;
+
+    /// Each batch of magic 2 that recovery accepts.
+    void note(const BatchHeader& header)
+    {
+        if (header.partitionLeaderEpoch > (epochs.empty() ? -1 : epochs.back().epoch)) {
+            epochs.push_back({header.partitionLeaderEpoch, header.baseOffset});
+        }
+        hasMarkers = hasMarkers || header.isControl();
+        producersEnd = header.nextOffset();
+    }
 };
 
 /// Thread-safe.

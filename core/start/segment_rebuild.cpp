@@ -59,9 +59,9 @@ bool SegmentRebuild::readOtherEntry()
     return false;
 }
 
-bool SegmentRebuild::addIndexEntries()
+bool SegmentRebuild::addIndexEntries(const BatchHeader& header)
 {
-    const std::optional<Offset> offset = indexedOffset();
+    const std::optional<Offset> offset = indexedOffset(header);
     stop_ = offset ? writer_.appendOffset(*offset, pos_) : Stop::Damage;
     if (stop_ == Stop::End) {
         stop_ = writer_.offerTime(maxTimestamp_, maxOffset_, IndexWriter::Check::Full);
@@ -81,15 +81,15 @@ RebuiltIndexes SegmentRebuild::finish(Stop stop)
 }
 
 // Before 2.0 the first offset, which a compressed wrapper of magic 0 and 1 tells only when decompressed.
-std::optional<Offset> SegmentRebuild::indexedOffset()
+std::optional<Offset> SegmentRebuild::indexedOffset(const BatchHeader& header)
 {
     if (lastOffsets_) {
-        return header_.lastOffset;
+        return header.lastOffset;
     }
-    if (!header_.isLegacy() || header_.codec() == CodecId::None) {
-        return header_.baseOffset;
+    if (!header.isLegacy() || header.codec() == CodecId::None) {
+        return header.baseOffset;
     }
-    const DecodeOutcome decoded = decoder_.decode(log_, header_, [](const Record&) { return true; });
+    const DecodeOutcome decoded = decoder_.decode(log_, header, [](const Record&) { return true; });
     return decoded.state == DecodeOutcome::State::Whole ? std::optional(decoded.baseOffset) : std::nullopt;
 }
 

@@ -52,24 +52,26 @@ public:
     /// Takes the entry at pos(). False where recovery ends; stop() then tells why.
     [[gnu::always_inline]] bool step()
     {
-        if (!readValidBatch(log_, pos_, header_) && !readOtherEntry()) {
-            return false;
-        }
+        return (readValidBatch(log_, pos_, header_) || readOtherEntry()) && take(header_);
+    }
+    /// The same for the entry at pos() that the caller has read and verified.
+    [[gnu::always_inline]] bool take(const BatchHeader& header)
+    {
         // The difference may wrap; then offset and base lie too far apart for any segment.
         if (lastOffsets_ &&
-            (header_.lastOffset < base_ || static_cast<std::uint64_t>(header_.lastOffset - base_) > kMostRelative)) {
+            (header.lastOffset < base_ || static_cast<std::uint64_t>(header.lastOffset - base_) > kMostRelative)) {
             stop_ = Stop::Overflow;
             return false;
         }
-        if (header_.maxTimestamp > maxTimestamp_) {
-            maxTimestamp_ = header_.maxTimestamp;
-            maxOffset_ = header_.lastOffset;
+        if (header.maxTimestamp > maxTimestamp_) {
+            maxTimestamp_ = header.maxTimestamp;
+            maxOffset_ = header.lastOffset;
         }
-        if (pos_ - lastIndexed_ > interval_ && !addIndexEntries()) {
+        if (pos_ - lastIndexed_ > interval_ && !addIndexEntries(header)) {
             return false;
         }
-        pos_ += header_.size;
-        end_ = header_.nextOffset();
+        pos_ += header.size;
+        end_ = header.nextOffset();
         return true;
     }
     /// End also for an incomplete entry, which ends recovery silently.
@@ -84,8 +86,8 @@ public:
 
 private:
     bool readOtherEntry();
-    bool addIndexEntries();
-    std::optional<Offset> indexedOffset();
+    bool addIndexEntries(const BatchHeader& header);
+    std::optional<Offset> indexedOffset(const BatchHeader& header);
 
     Bytes log_;
     Offset base_;

@@ -23,6 +23,7 @@ namespace core {
 
 struct ClusterState;
 class RecoveryCache;
+class WalkedRecoveries;
 
 struct StartOptions {
     enum class Kind : std::uint8_t { Auto, Clean, Unclean }; // Auto: by the marker in the log dir
@@ -60,6 +61,8 @@ struct StartOptions {
     std::optional<TimestampMs> now = {};
     /// Shared by predictions for one log dir; null: log recovery reads its segments each time.
     std::shared_ptr<RecoveryCache> recoveries = {};
+    /// What a walk of the one partition has already read for its log recovery.
+    std::shared_ptr<const WalkedRecoveries> walked = {};
     /// False: StartPrediction::after stays null, and the rebuilt files of each partition are dropped at once.
     bool keepsFiles = true;
     /// False: StartPrediction::next stays null.

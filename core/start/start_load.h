@@ -15,6 +15,8 @@
 
 namespace core {
 
+struct WalkedRecovery;
+
 // Reasons that more is known by than what they say.
 inline constexpr const char* kUnflushedReason =
     CORE_TEXT("core", "Log recovery reads segment %1 because it may have unflushed records (recovery point %2).");
@@ -103,6 +105,8 @@ private:
     std::uint64_t recoverSegment(StartSegment& segment, const std::optional<Note>& why, Epochs epochs);
     RecoveredBatches readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
                                  Epochs epochs);
+    std::optional<RecoveredBatches> replayWalked(const WalkedRecovery& walked, const FileContent& log,
+                                                 ProducerState& producers);
     RecoveredBatches readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs);
     void learnEpochs(const std::vector<EpochEntry>& found, Epochs epochs);
     void leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,

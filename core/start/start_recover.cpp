@@ -1,10 +1,10 @@
 // Recovery of one segment (start-up 4), and what it leaves behind when it ends by an exception.
 
 #include <algorithm>
-#include <fmt/format.h>
 
 #include "core/format/file_name.h"
 #include "core/start/start_load.h"
+#include "core/start/walked_recovery.h"
 
 namespace core {
 
@@ -69,6 +69,7 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
     SegmentRebuild rebuild(log, segment.base(), model_.settings());
     RecoveredBatches found;
     Stop stop = Stop::End;
+    std::optional<Offset> endBefore; // the last batch
     try {
         while (rebuild.step()) {
             const BatchHeader& header = rebuild.header();
@@ -76,19 +77,17 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
             if (header.isLegacy() || !rules_.producerStates) {
                 continue;
             }
-            if (header.partitionLeaderEpoch > (found.epochs.empty() ? -1 : found.epochs.back().epoch)) {
-                found.epochs.push_back({header.partitionLeaderEpoch, header.baseOffset});
-            }
-            found.hasMarkers = found.hasMarkers || header.isControl();
+            endBefore = found.producersEnd;
+            found.note(header);
             if (const std::optional<TxnEntry> aborted = producers.take(log.bytes(), header)) {
                 appendEntry(found.txnEntries, *aborted);
             }
-            found.producersEnd = header.nextOffset();
         }
         stop = rebuild.stop();
         found.lastFrame = frameAt(log.bytes(), rebuild.pos()).state;
     } catch (const InvalidControlRecord&) {
         found.lastFrame = Frame::State::Whole;
+        found.producersEnd = endBefore;
         stop = Stop::Damage; // behind the batch, which stays
     } catch (BrokerFailure& thrown) {
         thrown.failure.file = segment.logFile();
@@ -102,18 +101,52 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
     return found;
 }
 
+std::optional<RecoveredBatches> PartitionLoad::replayWalked(const WalkedRecovery& walked, const FileContent& log,
+                                                            ProducerState& producers)
+{
+    const ProducerState::Saved before = producers.save();
+    RecoveredBatches found = walked.batches;
+    try {
+        std::uint64_t done = 0;
+        for (const std::uint64_t pos : walked.producerBatches) {
+            model_.walked(log, done, pos - done);
+            done = pos;
+            const std::optional<BatchHeader> header = readBatchHeader(log.bytes(), pos);
+            if (const std::optional<TxnEntry> aborted = header ? producers.take(log.bytes(), *header) : std::nullopt) {
+                appendEntry(found.txnEntries, *aborted);
+            }
+        }
+        return found;
+    } catch (const InvalidControlRecord&) {
+        producers.restore(before);
+    } catch (const BrokerFailure&) {
+        producers.restore(before);
+    }
+    return std::nullopt; // recovery ends earlier than the walk did
+}
+
 RecoveredBatches PartitionLoad::readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs)
 {
     const FileContent log = segment.log();
     RecoveryCache* const cache = model_.options().recoveries.get();
+    const WalkedRecoveries* const walks = model_.options().walked.get();
     const std::string path = model_.dir() + '/' + segment.logFile();
-    if (cache == nullptr || orThrow(model_.overlay().origin(path)) != Overlay::Origin{path, log.size()}) {
+    if ((cache == nullptr && walks == nullptr) ||
+        orThrow(model_.overlay().origin(path)) != Overlay::Origin{path, log.size()}) {
         return readBatches(segment, log, producers, epochs);
     }
-    const std::string key = fmt::format("{}/{}/{}/{}/{}/{}/{}/", path, log.size(),
-                                        orThrow(model_.overlay().find(path)).value_or(DirEntry()).mtimeMs,
-                                        model_.settings().indexIntervalBytes, model_.settings().segmentIndexBytes,
-                                        rules_.entriesHoldLastOffsets, rules_.producerStates);
+    const DirEntry entry = orThrow(model_.overlay().find(path)).value_or(DirEntry());
+    const auto read = [&] {
+        const WalkedRecovery* const walked =
+            walks != nullptr && entry.size == log.size() ? walks->find(entry, model_.settings()) : nullptr;
+        std::optional<RecoveredBatches> replayed =
+            walked != nullptr ? replayWalked(*walked, log, producers) : std::nullopt;
+        return replayed ? std::move(*replayed) : readBatches(segment, log, producers, epochs);
+    };
+    if (cache == nullptr) {
+        return read();
+    }
+    const std::string key = model_.dir() + '/' + recoveryKey(entry, model_.settings());
     const std::string keyWithMarkers = key + producers.markerRules();
     ProducerState::Saved before = producers.save();
     for (const auto& known : {cache->find(key), cache->find(keyWithMarkers)}) {
@@ -122,7 +155,7 @@ RecoveredBatches PartitionLoad::readOrRecallBatches(StartSegment& segment, Produ
             return known->batches;
         }
     }
-    RecoveredBatches found = readBatches(segment, log, producers, epochs);
+    RecoveredBatches found = read();
     if (!log.changedWhileReading()) {
         cache->keep(found.hasMarkers ? keyWithMarkers : key, {found, std::move(before), producers.save()});
     }

@@ -1,5 +1,6 @@
 #include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 
 #include "tests/bench/baselines.h"
 #include "tests/bench/measure.h"
@@ -42,6 +43,24 @@ void measureCommands(const Options& options, const std::string& root)
     row("records --jsonl, as text", 5, {"records", copy, "--jsonl", "--payload", "text"}, decode);
     row("stats", 2, {"stats", copy}, decode);
     row("check of a .tar.gz", 0.35, {"check", archive}, running({"gzip", "-t", archive}));
+
+    // Both are log dirs after a clean shutdown, so startup recovers only a segment without its index.
+    const std::string intact = home + "/intact";
+    const std::string unindexed = home + "/unindexed";
+    for (const std::string& logDir : {intact, unindexed}) {
+        std::filesystem::create_directory(logDir);
+        running({"cp", "-rl", copy, logDir})();
+        std::ofstream(logDir + "/.kafka_cleanshutdown").flush();
+    }
+    std::filesystem::remove(
+        std::filesystem::path(unindexed + logs.front().substr(home.size())).replace_extension(".index"));
+    printHeading("check --depth walk of a segment whose index is missing, over that of the intact one");
+    for (const std::string threads : {"1", "2"}) {
+        const auto checking = [&](const std::string& logDir) {
+            return running({options.seglens, "check", logDir, "--depth", "walk", "--threads", threads});
+        };
+        compare({"threads: " + threads, 1.2, written.bytes, checking(unindexed), checking(intact)}, options.repeats);
+    }
     std::filesystem::remove_all(home);
 }
 

@@ -17,6 +17,7 @@ class CheckCache;
 struct ClusterState;
 class RemoteUploads;
 class TransactionLog;
+class WalkedRecoveries;
 
 struct CheckOptions {
     Depth depth = Depth::Walk;
@@ -34,6 +35,8 @@ struct CheckOptions {
     std::optional<TimestampMs> now = {}; // reference time; nothing: the newest time that the files tell of
     /// Null: every segment is read.
     std::shared_ptr<CheckCache> cache = {};
+    /// Receives what the startup prediction needs of the segments that log recovery will read.
+    std::shared_ptr<WalkedRecoveries> recoveries = {};
 };
 
 /// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole
