@@ -5,6 +5,7 @@
 
 #include "core/compare/compare_records.h"
 #include "core/format/batch_layout.h"
+#include "core/segment/cleanup_policy.h"
 #include "core/segment/log_cursor.h"
 
 namespace core {
@@ -82,6 +83,7 @@ public:
     const LogCursor& cursor() const { return cursor_; }
     const CompareInput& input() const { return input_; }
     std::optional<Offset> firstBase() const { return firstBase_; }
+    bool wasCompacted() const { return compacted_; }
     /// The next offsets may be missing because of damage.
     bool damagedHere()
     {
@@ -146,6 +148,7 @@ private:
     LogCursor cursor_;
     ComparedCopy& facts_;
     std::optional<Offset> firstBase_;
+    bool compacted_ = cleanupPolicyOf(*input_.partition, {}).everCompacted;
     std::size_t segment_ = 0;
     bool carriedDamage_ = false; // the batch before has a wrong checksum
 };
@@ -166,6 +169,11 @@ public:
     {
         while (step()) {
             context_.report(a_.cursor().bytesWalked() + b_.cursor().bytesWalked(), total_);
+        }
+        const std::optional<Offset> acknowledged =
+            std::min(result_.copies[0].highWatermark, result_.copies[1].highWatermark);
+        if (acknowledged && !context_.stopRequested() && a_.damagedHere() && b_.damagedHere()) {
+            takeCommonHole(*acknowledged);
         }
         a_.end();
         b_.end();
@@ -220,7 +228,10 @@ private:
         if (context_.stopRequested() || (a == nullptr && b == nullptr)) {
             return false;
         }
-        if (a != nullptr && b != nullptr && same(a_.cursor().bytesOf(*a), b_.cursor().bytesOf(*b))) {
+        if (a != nullptr && b != nullptr) {
+            takeCommonHole(std::min(a->from, b->from));
+        }
+        if (a != nullptr && b != nullptr && a->sound && same(a_.cursor().bytesOf(*a), b_.cursor().bytesOf(*b))) {
             takeBoth(RangeState::Equal, *a);
         } else if (b == nullptr || (a != nullptr && a->batch.header.lastOffset < b->from)) {
             takeOne(CopySide::A, *a);
@@ -234,6 +245,22 @@ private:
             takeOverlapping();
         }
         return true;
+    }
+
+    /// Offsets before `next` that neither copy has.
+    void takeCommonHole(Offset next)
+    {
+        const Offset from = last_ ? last_->to + 1 : std::max(a_.firstBase(), b_.firstBase()).value_or(next);
+        if (from >= next) {
+            return;
+        }
+        const Found hole{RangeState::DamagedInBoth, RangePlace::Inside, from, next + -1};
+        if (a_.damagedHere() || b_.damagedHere()) {
+            noteDifference(hole, {{a_.spotHere(), b_.spotHere()}, {}, {}});
+            add(hole);
+        } else if (last_ && !result_.commonGap && !a_.wasCompacted() && !b_.wasCompacted()) {
+            result_.commonGap = {hole.from, hole.to};
+        }
     }
 
     void takeBoth(RangeState state, const Item& item)
@@ -424,6 +451,7 @@ private:
 
     void add(const Found& found)
     {
+        result_.damagedInBoth = result_.damagedInBoth || found.state == RangeState::DamagedInBoth;
         auto& counts = result_.batches[static_cast<std::size_t>(found.state)];
         counts[0] += found.batches[0];
         counts[1] += found.batches[1];

@@ -118,6 +118,8 @@ struct Comparison {
     std::optional<CompareDifference> divergence = {}; // Records or Epoch, or the end of a copy with a newer epoch
     std::optional<Offset> equalAgain = {};            // after it, in the same leader epoch
     std::array<MissingRecords, 2> missing = {};       // in A, in B
+    bool damagedInBoth = false;                       // somewhere, even where neither has a batch
+    std::optional<std::pair<Offset, Offset>> commonGap = {}; // the first without damage, inclusive
 
     const ComparedCopy& copy(CopySide side) const { return copies[static_cast<std::size_t>(side)]; }
 };

@@ -28,9 +28,8 @@ public:
     void run()
     {
         const auto& lost = of_.missing;
-        const bool damaged = batchesIn(RangeState::DamagedInA) + batchesIn(RangeState::DamagedInB) +
-                                 batchesIn(RangeState::DamagedInBoth) >
-                             0;
+        const bool damaged =
+            batchesIn(RangeState::DamagedInA) + batchesIn(RangeState::DamagedInB) > 0 || of_.damagedInBoth;
         if (of_.divergence) {
             of_.equalAgain ? judgeAltered() : judgeDivergence();
         } else if (damaged) {
@@ -99,7 +98,13 @@ private:
                             {last},
                             signedOf(batches)};
         }
-        say({CORE_TEXT("core", "Either can be kept.")}, {});
+        if (of_.commonGap) {
+            say({CORE_TEXT("core", "Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are "
+                                   "lost, and neither copy can restore them.")},
+                {arg::offset(of_.commonGap->first.value), arg::offset(of_.commonGap->second.value)});
+        } else {
+            say({CORE_TEXT("core", "Either can be kept.")}, {});
+        }
     }
 
     void judgeExtent()
@@ -221,6 +226,11 @@ private:
             return;
         }
         judgeDamageOf(a ? CopySide::A : CopySide::B);
+        if (const auto both = std::ranges::find(of_.ranges, RangeState::DamagedInBoth, &ComparedRange::state);
+            both != of_.ranges.end()) {
+            say({CORE_TEXT("core", "Neither has offsets %1 to %2 intact.")},
+                {arg::offset(both->from.value), arg::offset(both->to.value)});
+        }
     }
 
     /// The other copy is whole, but it may lack what stands around the damage.

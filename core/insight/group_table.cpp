@@ -4,10 +4,10 @@
 
 #include "core/base/kafka_names.h"
 #include "core/format/uuid.h"
-#include "core/insight/given_setting.h"
 #include "core/insight/partitioner.h"
 #include "core/payload/internal_record.h"
 #include "core/segment/missing_logs.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -123,6 +123,7 @@ private:
             const PartitionKey of{std::string(key.at("topic").text()),
                                   static_cast<std::int32_t>(key.at("partition").number)};
             group.everCommitted = true;
+            group.subscribed.clear();
             applyCommit(entry(group.offsets, of, of.topic.size()), group, batch, record, value);
         } else if (*decoded.type == 2) {
             applyClassic(group, value);
@@ -199,7 +200,17 @@ private:
         }
     }
 
-    static void applyClassic(Group& group, const PayloadValue* value)
+    void subscribe(Group& group, const PayloadValue* topics)
+    {
+        for (const PayloadValue& topic : topics != nullptr ? std::span(topics->of) : std::span<const PayloadValue>()) {
+            if (!group.everCommitted && group.subscribed.size() < Group::kMostSubscribed &&
+                group.subscribed.emplace(topic.text()).second) {
+                keptBytes_ += topic.bytes.size();
+            }
+        }
+    }
+
+    void applyClassic(Group& group, const PayloadValue* value)
     {
         group.removed = value == nullptr;
         group.members = value == nullptr ? 0 : value->at("members").count;
@@ -211,6 +222,10 @@ private:
             group.protocol = value->at("protocolType").text().substr(0, kMaxProtocolBytes);
             group.generation = generation;
             group.usesStreams = group.usesStreams || value->at("protocol").text() == "stream";
+            for (const PayloadValue& member : value->at("members").of) {
+                const std::vector<PayloadValue>& opened = member.at("subscription").of;
+                subscribe(group, opened.empty() ? nullptr : opened.front().find("Topics"));
+            }
         }
     }
 
@@ -222,6 +237,7 @@ private:
                 const std::string member(key.at("memberId").text());
                 if (value != nullptr) {
                     entry(members, member, member.size());
+                    subscribe(group, value->find("SubscribedTopicNames"));
                 } else if (members.erase(member) > 0) {
                     keptBytes_ -= kGroupEntryBytes + member.size();
                     group.timesEmptied += members.empty() ? 1 : 0;

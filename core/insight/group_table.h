@@ -2,6 +2,7 @@
 // Groups and their offsets, replayed from the local replicas of __consumer_offsets and __share_group_state.
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -76,6 +77,9 @@ struct Group {
     RangeRead read = {};                      // of `source`
     std::optional<std::int32_t> movedTo = {}; // the coordinator reads this partition instead of `source`
     std::map<PartitionKey, GroupOffset> offsets = {};
+    /// That members have subscribed to. Emptied at the first commit, and not kept beyond kMostSubscribed.
+    std::set<std::string> subscribed = {};
+    static constexpr std::size_t kMostSubscribed = 16;
 
     /// Stable, Empty, Dead, Orphaned or Unknown. Rebalances in progress are not persisted.
     const char* state() const;

@@ -9,6 +9,7 @@
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/segment_indexes.h"
+#include "core/segment/emptied_log.h"
 
 namespace core {
 
@@ -19,6 +20,8 @@ constexpr Sentence kLeftover{CORE_TEXT(
     "core",
     "%1 is left over from an interrupted compaction or split, which the broker must complete or roll back first.")};
 constexpr Sentence kMissing{CORE_TEXT("core", "The file is missing.")};
+constexpr Sentence kEmptied{
+    CORE_TEXT("core", "The log is empty, and only its indexes show that it had records. Restore or salvage it first.")};
 constexpr Sentence kNotRegular{CORE_TEXT("core", "%1 is not a regular file.")};
 constexpr Sentence kNoProducers{CORE_TEXT("core", "Kafka %1 has no transaction indexes or producer snapshots.")};
 constexpr Sentence kWouldNotLoad{CORE_TEXT("core", "The broker would fail to load the partition: %1")};
@@ -60,6 +63,14 @@ private:
     }
     bool wants(Offset segment) const { return request_.segments.empty() || request_.segments.contains(segment); }
 
+    /// Its indexes are the only sign of records that this repair has not given up.
+    bool provesLoss(const Segment& segment) const
+    {
+        return isEmptied(partition_, segment) && std::ranges::none_of(work_.outcome().lost, [&](const LostRange& lost) {
+                   return lost.from < segment.nextBase && segment.base < lost.to;
+               });
+    }
+
     bool omitForLeftovers()
     {
         bool any = false;
@@ -78,7 +89,9 @@ private:
         std::vector<const Segment*> wanted;
         std::uint64_t total = 0;
         for (const Segment& segment : partition_.segments) {
-            if (wants(segment.base)) {
+            if (wants(segment.base) && provesLoss(segment)) {
+                work_.omit(segment.base, segment.log.name, {kEmptied});
+            } else if (wants(segment.base)) {
                 wanted.push_back(&segment);
                 total += segment.log.size;
             }
@@ -198,7 +211,8 @@ private:
     {
         for (const Segment& segment : partition_.segments) {
             const bool replayed = !segment.nextBase || segment.nextBase > from_;
-            if (!wants(segment.base) || !replayed || (recovered.obstacle && segment.base >= *recovered.obstacle)) {
+            if (!wants(segment.base) || !replayed || provesLoss(segment) ||
+                (recovered.obstacle && segment.base >= *recovered.obstacle)) {
                 continue;
             }
             const std::string file = segmentFileName(segment.base, ".txnindex");

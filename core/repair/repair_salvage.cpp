@@ -13,6 +13,7 @@
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/decode.h"
+#include "core/segment/emptied_log.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -116,6 +117,11 @@ private:
 
     void salvage(const Segment& segment)
     {
+        if (isEmptied(partition_, segment)) {
+            loseOffsets(*segment.nextBase);
+            dropSegment(segment);
+            return;
+        }
         const Result<FileContent> content = openFile(partition_, segment.log.name);
         if (!content) {
             work_.omit(segment.base, segment.log.name,
@@ -172,7 +178,9 @@ private:
                 waitingHeader_ = header;
             }
             if (!waiting_ || waitingHeader_.pos != header.pos) {
-                leaveOut(header.size, header.nextOffset());
+                // Either field may be the corrupt one, and a wrong one is almost always too large.
+                const Offset byCount = header.count > 0 ? header.baseOffset + header.count : header.nextOffset();
+                leaveOut(header.size, std::min(header.nextOffset(), byCount));
             }
             return;
         }
@@ -266,7 +274,12 @@ private:
     void leaveOut(const DamagedRange& damage)
     {
         if (damage.kind == DamageKind::ZeroTail) {
-            parts_.changed = true; // nothing was ever there
+            parts_.changed = true;
+            // Preallocated space, unless later offsets show that batches were there.
+            const Offset next = segment_->nextBase.value_or(partition_.highWatermark.value_or(Offset{0}));
+            if (next > std::max(kept_, segment_->base)) {
+                loseOffsets(next);
+            }
         } else {
             leaveOut(damage.bytes, Offset{0});
         }
@@ -284,10 +297,16 @@ private:
         lostTo_ = std::max(lostTo_, next);
     }
 
+    void loseOffsets(Offset next)
+    {
+        lose(0, next);
+        lostOffsets_ = true;
+    }
+
     /// A good batch at `next`, or the end, ends what is lost.
     void endLoss(Offset next)
     {
-        if (lostBytes_ > 0) {
+        if (std::exchange(lostOffsets_, false) || lostBytes_ > 0) {
             const Offset from = anyBatch_ ? kept_ : std::min(next, partition_.segments.front().base);
             LostRange range{from, std::max(from, next), lostBytes_};
             const auto offsets = static_cast<std::uint64_t>(range.to - range.from);
@@ -373,6 +392,7 @@ private:
     bool anyBatch_ = false;
     bool anyBackwards_ = false; // in this segment
     std::uint64_t lostBytes_ = 0;
+    bool lostOffsets_ = false; // even without any bytes
     // Records of batches that go back: those with offsets that are taken, and the rest.
     std::uint64_t repeated_ = 0;
     std::uint64_t aboveRepeated_ = 0;

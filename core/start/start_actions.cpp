@@ -158,7 +158,7 @@ private:
                 continue;
             }
             const std::string final = name.ends_with(".swap") ? name.substr(0, name.size() - 5) : std::string();
-            if (after_.contains(final) && sharesStart(name, final)) {
+            if (model_.isSwappedIn(name) && after_.contains(final) && sharesStart(name, final)) {
                 moved_.push_back(final);
             } else {
                 add(StartOp::Unlink, name);

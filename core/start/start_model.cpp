@@ -171,6 +171,9 @@ void StartModel::rename(const std::string& from, const std::string& to, const No
 {
     requireDirWritable();
     orThrow(overlay().rename(path(from), path(to)));
+    if (from.ends_with(".swap")) {
+        swappedIn_.insert(from);
+    }
     noteFile(from, note);
     noteFile(to, note);
 }

@@ -104,6 +104,8 @@ public:
     const std::map<Offset, Note>& splits() const { return splits_; }
     /// What was removed, each with the base offset of its segment. The ranges have no end yet.
     const std::vector<std::pair<Offset, LostRange>>& lost() const { return lost_; }
+    /// The .swap file was renamed, and not deleted.
+    bool isSwappedIn(const std::string& file) const { return swappedIn_.contains(file); }
     Note noteOf(const std::string& file) const;
 
     /// An entry was taken: tells of progress, stops when asked to, and gives back pages of the log that are behind it.
@@ -125,6 +127,7 @@ private:
     std::uint32_t brokerUid_ = 0;
     bool dirWritable_ = true;
     std::map<std::string, Note> notes_;
+    std::set<std::string> swappedIn_;
     std::map<Offset, Note> rebuilds_;
     std::map<Offset, std::size_t> rebuiltEntries_;
     std::map<Offset, Note> splits_;

@@ -16,13 +16,19 @@ constexpr FixSpec kGapRestore{RepairVerb::Propose, false,
                                                 "that has these offsets and all later ones intact."),
                               CORE_TEXT("core", "The missing records, unless another replica has them.")};
 constexpr const char* kGapSkipped = CORE_TEXT("core", "Consumers skip the missing offsets without an error.");
+constexpr StepSpec kConfirmNoCompaction{
+    CORE_TEXT("core", "Confirm that cleanup.policy has never included compact. If it has, the gap is normal."),
+    "kafka-configs.sh --bootstrap-server HOST:PORT --describe --all --entity-type topics --entity-name {topic}"};
 constexpr FindingText kGapInferred{
     .variant = "inferred",
     .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred from a matching gap in a producer's "
                                "sequence numbers, and does not hold if the topic was ever compacted."),
-    .confirm = {
-        CORE_TEXT("core", "Confirm that cleanup.policy has never included compact. If it has, the gap is normal."),
-        "kafka-configs.sh --bootstrap-server HOST:PORT --describe --all --entity-type topics --entity-name {topic}"}};
+    .confirm = kConfirmNoCompaction};
+constexpr FindingText kGapNotOverridden{
+    .variant = "not-overridden",
+    .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred: the topic sets no cleanup.policy of "
+                               "its own, and the log cleaner has no checkpoint for it."),
+    .confirm = kConfirmNoCompaction};
 
 const CheckRow kOffsetRows[] = {
     {.info = {"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order offsets"),
@@ -158,6 +164,7 @@ const CheckRow kOffsetRows[] = {
               .inService = kGapSkipped,
               .fix = kGapRestore},
      .variants = {kGapInferred,
+                  kGapNotOverridden,
                   {.variant = "lost",
                    .message = {CORE_TEXT_N("core", "Lost records: segment {segment} has %n offset gaps ({missingInAll} "
                                                    "offsets in total), the first {range}."),
@@ -188,6 +195,7 @@ const CheckRow kOffsetRows[] = {
               .inService = kGapSkipped,
               .fix = kGapRestore},
      .variants = {kGapInferred,
+                  kGapNotOverridden,
                   {.variant = "lost",
                    .message = {CORE_TEXT("core", "Lost records: offset gap {range} "
                                                  "between segments {previous} and {segment}.")}}}},

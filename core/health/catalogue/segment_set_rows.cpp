@@ -93,10 +93,17 @@ const CheckRow kSegmentSetRows[] = {
               CORE_TEXT(
                   "core",
                   "A segment other than the active one is empty. Log compaction and forced rolls leave such segments. "
-                  "Some older Kafka versions left one for every 2147483647 offsets of a compacted topic."),
+                  "Some older Kafka versions left one for every 2147483647 offsets of a compacted topic. If its "
+                  "indexes have entries, it was emptied and its records are lost."),
               "health checks 6"},
      .traits = Trait::TitleNamesSegment | Trait::DependsOnSettings,
+     .explains = {{Explains::SameGap, {.ids = "seg-gap batch-offset-gap"}},
+                  {Explains::SamePartition, {Trait::BeyondLogEnd, "pid-sequence-gap seg-active-missing"}}},
      .facts = {{"segments", FactKind::Count, CORE_TEXT("core", "Segments")},
+               {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
+               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")},
+               {"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets")},
+               {"files", FactKind::Words},
                {"lastEmpty", FactKind::LogOffset, CORE_TEXT("core", "Last empty segment (of the first 100)")}},
      .text = {.message = {CORE_TEXT_N("core",
                                       "Normal: %n inactive segments are empty, starting with segment {segment}."),
@@ -104,7 +111,30 @@ const CheckRow kSegmentSetRows[] = {
               .cause = CORE_TEXT("core", "Log compaction removed all its records, or it was rolled while empty."),
               .effect = BrokerEffect::Normal,
               .inService = CORE_TEXT(
-                  "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")}},
+                  "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")},
+     .variants =
+         {{.variant = "emptied",
+           .title = CORE_TEXT("core", "Emptied log files"),
+           .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
+                                         "{lastMissing} were written.")},
+           .cause = CORE_TEXT("core", "Something that rotates or truncates *.log files, or an incomplete copy."),
+           .effect = BrokerEffect::DoesNotNotice,
+           .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
+           .fix = {RepairVerb::Salvage, false,
+                   CORE_TEXT("core", "Restore the .log files from a backup, or copy the partition from a replica that "
+                                     "has these offsets. If there is none, remove the empty segments."),
+                   CORE_TEXT("core", "The missing records, unless another replica has them.")},
+           .traits = Trait::MissingRecords | Trait::OffsetGap,
+           .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from this replica."),
+                           "%n record of {dir} is missing from this replica."}},
+          {.variant = "emptied-compacted",
+           .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are missing from this replica."),
+                           "Up to %n record of {dir} is missing from this replica."}},
+          {.variant = "restore-only",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Restore the .log files from a backup, or copy the partition from a replica that "
+                                     "has these offsets."),
+                   CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
               "health checks 6"},

@@ -149,11 +149,22 @@ const CheckRow kSymptomRows[] = {
      .facts = {{"bytes", FactKind::Size, CORE_TEXT("core", "Log size")},
                {"limit", FactKind::Size},
                {"segmentBytes", FactKind::Size},
+               {"topic", FactKind::Name},
+               {"topicBytes", FactKind::Size},
+               {"partitions", FactKind::Count},
+               {"most", FactKind::Size},
                kSymptomOffset},
      .text = {.message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
                                             "deletes only whole segments, and segment.bytes is {segmentBytes}.")},
               .fix = {.how = CORE_TEXT("core", "Set segment.bytes of the topic well below retention.bytes.")}},
-     .variants = {{.variant = "uncommitted",
+     .variants = {{.variant = "per-partition",
+                   .message = {CORE_TEXT(
+                       "core", "Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. Each of its "
+                               "{partitions} partitions may hold that limit plus a segment of {segmentBytes}, which "
+                               "makes {most}. The largest is {dir}.")},
+                   .fix = {.how = CORE_TEXT("core", "Divide the size that the topic may have by its number of "
+                                                    "partitions, and set segment.bytes well below that.")}},
+                  {.variant = "uncommitted",
                    .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
                                                  "stops at the high watermark, which is still at offset {offset}.")},
                    .fix = {.how = CORE_TEXT(

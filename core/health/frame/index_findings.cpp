@@ -1,5 +1,7 @@
 #include "core/health/frame/index_findings.h"
 
+#include "core/segment/emptied_log.h"
+
 namespace core {
 
 namespace {
@@ -27,6 +29,9 @@ bool mayHaveStaleEntries(const CheckContext& context, const Segment& segment)
 
 void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraft finding, OldStart oldStart)
 {
+    if (isEmptied(context.partition(), segment)) {
+        return; // the index is right, and is the proof that the log is not
+    }
     if (finding.evidence.find("entry") && !finding.has(Trait::TxnIndex) && mayHaveStaleEntries(context, segment)) {
         return;
     }

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "core/health/log/offset_ledger.h"
+#include "core/segment/emptied_log.h"
 
 namespace core {
 
@@ -45,15 +46,16 @@ Traces tracesIn(const PartitionDir& partition)
 void addRange(FindingDraft& finding, Offset from, Offset to)
 {
     finding.fact("firstMissing", from).fact("lastMissing", to + -1).fact("missingOffsets", to - from);
-    finding.phrase("range", sentence(to - from == 1 ? CORE_TEXT("core", "at offset %1")
-                                                    : CORE_TEXT("core", "from %1 to %2"),
-                                     {arg::offset(from.value), arg::offset((to + -1).value)}));
+    finding.phrase("range",
+                   sentence(to - from == 1 ? CORE_TEXT("core", "at offset %1") : CORE_TEXT("core", "from %1 to %2"),
+                            {arg::offset(from.value), arg::offset((to + -1).value)}));
 }
 
 void labelIfInferred(const CheckContext& context, FindingDraft& gap)
 {
     if (context.infersNoCompaction()) {
-        gap.variant("inferred");
+        gap.variant(context.partition().root->known && context.isReplicated().has_value() ? "not-overridden"
+                                                                                          : "inferred");
     }
 }
 
@@ -142,6 +144,12 @@ void reportHole(CheckContext& context, const SegmentHole& hole, const Traces& tr
     if (swap != traces.swaps.end() && *swap < hole.to) {
         return;
     }
+    const PartitionDir& partition = context.partition();
+    const Segment* const emptied = partition.segment(hole.from);
+    if (emptied != nullptr && hole.to == hole.after->base &&
+        std::all_of(emptied, hole.after, [&](const Segment& each) { return isEmptied(partition, each); })) {
+        return; // reported with those segments
+    }
     const auto byBase = [](const NamedFile* file) { return *file->name.base; };
     const auto trace = std::ranges::lower_bound(traces.companions, hole.from, {}, byBase);
     const auto traceEnd = std::ranges::lower_bound(traces.companions, hole.after->base, {}, byBase);
@@ -159,11 +167,7 @@ void reportHole(CheckContext& context, const SegmentHole& hole, const Traces& tr
         finding.fact("previous", hole.before->base);
         if (compacted == Tri::No) {
             finding.variant("lost");
-            // Compaction leaves no index entries behind, so these prove that the records were lost.
-            const Segment* const emptied = context.partition().segment(hole.from);
-            if (emptied == nullptr || emptied->log.size > 0 || !emptied->index || emptied->index->size == 0) {
-                labelIfInferred(context, finding);
-            }
+            labelIfInferred(context, finding);
         }
     }
     context.report(std::move(finding));

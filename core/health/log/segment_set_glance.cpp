@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/segment/emptied_log.h"
+
 namespace core {
 
 namespace {
@@ -47,15 +49,61 @@ void reportStart(CheckContext& context)
     context.report(std::move(finding));
 }
 
+/// Neighbouring segments from `first` on. Their names tell the offsets, and checkpoints those of the active one.
+void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
+{
+    const PartitionDir& partition = context.partition();
+    const Segment& first = emptied.front();
+    const Offset from = std::max(first.base, partition.logStartCheckpoint.value_or(first.base));
+    Offset to = *emptied.back().nextBase;
+    FindingDraft finding = context.draft("seg-empty-middle", Severity::Loss, &first, first.log.name);
+    finding.count = emptied.size();
+    if (const Segment& active = partition.segments.back(); active.base == to && active.log.size == 0) {
+        for (const Offset end : context.knownLogEnds()) {
+            to = std::max(to, end);
+        }
+        finding.count += to > active.base ? 1U : 0U;
+    }
+    finding.places = {{0, 0, from}};
+    finding.variant("emptied")
+        .fact("firstMissing", from)
+        .fact("lastMissing", to + -1)
+        .fact("missingOffsets", to - from);
+    finding.plural(to - from).phrase(
+        "files", {{CORE_TEXT_N("core", "The .log files of %n segments, from segment %1 on, are empty"),
+                   "The .log file of segment %1 is empty"},
+                  {arg::offset(first.base.value)},
+                  static_cast<std::int64_t>(finding.count)});
+    if (context.compacted() == Tri::Yes) {
+        finding.variant("emptied-compacted");
+    }
+    if (partition.logBytes() == 0 || !isEmptied(partition, first)) {
+        finding.variant("restore-only");
+    }
+    context.report(std::move(finding));
+}
+
 void reportEmpty(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
     PlaceList empty;
     const Segment* first = nullptr;
-    for (const Segment& segment : partition.segments) {
-        if (segment.log.size == 0 && !segment.isActive()) {
-            first = first == nullptr ? &segment : first;
-            empty.add({0, 0, segment.base});
+    // Between batches, a gap is reported as such. Elsewhere only the names tell of it, unless compaction explains them.
+    const auto hasBytes = [](const Segment& segment) { return segment.log.size > 0; };
+    const auto head = std::ranges::find_if(partition.segments, hasBytes);
+    const auto tail = std::ranges::find_if(partition.segments.rbegin(), partition.segments.rend(), hasBytes);
+    const auto wasEmptied = [&](const Segment& segment) {
+        const bool outside = head == partition.segments.end() || segment.base < head->base || segment.base > tail->base;
+        return isEmptied(partition, segment) || (outside && segment.nextBase > partition.logStart() &&
+                                                 context.compacted() == Tri::No && !context.isMetadataLog());
+    };
+    for (auto segment = partition.segments.begin(); segment != partition.segments.end(); ++segment) {
+        if (const auto end = std::find_if_not(segment, partition.segments.end(), wasEmptied); end != segment) {
+            reportEmptied(context, {segment, end});
+            segment = std::prev(end);
+        } else if (segment->log.size == 0 && !segment->isActive()) {
+            first = first == nullptr ? &*segment : first;
+            empty.add({0, 0, segment->base});
         }
     }
     if (first != nullptr) {

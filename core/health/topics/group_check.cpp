@@ -116,11 +116,31 @@ void checkOrphaned(const TopicContext& topic, const Group& group, GroupFindings&
     findings.add(group, std::move(finding));
 }
 
+/// The topic is here, and nothing was ever written to it.
+bool neverHadRecords(const LocalReplicas& replicas, const std::string& name)
+{
+    const std::vector<std::int32_t> here = replicas.partitionsOf(name);
+    const ClusterTopic* const known = replicas.metadataOf(name);
+    return !here.empty() &&
+           here.size() >= (known != nullptr ? known->partitions.size() : replicas.leastPartitionCount(name)) &&
+           std::ranges::all_of(here, [&](std::int32_t number) {
+               const std::optional<PartitionDir> partition = replicas.open({name, number});
+               return partition && partition->logBytes() == 0 && glanceLogEnd(*partition) <= Offset{0} &&
+                      partition->highWatermark <= Offset{0};
+           });
+}
+
 void checkCommits(const TopicContext& topic, const Group& group, GroupFindings& findings)
 {
     // Joining and leaving once takes two generations.
     if (group.everCommitted || group.removed || group.protocol != "consumer" || !group.read.complete ||
         group.generation <= 2) {
+        return;
+    }
+    // There was nothing to commit, and nothing to skip.
+    if (!group.subscribed.empty() && group.subscribed.size() < Group::kMostSubscribed &&
+        std::ranges::all_of(group.subscribed,
+                            [&](const std::string& name) { return neverHadRecords(topic.replicas, name); })) {
         return;
     }
     FindingDraft finding =

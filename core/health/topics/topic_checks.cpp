@@ -113,7 +113,8 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
         .start = replicas_->fetchableFrom(partition),
         .end = glanceLogEnd(partition),
         .sampleBytes = std::clamp(kAllSamplesBytes / (replicas_->size() + 1), kMinSampleBytes, kMaxSampleBytes),
-        .furthestBehind = furthestBehind_};
+        .furthestBehind = furthestBehind_,
+        .sizes = &sizes_};
     checkBlockedGroups(topic, found);
     checkGroupOffsets(topic);
     const bool owned = checkTopicOwner(topic);

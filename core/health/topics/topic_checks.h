@@ -7,6 +7,11 @@
 
 namespace core {
 
+struct TopicSize {
+    std::uint64_t bytes = 0;
+    std::optional<std::int32_t> largest = {}; // of the partitions that whole segments keep above retention.bytes
+};
+
 class SchemaSet;
 
 class TopicChecks {
@@ -34,6 +39,7 @@ private:
     std::shared_ptr<const SchemaSet> schemas_;
     GroupPositions positions_;
     const GroupOffset* furthestBehind_ = nullptr;
+    std::map<std::string, TopicSize> sizes_;
     TimestampMs groupsReadAt_ = {};
 };
 

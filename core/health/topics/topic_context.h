@@ -2,6 +2,7 @@
 // What the checks of this folder know about one partition.
 
 #include "core/health/frame/check_context.h"
+#include "core/health/topics/topic_checks.h"
 #include "core/insight/group_table.h"
 #include "core/schema/schema_decoder.h"
 
@@ -20,6 +21,7 @@ struct TopicContext {
     std::optional<Offset> end;
     std::uint64_t sampleBytes; // what one check may decode
     const GroupOffset* furthestBehind = nullptr;
+    std::map<std::string, TopicSize>* sizes = nullptr; // by topic, once they were needed
 
     FindingDraft draft(std::string_view id, Severity severity) const { return check.draft(id, severity, nullptr, {}); }
     std::optional<TimestampMs> lastRecordTime() const;

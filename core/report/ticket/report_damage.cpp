@@ -75,7 +75,7 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
         add(Harm::BadIndex, std::max(finding.segment->value, row.from),
             next == replica.bases.end() ? row.to : next->value);
     }
-    if (replica.start != nullptr && finding.severity <= Severity::Loss) {
+    if (replica.start != nullptr && (finding.severity <= Severity::Loss || finding.cost.avoidable)) {
         for (const LostRange& lost : replica.start->lost) {
             add(Harm::AtRisk, lost.from.value, lost.to.value);
         }

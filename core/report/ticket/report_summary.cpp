@@ -83,9 +83,16 @@ void addIncident(FrontPage& page, const Report& report, const ReportIncident& in
 }
 
 /// What the headline leaves open. That a broker starts is no comfort if it then loses records.
-void addOutlook(FrontPage& page, const NextStartup& startup)
+void addOutlook(FrontPage& page, const NextStartup& startup, const StartOutlook& outlook)
 {
     const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().severity;
+    if (outlook.lostRecords > 0 || outlook.recordsAtRisk > 0) {
+        page.outlook.push_back(startup.lossSentence);
+    }
+    if (!outlook.failure && !outlook.possibleFailure.empty()) {
+        page.outlook.push_back(sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
+                                        {arg::text(outlook.possibleFailure)}));
+    }
     if (startup.outcome != NextStartup::Outcome::Unknown && worst > Severity::Loss) {
         page.outlook.push_back(startup.sentence);
     }
@@ -93,6 +100,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup)
         page.risks.size() < FrontPage::kMaxRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
     }
+    page.outlook.insert(page.outlook.end(), startup.notes.begin(), startup.notes.end());
 }
 
 } // namespace
@@ -123,7 +131,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
             page.groups = replica.localDir == pictured && page.groups.empty() ? replica.groups : page.groups;
         }
     }
-    addOutlook(page, verdict.startup);
+    addOutlook(page, verdict.startup, report.assessment->outlook);
     page.further = report.assessment->further;
     page.headline = page.incidents.empty() ? page.headline : page.incidents.front().title;
     if (!report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData) {
