@@ -52,6 +52,7 @@ public:
                              [&](std::size_t i) { return findings[i].has(kIndexFamilies); });
         explain(ofIndexes, kWithinIndex);
         joinConfirmedMessages();
+        putFirst();
     }
 
     std::vector<Incident> incidents() const
@@ -69,7 +70,7 @@ public:
                 incident.related.push_back(i);
             }
             if (showsMissingRecords(findings_[i]) && !showsMissingRecords(findings_[incident.fix]) &&
-                !findings_[cause].has(Trait::Replicas)) {
+                !findings_[cause].has(Trait::Replicas | Trait::ComesFirst)) {
                 incident.fix = i;
             }
             if (incident.fix == cause && findings_[cause].has(Trait::Logged) && isRepairedBySeglens(findings_[i])) {
@@ -80,7 +81,7 @@ public:
         // reason for the call, and root files come last because they usually follow from a partition.
         std::ranges::stable_sort(all, {}, [this](const Incident& incident) {
             const Finding& cause = findings_[incident.cause];
-            return std::tuple(incident.kind, cause.inferred, incident.severity,
+            return std::tuple(incident.kind, !cause.has(Trait::ComesFirst), cause.inferred, incident.severity,
                               !cause.has(incident.kind == Incident::Kind::Problem
                                              ? Trait::CorruptLog | Trait::CorruptHeader
                                              : Trait::Symptom),
@@ -144,6 +145,27 @@ private:
         }
     }
 
+    /// The steps of other problems would fail or do harm before those of such a finding. The next check lists them.
+    void putFirst()
+    {
+        std::map<std::size_t, std::size_t> leaders; // by log dir
+        std::map<std::string_view, std::size_t> firstOfId;
+        for (const std::size_t i : order_) {
+            if (isProblem(findings_[i]) && findings_[i].has(Trait::ComesFirst)) {
+                leaders.try_emplace(findings_[i].logDir, firstOfId.try_emplace(findings_[i].id, i).first->second);
+            }
+        }
+        for (const std::size_t i : order_) {
+            if (const auto leader = leaders.find(findings_[i].logDir);
+                leader != leaders.end() && isProblem(findings_[i])) {
+                causes_[i] = leader->second;
+            }
+        }
+        for (const auto& leader : leaders) {
+            causes_[leader.second] = leader.second;
+        }
+    }
+
     static Incident::Kind kindOf(const Finding& cause)
     {
         if (cause.severity != Severity::Info) {
@@ -196,8 +218,12 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
     for (const Incident& incident : incidents) {
         const Finding& cause = findings[incident.cause];
         const Finding& fix = findings[incident.fix];
+        // Each logged message has its own fix, and so has each setting of a file that stops the broker.
+        const bool ofSetting = cause.severity == Severity::Fatal && cause.evidence.find("source");
         const std::string message =
-            cause.has(Trait::Logged) ? cause.evidence.find("message").value_or(TextArg()).text : "";
+            cause.has(Trait::Logged) || ofSetting
+                ? cause.evidence.find(cause.has(Trait::Logged) ? "message" : "name").value_or(TextArg()).text
+                : "";
         const auto [at, isNew] = known.try_emplace(
             {incident.severity, cause.effect, {cause.id, cause.sentenceVariant}, {fix.id, fix.fixVariant}, message},
             all.size());

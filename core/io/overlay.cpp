@@ -214,7 +214,7 @@ std::string Overlay::displayPath(const std::string& path) const
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir == nullptr) {
+    if (dir == nullptr || path.empty()) {
         return base_->displayPath(path);
     }
     if (dir->listed == nullptr) {

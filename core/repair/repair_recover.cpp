@@ -120,6 +120,7 @@ Result<RepairOutcome> outcomeOf(StartPrediction prediction, const RunContext& co
     for (const StartAction& action : prediction.rootActions) {
         outcome.notes.push_back({action.file, {}, whatOf(action), action.reason});
     }
+    Result<std::shared_ptr<const RootState>> root = std::shared_ptr<const RootState>(); // read on first use
     for (PartitionStart& partition : prediction.partitions) {
         std::set<std::string> noted; // only the first note on a file counts
         for (const StartAction& action : std::exchange(partition.actions, {})) {
@@ -130,9 +131,14 @@ Result<RepairOutcome> outcomeOf(StartPrediction prediction, const RunContext& co
                 }
             }
         }
-        outcome.lost.insert(outcome.lost.end(), partition.lost.begin(), partition.lost.end());
+        for (const LostRange& lost : partition.lost) {
+            outcome.lost.emplace_back(lost).dir = partition.dir;
+        }
         if (mayLoseMarkers(*outcome.after, partition)) {
-            const auto changed = transactionsCutOff(outcome.after, partition.dir, partition.lost, context);
+            root = root && root.value() == nullptr ? readRoot(*outcome.after) : root;
+            const auto files = root ? glancePartition(outcome.after, partition.dir, root.value()) : root.error();
+            const auto changed =
+                files ? transactionsCutOff(*outcome.after, files.value(), partition.lost, context) : files.error();
             if (!changed) {
                 return changed.error();
             }

@@ -209,6 +209,7 @@ void TestRepairHistory::bannerEndsIt()
     ui::Banner& banner = *broken.shown->window->banner();
     QTRY_VERIFY(banner.text().contains(u"was interrupted"_s));
     QVERIFY(banner.text().contains(u"Resume completes it; Undo reverts it"_s));
+    QTRY_COMPARE(broken.shown->document().verdict().problem.id, "change-interrupted");
     QCOMPARE(banner.button()->text(), u"Resume…"_s);
     QCOMPARE(banner.otherButton()->text(), u"Undo…"_s);
     QPushButton* chosen = resume ? banner.button() : banner.otherButton();
