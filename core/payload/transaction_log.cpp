@@ -142,6 +142,12 @@ transactionHistories(const std::vector<std::shared_ptr<const Directory>>& logDir
                 kept = 0;
             }
             next = record.offset + 1;
+            // Every version of the value has the producer ID first, and decoding the rest is slow.
+            constexpr std::size_t kIdAt = sizeof(std::int16_t);
+            if (record.value && record.value->size() >= kIdAt + sizeof(std::int64_t) &&
+                !producerIds.contains(loadBe<std::int64_t>(record.value->data() + kIdAt))) {
+                return true;
+            }
             const InternalRecord decoded = readInternalRecord(InternalTopic::Transactions, record.key, record.value);
             if (!decoded.value) {
                 return decoded.tombstone;

@@ -12,11 +12,10 @@ namespace {
 
 constexpr std::size_t kMostNamedMarkers = 3; // for each file
 
-/// The partition as it is on disk; nothing if the repair creates it.
-std::optional<PartitionDir> partitionBefore(const Overlay& overlay, const std::string& dir)
+/// The same partition dir as it is on disk; nothing if the repair creates it.
+std::optional<PartitionDir> partitionBefore(const Overlay& overlay, const PartitionDir& now)
 {
-    const auto root = readRoot(overlay.base());
-    const auto partition = root ? glancePartition(overlay.baseDirectory(), dir, root.value()) : root.error();
+    const Result<PartitionDir> partition = glancePartition(overlay.baseDirectory(), now.dir, now.root);
     return partition && !partition.value().segments.empty() ? std::optional(partition.value()) : std::nullopt;
 }
 
@@ -103,7 +102,7 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
     }
     const PartitionDir partition = work.partition();
     const std::vector<LostMarker> found = orThrow(findLostMarkers(
-        partition, {work.outcome().lost, beyondEnd, partitionBefore(*work.overlay(), work.dir()), witnesses},
+        partition, {work.outcome().lost, beyondEnd, partitionBefore(*work.overlay(), partition), witnesses},
         work.run()));
     Offset end = glanceLogEnd(partition).value_or(Offset{0});
     std::map<Offset, std::vector<const LostMarker*>> bySegment;
@@ -128,21 +127,17 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
     return written;
 }
 
-Result<std::vector<ChangedTransaction>> transactionsCutOff(const std::shared_ptr<const Overlay>& after,
-                                                           const std::string& dir, const std::vector<LostRange>& lost,
+Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after, const PartitionDir& partition,
+                                                           const std::vector<LostRange>& lost,
                                                            const RunContext& context)
 {
-    const auto root = readRoot(*after);
-    const auto partition = root ? glancePartition(after, dir, root.value()) : root.error();
-    const auto found = partition
-                           ? findLostMarkers(partition.value(), {lost, true, partitionBefore(*after, dir)}, context)
-                           : partition.error();
+    const auto found = findLostMarkers(partition, {lost, true, partitionBefore(after, partition)}, context);
     if (!found) {
         return found.error();
     }
     std::vector<ChangedTransaction> changed;
     std::ranges::transform(found.value(), std::back_inserter(changed),
-                           [&](const LostMarker& each) { return changeOf(each, dir); });
+                           [&](const LostMarker& each) { return changeOf(each, partition.dir); });
     return changed;
 }
 
@@ -151,8 +146,9 @@ void stateCutOffTransactionsStep(RepairWork& work)
     if (!rulesOf(work.settings().release).producerStates) {
         return;
     }
-    const MarkerSearch search{work.outcome().lost, true, partitionBefore(*work.overlay(), work.dir())};
-    for (const LostMarker& lost : orThrow(findLostMarkers(work.partition(), search, work.run()))) {
+    const PartitionDir partition = work.partition();
+    const MarkerSearch search{work.outcome().lost, true, partitionBefore(*work.overlay(), partition)};
+    for (const LostMarker& lost : orThrow(findLostMarkers(partition, search, work.run()))) {
         if (lost.atEnd && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));
         }

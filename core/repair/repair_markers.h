@@ -14,10 +14,10 @@ namespace core {
 /// indexes must be rebuilt. `beyondEnd`: no replica will supply markers after the log end and the lost ranges.
 std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& witnesses, bool beyondEnd = false);
 
-/// For a log that was shortened and must not grow again: the transactions of the partition `dir` in `after` that have
-/// lost their marker. `lost`: the offsets that were removed.
-Result<std::vector<ChangedTransaction>> transactionsCutOff(const std::shared_ptr<const Overlay>& after,
-                                                           const std::string& dir, const std::vector<LostRange>& lost,
+/// For a log that was shortened and must not grow again: the transactions that have lost their marker. `partition` is
+/// in `after`, and `lost` are the offsets that were removed.
+Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after, const PartitionDir& partition,
+                                                           const std::vector<LostRange>& lost,
                                                            const RunContext& context);
 /// Records those of the partition at work.
 void stateCutOffTransactionsStep(RepairWork& work);

@@ -92,9 +92,9 @@ const CheckRow kSegmentSetRows[] = {
     {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
               CORE_TEXT(
                   "core",
-                  "A segment other than the active one is empty. Log compaction and forced rolls leave such segments. "
-                  "Some older Kafka versions left one for every 2147483647 offsets of a compacted topic. If its "
-                  "indexes have entries, it was emptied and its records are lost."),
+                  "A segment other than the active one is empty. Log compaction and forced rolls leave such segments, "
+                  "as did some older Kafka versions for every 2147483647 offsets of a compacted topic. If its indexes "
+                  "have entries, it was emptied and its records are lost."),
               "health checks 6"},
      .traits = Trait::TitleNamesSegment | Trait::DependsOnSettings,
      .explains = {{Explains::SameGap, {.ids = "seg-gap batch-offset-gap"}},
@@ -114,7 +114,6 @@ const CheckRow kSegmentSetRows[] = {
                   "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")},
      .variants =
          {{.variant = "emptied",
-           .title = CORE_TEXT("core", "Emptied log files"),
            .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
                                          "{lastMissing} were written.")},
            .cause = CORE_TEXT("core", "Something that rotates or truncates *.log files, or an incomplete copy."),

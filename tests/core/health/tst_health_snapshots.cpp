@@ -137,8 +137,8 @@ void TestHealthSnapshots::aheadOfTheLog()
 void TestHealthSnapshots::aheadOfATornLogIsNoNews()
 {
     RealTransactions real;
-    real.log(1145).pop_back();
-    QCOMPARE(text(real.ids()), text("log-torn-tail"));
+    real.log(1145).pop_back(); // of a marker, which the snapshot shows to have been complete
+    QCOMPARE(text(real.ids()), text("log-torn-tail txn-marker-lost"));
 }
 
 void TestHealthSnapshots::belowTheLogStart()

@@ -343,15 +343,15 @@ void TestHealthTxnIndex::glanceSeesTheSame()
 
 void TestHealthTxnIndex::lostBytesSayNothing()
 {
-    // The marker at 193 is damaged: whether its entry is right cannot be known, nor what came of the transaction.
+    // The marker at 193 is damaged, which is no fault of its entry.
     RealTransactions real;
     flipBit(real.log(0), 15564 + 70);
-    QCOMPARE(text(real.ids()), text("batch-crc-mismatch"));
+    QCOMPARE(text(real.ids()), text("batch-crc-mismatch txn-marker-lost"));
     // Nor are entries compared with a hole, whatever they say.
     RealTransactions hole;
     zeroRange(hole.log(0), 15564, 78);
     patch64(hole.txnIndex(0), 2 * kEntry + kPid, 5);
-    QCOMPARE(text(hole.ids()), text("log-zero-hole"));
+    QCOMPARE(text(hole.ids()), text("log-zero-hole txn-marker-lost"));
     // The last marker is torn: its entry is not one too many.
     RealTransactions torn;
     putTxnEntry(torn.txnIndex(1145), 0, 1390, 1393, 1378);

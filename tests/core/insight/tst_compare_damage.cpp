@@ -64,7 +64,7 @@ void TestCompareDamage::damageInBoth()
     QCOMPARE(result.outcome, Outcome::Damaged);
     QVERIFY(!result.keep);
     QVERIFY(core::english(result.reasons.at(0)).find("each has records that the other has lost") != std::string::npos);
-    QCOMPARE(compared(a, a).outcome, Outcome::Same); // the same damage is no difference
+    QCOMPARE(compared(a, a).outcome, Outcome::Damaged); // neither can stand in for the other
     b = sound.files();
     test::flipBit(firstLog(b), batchAt(sound, 3) + 71); // another bit of the same batch
     const Comparison alike = compared(a, b);

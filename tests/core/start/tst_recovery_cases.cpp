@@ -262,10 +262,22 @@ private:
         if (release_ < core::Release{1, 1, 0, 0}) {
             dropUnnamedRebuilds(predicted, seen);
         }
+        dropVoidSwaps(predicted, seen);
         if (!predicted.empty() || !seen.empty()) {
             lines.push_back(
                 fmt::format("actions: predicted alone [{}], real alone [{}]", joined(predicted), joined(seen)));
         }
+    }
+
+    /// The real actions were read off the result, where deleting a .swap file that equals the live one looks like
+    /// renaming it.
+    static void dropVoidSwaps(std::multiset<std::string>& predicted, std::multiset<std::string>& seen)
+    {
+        constexpr std::string_view kUnlink = "unlink ";
+        std::erase_if(predicted, [&](const std::string& key) {
+            return key.starts_with(kUnlink) && key.ends_with(".swap") &&
+                   seen.erase("rename " + key.substr(kUnlink.size())) > 0;
+        });
     }
 
     /// Up to 1.0 the broker's log does not say of which segment it rebuilds a rejected index, so what was read off it
