@@ -145,6 +145,12 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
         time = broker.running ? context.clock() : time;
         readBroker(broker, context);
     }
+    catchUpWithPeers(context);
+    applyGiven();
+}
+
+void Case::catchUpWithPeers(const RunContext& context)
+{
     std::map<std::string, std::shared_ptr<const ClusterState>> newestByCluster;
     for (Broker& broker : brokers_) {
         if (broker.cluster != nullptr && broker.nodeId && !broker.peerLogDirs.empty() && given_.cluster == nullptr) {
@@ -153,7 +159,6 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
             broker.cluster = withLaterReplicas(broker.cluster, *newest, *broker.nodeId);
         }
     }
-    applyGiven();
 }
 
 void Case::gatherEvidence(const CaseEvidence* named, const RunContext& context)
@@ -426,15 +431,50 @@ Case Case::narrowedTo(const std::vector<std::string>& dirs) const
     return other;
 }
 
+Case Case::viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const
+{
+    Case other = *this;
+    for (Broker& broker : other.brokers_) {
+        broker.inView = false;
+    }
+    for (std::size_t i = 0; i < logDirs_.size(); ++i) {
+        CaseLogDir& logDir = other.logDirs_[i];
+        if (const auto wanted = logDirs.find(i); wanted == logDirs.end()) {
+            logDir.views.clear();
+        } else if (wanted->second) {
+            logDir.views.resize(1);
+            logDir.views.front().dirs = wanted->second;
+            logDir.views.front().file.clear();
+        }
+        other.brokers_[logDir.broker].inView |= !logDir.views.empty();
+    }
+    return other;
+}
+
+Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
+                        const RunContext& context) const
+{
+    Case other = *this;
+    for (const auto& [logDir, directory] : changed) {
+        other.logDirs_.at(logDir).directory = directory;
+    }
+    if (metadataChanged) {
+        for (Broker& broker : other.brokers_) {
+            if (broker.inView) {
+                other.readBroker(broker, context);
+            }
+        }
+        other.catchUpWithPeers(context);
+        other.applyGiven();
+    }
+    return other;
+}
+
 Case Case::afterChange(std::shared_ptr<const Directory> changed, const std::vector<std::string>& dirs,
                        const RunContext& context) const
 {
-    Case other = *this;
-    CaseLogDir& logDir = other.logDirs_.at(indexOf());
-    logDir.directory = std::move(changed);
-    logDir.views = {{.dirs = dirs.empty() ? std::nullopt : std::optional(dirs)}};
-    other.readBroker(other.brokers_[logDir.broker], context); // the change may have repaired the metadata log
-    other.applyGiven();
+    Case other = afterChanges({{indexOf(), std::move(changed)}}, true, context);
+    other.logDirs_.at(indexOf()).views = {{.dirs = dirs.empty() ? std::nullopt : std::optional(dirs)}};
     return other;
 }
 

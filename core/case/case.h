@@ -136,6 +136,11 @@ public:
     Case assuming(StartOptions given) const;
     /// Only these partition dirs stay in view. They are named as in the input. A file widens to its partition.
     Case narrowedTo(const std::vector<std::string>& dirs) const;
+    /// Only these log dirs stay in view, each with these partition dirs; nothing: with all that it had in view.
+    Case viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const;
+    /// With these directories in the place of their log dirs. `metadataChanged`: the metadata logs are read again.
+    Case afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
+                      const RunContext& context) const;
     /// With `changed` in the place of the log dir in view, and only `dirs` of it in view; empty: all.
     Case afterChange(std::shared_ptr<const Directory> changed, const std::vector<std::string>& dirs,
                      const RunContext& context) const;
@@ -146,6 +151,7 @@ private:
     void takeInventory();
     void groupBrokers();
     void readBroker(Broker& broker, const RunContext& context) const;
+    void catchUpWithPeers(const RunContext& context);
     void applyGiven();
 
     std::vector<CaseInput> inputs_;

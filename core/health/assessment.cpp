@@ -5,10 +5,14 @@
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/adoption/adoption_check.h"
+#include "core/health/adoption/lost_metadata.h"
 #include "core/health/check_cache.h"
 #include "core/health/check_log_dir.h"
 #include "core/health/evidence_check.h"
+#include "core/health/history_check.h"
 #include "core/health/incident_text.h"
+#include "core/health/logged_cause.h"
+#include "core/health/own_directory.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
@@ -86,10 +90,12 @@ public:
     Assessment run() &&
     {
         if (options_.depth != Depth::Glance) {
-            result_.replicas = checkReplicas(case_, context_, [this](std::size_t logDir, Finding finding) {
+            const auto found = [this](std::size_t logDir, Finding finding) {
                 finding.logDir = static_cast<std::uint32_t>(logDir);
+                noteOutcome(finding);
                 take(std::move(finding));
-            });
+            };
+            result_.replicas = checkReplicas(case_, {options_.followed, options_.showsKeys}, context_, found);
         }
         for (const Broker& broker : case_.brokers()) {
             if (broker.inView && result_.coverage.progress == Coverage::Progress::Done) {
@@ -99,14 +105,21 @@ public:
         if (options_.depth != Depth::Glance && result_.coverage.progress == Coverage::Progress::Done) {
             checkOldPartitions();
         }
-        for (const Error& error : unsearched()) {
+        for (const Error& error : unexplained(case_.unread(), result_.findings)) {
             result_.coverage.addUnreadable(error);
             if (events_.failed) {
                 events_.failed({}, error);
             }
         }
+        addReadFailures(result_.coverage, {}); // a cut archive is both in the inventory and a failed read
         if (options_.cache != nullptr && !result_.coverage.unreadable.empty()) {
             options_.cache->clear(); // a replay would hide the read errors
+        }
+        for (Finding& finding : checkChanges(case_)) {
+            take(std::move(finding));
+        }
+        for (Finding& finding : checkLostMetadata(case_, options_.workingDir, context_)) {
+            take(std::move(finding));
         }
         takeEvidence();
         conclude();
@@ -114,23 +127,35 @@ public:
     }
 
 private:
-    /// An empty folder that was asked for may be an unmounted disk, unless a finding tells whose it is.
-    std::vector<Error> unsearched() const
+    void noteOutcome(const Finding& ofReplica)
     {
-        std::vector<Error> errors = case_.unsearched();
-        const bool explained = std::ranges::any_of(result_.findings, [](const Finding& finding) {
-            return finding.has(Trait::Replicas) && finding.evidence.find("folder");
-        });
-        for (const CaseInput& input : case_.inputs()) {
-            for (const std::string& path : input.paths) {
-                if (!explained && (case_.inputs().size() > 1 || input.paths.size() > 1) &&
-                    isEmptyFolder(*diskDirectory(path, false), "")) {
-                    errors.push_back(
-                        makeError(Errc::Unsupported, CORE_TEXT("core", "%1 holds no Kafka data"), {arg::path(path)}));
-                }
-            }
+        if (ofReplica.has(Trait::Refetched)) {
+            refetched_.emplace(ofReplica.logDir, ofReplica.dir);
         }
-        return errors;
+        if (ofReplica.has(Trait::Refetched) || (isProblem(ofReplica) && ofReplica.repair.verb == RepairVerb::Restore)) {
+            Severity& worst = outcomes_.try_emplace({ofReplica.logDir, ofReplica.dir}, Severity::Info).first->second;
+            worst = std::min(worst, ofReplica.severity);
+        }
+    }
+
+    /// What one replica lacks is a loss only if it is one in the outcome of its partition.
+    void agreeWithOutcome(Finding& finding) const
+    {
+        if (finding.severity < Severity::Loss || finding.has(Trait::Replicas)) {
+            return;
+        }
+        const auto outcome = outcomes_.find({finding.logDir, finding.partition()});
+        if (outcome == outcomes_.end()) {
+            return;
+        }
+        const bool ofBatches = finding.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap |
+                                           Trait::MissingRecords | Trait::BeyondLogEnd);
+        const bool isLoss = finding.severity == Severity::Loss;
+        if (refetched_.contains(outcome->first) ? ofBatches || (isLoss && !finding.has(Trait::TimeIndex))
+                                                : ofBatches && isLoss && finding.cost.records == 0) {
+            finding.severity = std::max(finding.severity, outcome->second);
+            finding.cost = {};
+        }
     }
 
     /// The view that shows the finding; null if none does.
@@ -147,11 +172,12 @@ private:
         }
         // These change the answer for every partition of the broker. A finding about a group is only made on request.
         const bool ofBroker = finding.effect <= BrokerEffect::DirOffline || finding.has(Trait::ConcernsBroker);
+        const bool isFollowed = finding.has(Trait::Replicas) && options_.followed.contains(finding.dir);
         const auto wide = std::ranges::find_if(views, [](const CaseView& view) { return view.file.empty(); });
-        if (views.empty() && ofBroker) {
+        if (views.empty() && (ofBroker || isFollowed)) {
             return &outside_;
         }
-        return wide != views.end() && (ofBroker || finding.has(Trait::Topic)) ? &*wide : nullptr;
+        return wide != views.end() && (ofBroker || isFollowed || finding.has(Trait::Topic)) ? &*wide : nullptr;
     }
 
     /// False for findings that only result from how the files were collected.
@@ -186,7 +212,11 @@ private:
 
     void take(Finding finding)
     {
+        takeCauseFromLog(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
+        offerOwnDirectory(finding, case_, options_.workingDir);
+        noteAnnouncedGap(finding, case_);
+        agreeWithOutcome(finding);
         if (admit(finding)) {
             if (events_.finding) {
                 events_.finding(finding);
@@ -227,7 +257,7 @@ private:
                 }
             };
         }
-        BrokerChecked checked = checkBroker(case_, broker, options_, context_, events);
+        BrokerChecked checked = checkBroker(case_, broker, options_, refetched_, context_, events);
         for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(broker.logDirs)) {
             const std::vector<ReadFailure> failed = failures_.affecting(logDir->displayPath(""));
             addReadFailures(checked.coverage, failed); // also drops the repeats of one error
@@ -270,12 +300,6 @@ private:
         for (Finding& finding : checkEvidence(case_, result_.findings, complete)) {
             take(std::move(finding));
         }
-        for (const Error& error : case_.evidence().unread) {
-            coverage.addUnreadable(error);
-            if (events_.failed) {
-                events_.failed({}, error);
-            }
-        }
     }
 
     void coverSingleFiles()
@@ -307,9 +331,6 @@ private:
     void conclude()
     {
         coverSingleFiles();
-        if (options_.inputsMissing) {
-            result_.coverage.progress = Coverage::Progress::Stopped;
-        }
         if (!isOutlookBacked() || std::ranges::all_of(case_.logDirs(), loneFileOf)) {
             outlook_ = {};
         }
@@ -330,14 +351,7 @@ private:
                                                          {arg::text(result_.summary), arg::text(evidence)})
                                               : evidence;
         }
-        const StepPlanner steps(case_, findings, result_.verdict, options_.workingDir);
         const FindingAt at = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
-        if (!case_.hasData()) {
-            result_.further = collectionStep(case_);
-        } else if (result_.verdict.problem.rating == Rating::Healthy && case_.evidence().logs.empty()) {
-            result_.further = {sentence(CORE_TEXT("core", "If something is still wrong, add the broker's log:")),
-                               steps.checkCommand() + " server.log"};
-        }
         for (const Repeats& repeats : repeatsOf(result_.verdict.incidents, findings)) {
             const Finding& cause = findings[repeats.front()->cause];
             CaseIncident incident{incidentTitle(at, repeats), cause.inferred, *repeats.front()};
@@ -349,7 +363,7 @@ private:
                 incident.findings.push_back(each->cause);
                 std::ranges::copy(each->related, std::back_inserter(incident.findings));
             }
-            incident.steps = steps.stepsFor(repeats);
+            incident.index = result_.incidents.size();
             result_.incidents.push_back(std::move(incident));
         }
     }
@@ -360,6 +374,8 @@ private:
     const AssessEvents& events_;
     const CaseView outside_; // stands for the disks of the broker that are only context
     ReadFailures failures_;
+    std::map<std::pair<std::size_t, std::string>, Severity> outcomes_; // of the replicas that others can restore
+    ReplicaNames refetched_;
     bool mayAdopt_ = false;
     Assessment result_;
     StartOutlook& outlook_ = result_.outlook;
@@ -372,51 +388,25 @@ bool Assessment::reaches(std::optional<Severity> severity) const
     return severity && std::ranges::any_of(findings, [&](const Finding& each) { return each.severity <= *severity; });
 }
 
+bool Assessment::losesOnlyInReplicaIncidents() const
+{
+    const auto discards = [this](std::size_t i) { return findings[i].cost.records > 0; };
+    bool any = false;
+    for (const CaseIncident& incident : incidents) {
+        if (std::ranges::any_of(incident.findings, discards)) {
+            if (!findings[incident.first.cause].has(Trait::Replicas)) {
+                return false;
+            }
+            any = true;
+        }
+    }
+    return any;
+}
+
 Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,
                   const AssessEvents& events)
 {
     return Assessor(subject, options, context, events).run();
-}
-
-std::vector<const Step*> combinedSteps(const Assessment& assessment)
-{
-    std::vector<const Step*> steps;
-    const Step* check = nullptr;
-    // A repair can resolve other findings of its segment or partition, whose commands would then fail.
-    std::set<std::tuple<std::size_t, std::string, std::optional<Offset>>> repaired;
-    const auto isRepaired = [&](std::size_t i) {
-        const Finding& finding = assessment.findings[i];
-        return repaired.contains({finding.logDir, finding.partition(), std::nullopt}) ||
-               repaired.contains({finding.logDir, finding.partition(), finding.segment});
-    };
-    const auto isCheck = [](const Step& step) { return step.common && !step.command.empty(); };
-    for (const CaseIncident& incident : assessment.incidents) {
-        const bool leads = &incident == &assessment.incidents.front() && !assessment.verdict.problem.id.empty();
-        const bool onlyAdvice = std::ranges::all_of(
-            incident.steps, [&](const Step& step) { return isCheck(step) || (step.command.empty() && !step.common); });
-        if (onlyAdvice || !(leads || incident.first.kind == Incident::Kind::Problem)) {
-            continue;
-        }
-        if (std::ranges::all_of(incident.findings, isRepaired)) {
-            continue;
-        }
-        if (const Finding& fix = assessment.findings[incident.first.fix]; !fix.partition().empty()) {
-            repaired.emplace(fix.logDir, fix.partition(),
-                             fix.repair.verb == RepairVerb::RebuildIndexes ? fix.segment : std::nullopt);
-        }
-        const bool first = steps.empty();
-        for (const Step& step : incident.steps) {
-            if (isCheck(step)) {
-                check = &step;
-            } else if (first || !step.common) {
-                steps.push_back(&step);
-            }
-        }
-    }
-    if (check != nullptr) {
-        steps.push_back(check);
-    }
-    return steps;
 }
 
 Text versionPhrase(const Broker& broker)

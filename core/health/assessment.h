@@ -3,11 +3,11 @@
 //   1. compares the replicas of each partition in view,
 //   2. checks each broker in view and makes its findings agree with the predicted startup (check_log_dir.h),
 //   3. drops what was not asked about or may only result from unread data, and names the rest as in its input,
-//   4. derives the verdict (verdict.h), the incidents (incident.h) and their steps (steps.h).
+//   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/advice.
 
 #include "core/case/case.h"
 #include "core/health/replicas/replica_survey.h"
-#include "core/health/steps.h"
+#include "core/health/step.h"
 #include "core/health/verdict.h"
 
 namespace core {
@@ -23,6 +23,11 @@ struct AssessOptions {
     bool sorted = true;                     // otherwise the findings stay in the order of AssessEvents::finding
     std::string workingDir = {};            // commands name paths below it relative to it
     std::vector<CaseInput> adopt = {};      // the files of an old cluster, which are to go into this one
+    /// Partitions whose replicas are returned even if they are healthy, and whose findings on other replicas count.
+    std::set<std::string> followed = {};
+    bool showsKeys = true; // findings may quote a record's key
+    /// Repairs are rehearsed if all replicas of their partitions have at most this much log.
+    std::uint64_t rehearsalLimitBytes = std::uint64_t{4} << 30;
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
     static AssessOptions atDepth(std::optional<Depth> depth)
@@ -64,14 +69,16 @@ struct CaseIncident {
     Incident first;
     std::vector<std::size_t> repeats = {};  // the causes of the others
     std::vector<std::size_t> findings = {}; // all, starting with the first cause
-    std::vector<Step> steps = {};
-    std::vector<Text> why = {}; // at most three sentences that prove it
+    std::vector<Step> steps = {};           // of a problem: those of Assessment::steps that serve it
+    std::vector<Text> why = {};             // at most three sentences that prove it
+    std::size_t index = 0;                  // in Assessment::incidents
 };
 
 struct Assessment {
     Text summary;                  // what was read, and the Kafka version that it was judged by
     std::vector<Finding> findings; // worst first
     std::vector<CaseIncident> incidents;
+    std::vector<Step> steps = {}; // for all problems, in order, each once
     Verdict verdict;
     Coverage coverage;
     StartOutlook outlook; // the predictions, added up
@@ -82,16 +89,14 @@ struct Assessment {
     std::vector<SurveyedPartition> replicas = {}; // the partitions whose replicas lack offsets or have diverged
 
     bool isCancelled() const { return error && error->code == Errc::Cancelled; }
+    /// Their titles state the outcome of the whole partition, beside which one broker's number would mislead.
+    bool losesOnlyInReplicaIncidents() const;
     /// The exit code: whether a finding is this severe or worse. Nothing: never.
     bool reaches(std::optional<Severity> severity) const;
 };
 
 Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,
                   const AssessEvents& events = {});
-
-/// The steps of all problems that have a command, as one list that says the common steps once. Points into
-/// `assessment`.
-std::vector<const Step*> combinedSteps(const Assessment& assessment);
 
 /// "Kafka 3.9 or older", and how that is known if the files do not show it.
 Text versionPhrase(const Broker& broker);

@@ -63,10 +63,11 @@ void listUnreadable(const std::string& dir, const std::vector<NamedFile>& files,
 
 class LogDirCheck {
 public:
-    LogDirCheck(const Case& subject, const Broker& broker, const AssessOptions& wanted, const RunContext& context,
+    LogDirCheck(const Case& subject, const Broker& broker, const AssessOptions& wanted, const ReplicaNames& refetched, const RunContext& context,
                 const AssessEvents& events)
         : case_(subject)
         , broker_(broker)
+        , refetched_(refetched)
         , decodeLimit_(wanted.decodeLimitBytes)
         , options_{.depth = wanted.depth,
                    .settings = broker.settings,
@@ -294,6 +295,9 @@ private:
                 one.outlook.stray = isChanging(partition) ? Text{} : one.outlook.stray;
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
+                if (refetched_.contains({one.logDir, partition.dir}) && !one.outlook.failure) {
+                    one.outlook = {.known = one.outlook.known, .clean = one.outlook.clean};
+                }
             } else {
                 error = start.error();
             }
@@ -454,6 +458,7 @@ private:
 
     const Case& case_;
     const Broker& broker_;
+    const ReplicaNames& refetched_;
     std::optional<std::uint64_t> decodeLimit_;
     CheckOptions options_;
     const RunContext& context_;
@@ -477,9 +482,9 @@ private:
 } // namespace
 
 BrokerChecked checkBroker(const Case& subject, const Broker& broker, const AssessOptions& options,
-                          const RunContext& context, const AssessEvents& events)
+                          const ReplicaNames& refetched, const RunContext& context, const AssessEvents& events)
 {
-    return LogDirCheck(subject, broker, options, context, events).run();
+    return LogDirCheck(subject, broker, options, refetched, context, events).run();
 }
 
 } // namespace core

@@ -14,8 +14,11 @@ struct BrokerChecked {
     std::optional<Error> error = {}; // Cancelled, or the first that could not be read
 };
 
-/// The findings that `events` get have their log dir, and the names that they have there.
+using ReplicaNames = std::set<std::pair<std::size_t, std::string>>; // log dir and partition dir
+
+/// The findings that `events` get have their log dir, and the names that they have there. What startup takes from the
+/// `refetched` replicas comes back from their leaders, so the outlook does not count it.
 BrokerChecked checkBroker(const Case& subject, const Broker& broker, const AssessOptions& options,
-                          const RunContext& context, const AssessEvents& events);
+                          const ReplicaNames& refetched, const RunContext& context, const AssessEvents& events);
 
 } // namespace core

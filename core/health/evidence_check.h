@@ -4,7 +4,7 @@
 #include <span>
 
 #include "core/case/case.h"
-#include "core/health/steps.h"
+#include "core/health/step.h"
 
 namespace core {
 

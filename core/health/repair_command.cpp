@@ -34,6 +34,9 @@ std::string findingWords(const RepairRequest& request)
     for (const std::string& id : request.ids) {
         words += optionWords("finding", id);
     }
+    for (const std::string& partition : request.partitions) {
+        words += optionWords("partition", partition);
+    }
     for (const std::string& path : request.replicas) {
         words += " --replica " + shellPath(path);
     }
@@ -42,11 +45,7 @@ std::string findingWords(const RepairRequest& request)
     words += request.restoreBits ? " --restore-bits" : "";
     words += request.downgrade ? " --downgrade" : "";
     words += optionWords("topic-id", request.topicId);
-    if (request.depth) {
-        constexpr const char* kNames[] = {"glance", "walk", "decode"};
-        words += optionWords("depth", kNames[static_cast<std::size_t>(*request.depth)]);
-    }
-    return words + startKindWords(request.start.kind);
+    return words + checkingWords(request.depth, request.start.kind);
 }
 
 std::string recoverWords(const RepairRequest& request)
@@ -59,6 +58,12 @@ std::string recoverWords(const RepairRequest& request)
 }
 
 } // namespace
+
+std::string checkingWords(std::optional<Depth> depth, StartOptions::Kind kind)
+{
+    constexpr const char* kNames[] = {"glance", "walk", "decode"};
+    return optionWords("depth", depth ? kNames[static_cast<std::size_t>(*depth)] : "") + startKindWords(kind);
+}
 
 std::string commandName(RepairRequest::Verb verb)
 {

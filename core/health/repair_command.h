@@ -22,14 +22,16 @@ struct RepairRequest {
         Refetch   // advice without a plan or a command: another replica has the data
     };
     Verb verb = Verb::Rebuild;
-    RebuildRequest rebuild = {};     // its settings are taken from `start`
-    std::set<std::string> ids = {};  // empty: all findings
-    bool lossless = false;           // only what is automatic and loses nothing
-    bool acceptLoss = false;         // no other replica has what those at hand lack
-    bool restoreBits = false;        // restore single flipped bits that explain a CRC mismatch
-    bool downgrade = false;          // remove directory.id from meta.properties
-    std::string topicId = {};        // for partition.metadata; empty: unknown
-    std::optional<Depth> depth = {}; // see CheckOptions::setDepth()
+    RebuildRequest rebuild = {};           // its settings are taken from `start`
+    std::set<std::string> ids = {};        // empty: all findings
+    bool lossless = false;                 // only what is automatic and loses nothing
+    bool acceptLoss = false;               // no other replica has what those at hand lack
+    bool asksFirst = false;                // a person confirms the plan, so it may lose what no known replica has
+    std::set<std::string> partitions = {}; // "orders-0", on every broker; empty: all
+    bool restoreBits = false;              // restore single flipped bits that explain a CRC mismatch
+    bool downgrade = false;                // remove directory.id from meta.properties
+    std::string topicId = {};              // for partition.metadata; empty: unknown
+    std::optional<Depth> depth = {};       // see CheckOptions::setDepth()
     Offset to = {};
     bool records = false;    // also keep the decodable records of batches with a wrong CRC
     std::string output = {}; // the directory of the copy; empty: in place
@@ -41,6 +43,9 @@ struct RepairRequest {
 
     bool isCopy() const { return verb == Verb::Salvage; }
 };
+
+/// The options --depth and --start, each after a space.
+std::string checkingWords(std::optional<Depth> depth, StartOptions::Kind kind);
 
 /// The command of `seglens`: "repair", "truncate" ...
 std::string commandName(RepairRequest::Verb verb);

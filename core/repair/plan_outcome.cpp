@@ -48,30 +48,16 @@ Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, con
 Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& subject, const AssessOptions& options,
                                 const RunContext& context)
 {
-    std::vector<CaseInput> inputs;
-    for (const CaseLogDir& logDir : subject.logDirs()) {
-        Opened opened{.directory = logDir.directory};
-        const std::optional<std::string> path = realPath(logDir.directory->diskPath().value_or(""));
-        const auto plan = std::ranges::find_if(
-            plans, [&](const RepairPlan& each) { return path && realPath(each.rootPath) == path; });
-        if (plan != plans.end()) {
-            const auto after = directoryAfter(*plan, logDir.directory);
-            if (!after) {
-                return after.error();
-            }
-            opened.directory = after.value();
+    std::map<std::size_t, std::shared_ptr<const Directory>> changed;
+    for (const RepairPlan& plan : plans) {
+        const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, false).get());
+        const auto after = directoryAfter(plan, subject.logDirs()[logDir].directory);
+        if (!after) {
+            return after.error();
         }
-        for (const std::string& dir : logDir.onlyDirs().value_or(std::vector{std::string()})) {
-            opened.partitionDir = plan == plans.end() || dir.empty() ? dir : dirAfter(*plan, dir);
-            opened.what = dir.empty() ? Opened::What::LogDir : Opened::What::PartitionDir;
-            if (const auto found = opened.directory->find(opened.partitionDir);
-                dir.empty() || (found && found.value())) {
-                inputs.push_back({opened});
-            }
-        }
+        changed[logDir] = after.value();
     }
-    Case changed(std::move(inputs), subject.given(), context, &subject.evidence());
-    return outcomeOf(subject, std::move(changed), plans, options, context);
+    return outcomeOf(subject, subject.afterChanges(changed, true, context), plans, options, context);
 }
 
 std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate)

@@ -1,66 +1,22 @@
 #include "core/repair/plan_repair.h"
 
 #include <algorithm>
-#include <iterator>
-#include <map>
 #include <utility>
 
-#include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/format/file_name.h"
-#include "core/health/assessment.h"
 #include "core/io/path.h"
-#include "core/io/read_failures.h"
 #include "core/payload/cluster_state.h"
+#include "core/repair/case_repair.h"
 #include "core/repair/place.h"
-#include "core/repair/plan_case.h"
-#include "core/repair/plan_changes.h"
-#include "core/repair/repair_findings.h"
+#include "core/repair/plan_copies.h"
+#include "core/repair/plan_guard.h"
 #include "core/repair/repair_verbs.h"
-#include "core/start/start_loss.h"
 #include "core/start/start_node.h"
 
 namespace core {
 
 namespace {
-
-constexpr Sentence kLeftOut{CORE_TEXT("core", "Left unchanged: %1.")};
-
-bool isAboutEveryPartition(const Finding& ofRoot)
-{
-    return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
-}
-
-using OmissionKey = std::tuple<std::optional<Offset>, std::string, std::string>;
-
-template <class T>
-void append(std::vector<T>& all, std::vector<T>&& more)
-{
-    if (all.empty()) {
-        all = std::move(more);
-    } else {
-        std::ranges::move(more, std::back_inserter(all));
-    }
-}
-
-/// `dir` is put before the file names of omissions. An omission about a root file is kept once.
-void addRepair(RepairOutcome& all, RepairOutcome next, const std::string& dir, std::set<OmissionKey>& known)
-{
-    all.after = std::move(next.after);
-    append(all.notes, std::move(next.notes));
-    append(all.lost, std::move(next.lost));
-    append(all.transactions, std::move(next.transactions));
-    for (PlanOmission& omission : next.omissions) {
-        if (!isRootFile(parseFileName(omission.file).kind)) {
-            omission.file = joinPath(dir, omission.file);
-        }
-        if (known.emplace(omission.segment, omission.file, english(omission.why)).second) {
-            all.omissions.push_back(std::move(omission));
-        }
-    }
-    all.logChanged = all.logChanged || next.logChanged;
-}
 
 template <class T>
 void notify(const std::function<void(const T&)>& handler, const T& value)
@@ -72,9 +28,10 @@ void notify(const std::function<void(const T&)>& handler, const T& value)
 
 class RequestPlanner {
 public:
-    RequestPlanner(RepairTarget target, std::string root, const RepairRequest& request, const RunContext& context,
-                   const RepairEvents& events)
-        : target_(std::move(target))
+    RequestPlanner(const Case& subject, RepairTarget target, std::string root, const RepairRequest& request,
+                   const RunContext& context, const RepairEvents& events)
+        : case_(subject)
+        , target_(std::move(target))
         , root_(std::move(root))
         , request_(request)
         , context_(context)
@@ -90,12 +47,11 @@ public:
         }
         switch (request_.verb) {
         case Verb::Rebuild:
-            return resultOf(rebuild());
+            return resultOf(rebuild(), {});
         case Verb::Place:
-            return resultOf(planPlace(request_.output, path(), commandLine(), context_));
+            return resultOf(planPlace(request_.output, path(), commandLine(), context_), {});
         case Verb::Findings:
-            repairAllFindings();
-            break;
+            return repairAllFindings();
         case Verb::Recover:
             take(recoverLogDir(target_.logDir, {startOptions()}, context_), {});
             break;
@@ -103,20 +59,16 @@ public:
             forEachPartition([this](const PartitionDir& partition) { take(repairLog(partition), partition.dir); });
             break;
         }
-        if (error_ && (!made_.after || error_->code == Errc::Cancelled || (stopped_ && !events_.failed))) {
+        if (error_ && (!madeAny_ || error_->code == Errc::Cancelled || (stopped_ && !events_.failed))) {
             return *error_;
         }
-        if (request_.lossless && !made_.transactions.empty()) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
-                             {arg::text(made_.transactions.front().consequence)});
+        Status safe = checkMetadataLog();
+        if (safe && request_.verb == Verb::Truncate) {
+            safe = guardNextStartup(work_, case_.brokerOf(logDir_).settings, false, context_);
         }
-        if (const Status safe = checkMetadataLog(); !safe) {
-            return safe.error();
-        }
-        if (const Status safe = checkNextStartup(); !safe) {
-            return safe.error();
-        }
-        return resultOf(planChanges(made_, commandName(request_.verb), commandLine(), context_));
+        Result<RepairPlan> plan = safe ? work_.plan(commandName(request_.verb), commandLine(), context_) : safe.error();
+        safe = plan && !request_.isCopy() ? guardLogs(case_, logDir_, plan.value(), context_) : Done{};
+        return safe ? resultOf(std::move(plan), work_.made().after) : safe.error();
     }
 
 private:
@@ -124,7 +76,6 @@ private:
 
     bool isSingle() const { return target_.dirs.size() == 1; }
     std::string path() const { return isSingle() ? joinPath(root_, target_.dirs.front()) : root_; }
-    std::shared_ptr<const Directory> current() const { return made_.after ? made_.after : target_.logDir; }
 
     bool fitsTarget() const
     {
@@ -151,60 +102,38 @@ private:
         return line.empty() ? commandLineOf(request_, root_) : line;
     }
 
-    Result<RequestedPlan> resultOf(Result<RepairPlan> plan) const
+    Result<RequestedPlan> resultOf(Result<RepairPlan> plan, const std::shared_ptr<const Directory>& after) const
     {
         if (!plan) {
             return plan.error();
         }
         if (target_.namesFromRoot) {
             plan.value().partitionPath = root_;
-        } else if (isSingle() && made_.after) {
+        } else if (isSingle() && after) {
             plan.value().partitionPath = path(); // even if only a root file changes
         }
-        return RequestedPlan{std::move(plan).value(), current()};
+        return RequestedPlan{std::move(plan).value(), after ? after : target_.logDir};
     }
 
-    Settings settingsOf(const PartitionDir& partition) const { return case_.brokerOf(0).settingsOf(partition); }
+    Settings settingsOf(const PartitionDir& partition) const { return case_.brokerOf(logDir_).settingsOf(partition); }
 
     StartOptions startOptions() const
     {
-        StartOptions options = case_.startOptions(0);
+        StartOptions options = case_.startOptions(logDir_);
         options.onlyDir = isSingle() ? std::optional(target_.dirs.front()) : std::nullopt;
         options.checksIdentity = !isSingle();
         options.predictsNext = false;
         return options;
     }
 
-    /// The intact records that a startup on `logDir` discards, by partition dir.
-    Result<std::map<std::string, std::uint64_t>>
-    discardedAtStartup(const std::shared_ptr<const Directory>& logDir) const
-    {
-        const Result<StartPrediction> prediction = predictStart(
-            logDir, {.settings = case_.brokerOf(0).settings, .keepsFiles = false, .predictsNext = false}, context_);
-        if (!prediction) {
-            return prediction.error();
-        }
-        std::map<std::string, std::uint64_t> discarded;
-        for (const PartitionStart& partition : prediction.value().partitions) {
-            const Result<StartLoss> loss = startLoss(*logDir, partition, context_);
-            if (!loss) {
-                return loss.error();
-            }
-            if (loss.value().intact() > 0) {
-                discarded[partition.dir] = loss.value().intact();
-            }
-        }
-        return discarded;
-    }
-
     /// A gap in the metadata log stops the node. Only a single voter, which has no other copy, may try that.
     Status checkMetadataLog()
     {
-        if (request_.verb != Verb::Salvage || made_.lost.empty() ||
+        if (request_.verb != Verb::Salvage || work_.made().lost.empty() ||
             (isSingle() && target_.dirs.front() != kClusterMetadataDir)) {
             return Done{};
         }
-        const Result<std::optional<ClusterState>> after = readClusterState(*made_.after, context_);
+        const Result<std::optional<ClusterState>> after = readClusterState(*work_.made().after, context_);
         if (!after || !after.value() || !after.value()->quorum.gap) {
             return after ? Status(Done{}) : after.error();
         }
@@ -215,40 +144,7 @@ private:
                                        "Salvage would leave a gap in the metadata log, which stops the node. "
                                        "The other voters have this log too; seglens check says how to restore it"));
         }
-        made_.omissions.push_back({{}, {}, gapReason(*quorum.gap)});
-        return Done{};
-    }
-
-    /// A plan that forces log recovery makes the broker truncate at any corruption that is left, in every partition of
-    /// the log dir. The plan says so; a lossless one is refused.
-    Status checkNextStartup()
-    {
-        const bool forcesRecovery = std::ranges::any_of(made_.notes, [](const RepairNote& note) {
-            return note.path == kCleanShutdownFile || note.path == kRecoveryPointFile;
-        });
-        if (!forcesRecovery || (request_.verb != Verb::Findings && request_.verb != Verb::Truncate)) {
-            return Done{};
-        }
-        const auto after = discardedAtStartup(made_.after);
-        auto before = after && !after.value().empty() ? discardedAtStartup(target_.logDir) : after;
-        if (!before) {
-            return request_.lossless || before.error().code == Errc::Cancelled ? Status(before.error()) : Done{};
-        }
-        for (const auto& [dir, records] : after.value()) {
-            const std::uint64_t without = before.value()[dir];
-            if (records <= without) {
-                continue;
-            }
-            const Text warning = sentence(
-                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
-                                  "startup: %2 instead of %3. Salvage or restore that partition first."),
-                {arg::path(dir), arg::count(static_cast<std::int64_t>(records)),
-                 arg::count(static_cast<std::int64_t>(without))});
-            if (request_.lossless) {
-                return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"), {arg::text(warning)});
-            }
-            made_.omissions.push_back({{}, {}, warning});
-        }
+        work_.omit({}, {{}, {}, gapReason(*quorum.gap)});
         return Done{};
     }
 
@@ -269,12 +165,12 @@ private:
     {
         const Settings settings = settingsOf(partition);
         if (request_.verb == Verb::Truncate) {
-            return truncateLog(stage_, partition.dir, {request_.to, settings}, context_);
+            return truncateLog(work_.stage(), partition.dir, {request_.to, settings}, context_);
         }
         if (request_.verb == Verb::Salvage) {
-            return salvageLog(stage_, partition.dir, {settings, request_.records}, context_);
+            return salvageLog(work_.stage(), partition.dir, {settings, request_.records}, context_);
         }
-        return cleanLeftovers(stage_, partition.dir, {{}, settings}, context_);
+        return cleanLeftovers(work_.stage(), partition.dir, {{}, settings}, context_);
     }
 
     void forEachPartition(const std::function<void(const PartitionDir&)>& action)
@@ -299,101 +195,28 @@ private:
         }
     }
 
-    std::vector<Finding> findAll()
+    Result<RequestedPlan> repairAllFindings()
     {
+        const Case inView =
+            case_.viewing({{logDir_, target_.dirs.empty() ? std::nullopt : std::optional(target_.dirs)}});
+        Result<Assessment> found = Assessment();
         if (target_.findings) {
-            forEachPartition(
-                [this](const PartitionDir& partition) { checked_.emplace_back(partition.dir, settingsOf(partition)); });
-            return std::move(*target_.findings);
+            found.value().findings = std::move(*target_.findings);
+            std::erase_if(found.value().findings, [this](const Finding& each) { return each.logDir != logDir_; });
+        } else if (found = assessForRepair(inView, request_, context_, events_); !found) {
+            return found.error();
         }
-        AssessEvents events;
-        events.failed = [this](const std::string& dir, const Error& error) {
-            if (error.code != Errc::Cancelled) {
-                leaveOut(dir, error);
-                notify(events_.unread, error);
-            }
-        };
-        events.partition = [this](const PartitionChecked& one) {
-            checked_.emplace_back(one.files.dir, one.settings);
-            notify(events_.partitionRead, one.files);
-            return true;
-        };
-        const ReadFailures failures;
-        AssessOptions options = AssessOptions::atDepth(request_.depth);
-        options.sorted = false;
-        Assessment result =
-            assess(target_.dirs.empty() ? case_ : case_.narrowedTo(target_.dirs), options, context_, events);
-        if (result.error && (result.error->code == Errc::Cancelled || checked_.empty())) {
-            fail(*result.error, {}, true);
-        } else if (const auto unread = failures.affecting(root_); !unread.empty()) {
-            fail(unread.front().error, {}, true); // the findings are incomplete, and the disk may be failing
+        CaseRepair repair(inView, std::move(found.value().findings), std::move(found.value().replicas),
+                          CaseRepair::Scope::OneDirectory, context_, events_);
+        if (const Status done = repair.apply(request_); !done) {
+            return done.error();
         }
-        std::erase_if(result.findings, [this](const Finding& finding) {
-            return finding.logDir != 0 || (finding.harmless && !request_.ids.contains(finding.id));
-        });
-        return std::move(result.findings);
-    }
-
-    void reportUnmet(const std::vector<Finding>& findings, const FindingRepairRequest& wanted) const
-    {
-        bool any = wanted.ids.empty();
-        for (const std::string& id : wanted.ids) {
-            std::optional<Text> why;
-            bool repaired = false;
-            for (const Finding& finding : findings) {
-                if (finding.id == id) {
-                    const std::optional<Text> refusal = whyNotRepaired(finding, wanted);
-                    why = why ? why : refusal;
-                    repaired = repaired || !refusal;
-                    any = true;
-                }
-            }
-            if (why && !repaired) {
-                notify(events_.unmet,
-                       makeError(Errc::Refused, CORE_TEXT("core", "%1: %2"), {arg::name(id), arg::text(*why)}));
-            }
+        const LogDirWork& work = repair.work().at(logDir_);
+        if (work.made().notes.empty() && (repair.refusal() || request_.acceptLoss)) {
+            return repair.refusal().value_or(
+                makeError(Errc::Refused, CORE_TEXT("core", "%1 has nothing to give up"), {arg::path(path())}));
         }
-        if (!any) {
-            notify(events_.unmet,
-                   makeError(Errc::Refused, CORE_TEXT("core", "none of the requested findings is present")));
-        }
-    }
-
-    void repairAllFindings()
-    {
-        std::vector<Finding> findings = findAll();
-        if (stopped_) {
-            return;
-        }
-        FindingRepairRequest wanted{case_.brokerOf(0).settings, request_.ids, request_.lossless};
-        wanted.restoreBits = request_.restoreBits;
-        wanted.downgrade = request_.downgrade;
-        if (!request_.topicId.empty()) {
-            wanted.topicId = request_.topicId;
-        }
-        reportUnmet(findings, wanted);
-        if (!wanted.topicId && wanted.ids.empty() &&
-            std::ranges::any_of(findings, [](const Finding& finding) { return finding.has(Trait::ConcernsBroker); })) {
-            // The topic IDs are right, and advice to replace them would contradict the fix of the metadata log.
-            std::erase_if(findings, [](const Finding& finding) { return finding.has(Trait::ForeignTopicId); });
-        }
-        std::map<std::string, std::vector<Finding>> byDir; // "": the root files
-        for (Finding& finding : std::exchange(findings, {})) {
-            std::vector<Finding>& own = byDir[finding.partition()];
-            own.push_back(std::move(finding));
-        }
-        const std::vector<Finding>& ofRoot = byDir[""];
-        take(repairFindings(stage_, {}, ofRoot, wanted, context_), {});
-        for (const auto& [dir, settings] : std::exchange(checked_, {})) {
-            if (stopped_) {
-                return;
-            }
-            std::vector<Finding> own = std::move(byDir[dir]);
-            std::ranges::copy_if(ofRoot, std::back_inserter(own), isAboutEveryPartition);
-            sortFindings(own);
-            wanted.settings = settings;
-            take(repairFindings(stage_, dir, own, wanted, context_), dir);
-        }
+        return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
     }
 
     void take(Result<RepairOutcome> outcome, const std::string& dir)
@@ -401,25 +224,18 @@ private:
         if (context_.stop.stop_requested()) {
             fail({Errc::Cancelled, "planning was cancelled"}, {}, true);
         } else if (outcome) {
-            addRepair(made_, std::move(outcome).value(), isSingle() && !target_.namesFromRoot ? "" : dir, omitted_);
-            if (!dir.empty() && !made_.after->isChanged(dir)) {
-                made_.after->forget(dir); // most partitions of a large log dir
-            }
+            work_.add(dir, std::move(outcome).value());
+            madeAny_ = true;
         } else {
             fail(outcome.error(), dir, outcome.error().code != Errc::Refused || (isSingle() && !events_.failed));
         }
     }
 
-    void leaveOut(const std::string& dir, const Error& error)
-    {
-        if (!isSingle()) {
-            made_.omissions.push_back({{}, dir, {kLeftOut, {arg::error(error)}}});
-        }
-    }
-
     void fail(Error error, const std::string& dir, bool stop)
     {
-        leaveOut(dir, error);
+        if (!isSingle()) {
+            work_.leaveOut(dir, error);
+        }
         if (!isSingle() && !dir.empty()) {
             error =
                 makeError(error.code, CORE_TEXT("core", "%1: %2"), {arg::path(dir), arg::error(error)}, error.filePos);
@@ -429,16 +245,15 @@ private:
         stopped_ = stop;
     }
 
+    const Case& case_;
     RepairTarget target_;
-    RepairStage stage_ = target_.logDir;
     std::string root_;
     const RepairRequest& request_;
     const RunContext& context_;
     const RepairEvents& events_;
-    Case case_ = caseOf(target_.logDir, request_.start, context_);
-    std::vector<std::pair<std::string, Settings>> checked_; // partition dirs, in the order of the check
-    RepairOutcome made_;
-    std::set<OmissionKey> omitted_;
+    const std::size_t logDir_ = case_.indexOf(target_.logDir.get());
+    LogDirWork work_{target_.logDir, !isSingle() || target_.namesFromRoot};
+    bool madeAny_ = false;
     std::optional<Error> error_; // the latest
     bool stopped_ = false;
 };
@@ -461,16 +276,16 @@ Status checkDowngrade(const StartOptions& start)
     return Done{};
 }
 
-Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& request, const RunContext& context,
-                                 const RepairEvents& events)
+Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const RepairRequest& request,
+                                 const RunContext& context, const RepairEvents& events)
 {
     const std::optional<std::string> root = target.logDir->diskPath();
     if (!root) {
         return makeError(Errc::Unsupported,
                          CORE_TEXT("core", "a repair needs one log dir or partition directory on disk"));
     }
-    if (!request.replicas.empty() || request.acceptLoss) {
-        return planRestore(target, request, context);
+    if (!request.replicas.empty()) {
+        return planRestore(subject, target, request, context);
     }
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);
@@ -479,7 +294,7 @@ Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& reque
             target.dirs.clear();
         }
     }
-    return RequestPlanner(std::move(target), *root, request, context, events).run();
+    return RequestPlanner(subject, std::move(target), *root, request, context, events).run();
 }
 
 } // namespace core

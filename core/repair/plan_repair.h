@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/case/case.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/repair_command.h"
 #include "core/segment/partition.h"
@@ -45,9 +46,10 @@ struct RequestedPlan {
 /// Refused unless removing directory.id helps: the version must be below 3.7 and able to read the metadata log.
 Status checkDowngrade(const StartOptions& start);
 
-/// Rebuild, Truncate and Place take one partition dir; Recover and Salvage take one or the whole log dir.
-/// Errors: Refused, Io, Cancelled; Unsupported if the files are not on disk or the verb does not fit the target.
-Result<RequestedPlan> planRepair(RepairTarget target, const RepairRequest& request, const RunContext& context,
-                                 const RepairEvents& events = {});
+/// `target` is a log dir of `subject`. Rebuild, Truncate and Place take one partition dir; Recover and Salvage take one
+/// or the whole log dir. Errors: Refused, Io, Cancelled; Unsupported if the files are not on disk or the verb does not
+/// fit the target.
+Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const RepairRequest& request,
+                                 const RunContext& context, const RepairEvents& events = {});
 
 } // namespace core

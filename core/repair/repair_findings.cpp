@@ -86,7 +86,7 @@ private:
             return false;
         }
         return !request_.lossless || restoresBits(finding, request_) ||
-               (finding.repair.automatic && finding.repair.loses.empty());
+               ((finding.repair.automatic || !request_.ids.empty()) && finding.repair.loses.empty());
     }
 
     /// Those of the partition dir, or of what root files say about it.
@@ -215,8 +215,8 @@ private:
         }
         if (!with(RepairVerb::Salvage).empty()) {
             work_.omit({}, {},
-                       {{CORE_TEXT("core", "Corruption inside a log is never repaired in place. Run salvage to copy "
-                                           "the valid batches to another directory.")}});
+                       {{CORE_TEXT("core", "Removing corrupt bytes from a log loses their records. Restore them "
+                                           "with --replica, or add --accept-loss.")}});
         }
     }
 
@@ -472,7 +472,7 @@ private:
         }
         work_.omit({}, {},
                    {{CORE_TEXT("core", "The next startup runs log recovery and truncates the log at the first corrupt "
-                                       "batch. Run salvage before starting the broker.")}});
+                                       "batch. Repair it before starting the broker.")}});
     }
 
     RepairWork& work_;

@@ -15,7 +15,7 @@ namespace core {
 struct FindingRepairRequest {
     Settings settings = {};
     std::set<std::string> ids = {};          // findings by id; empty: all
-    bool lossless = false;                   // only what is automatic and loses nothing
+    bool lossless = false;                   // only what loses nothing, and is automatic or named
     std::optional<std::string> topicId = {}; // for partition.metadata, given by a person
     bool restoreBits = false;                // restore single flipped bits that explain a CRC mismatch
     bool downgrade = false;                  // remove directory.id from meta.properties

@@ -16,15 +16,6 @@ namespace {
 
 constexpr std::size_t kEpochBytes = fixedSize(FieldType::Int32);
 
-/// The file on disk that holds what the overlay shows at `path`; empty when there is none.
-std::string fileBehind(const RepairWork& work, const std::string& path, std::uint64_t size)
-{
-    const auto origin = orThrow(work.overlay()->origin(path));
-    const std::optional<std::string> disk = work.overlay()->base().diskPath();
-    return disk && origin && origin->basePath && origin->kept == size ? joinPath(*disk, *origin->basePath)
-                                                                      : std::string();
-}
-
 /// How many of the patches lie in a batch of magic 2 with a right checksum.
 std::size_t patchesInGoodBatches(const RepairWork& work, const FileContent& log, std::span<const HeaderPatch> patches)
 {
@@ -86,7 +77,7 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
     if (!canPatch(log.bytes(), patches)) {
         refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
     }
-    FileContent patched = orThrow(patchedLog(log, patches, fileBehind(work, path, log.size())));
+    FileContent patched = orThrow(patchedLog(log, patches, work.fileBehind(path, log.size())));
     if (patchesInGoodBatches(work, patched, patches) != patches.size()) {
         refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after correcting the header fields.")},
                 {name}});
@@ -159,7 +150,7 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
     // Other corruption yields any of the 2^32 CRC values, and each candidate bit explains one of them.
     const auto odds = static_cast<std::int64_t>(std::max<std::uint64_t>(1, (std::uint64_t{1} << 32) / searchedBits));
     work.write(
-        path, orThrow(patchedLog(log, patches, fileBehind(work, path, log.size()))),
+        path, orThrow(patchedLog(log, patches, work.fileBehind(path, log.size()))),
         sentence(CORE_TEXT("core", "Restore flipped bits: %1, starting at position %2"),
                  {arg::count(std::ssize(patches)), arg::byte(static_cast<std::int64_t>(patches.front().filePos))}),
         sentence(CORE_TEXT("core", "Exactly one bit per batch makes the CRC match, and the records then decode. The "

@@ -41,6 +41,14 @@ FileContent RepairWork::open(const std::string& path) const
     return orThrow(overlay()->open(path));
 }
 
+std::string RepairWork::fileBehind(const std::string& path, std::uint64_t size) const
+{
+    const auto origin = orThrow(overlay()->origin(path));
+    const std::optional<std::string> disk = overlay()->base().diskPath();
+    return disk && origin && origin->basePath && origin->kept == size ? joinPath(*disk, *origin->basePath)
+                                                                      : std::string();
+}
+
 void RepairWork::note(const std::string& path, Text what, Text why)
 {
     std::optional<Offset> segment;

@@ -33,6 +33,8 @@ public:
     // Paths are names in the log dir: in(file), or a root file. What does not change anything leaves no note.
     bool exists(const std::string& path) const;
     FileContent open(const std::string& path) const;
+    /// The file on disk that holds what the overlay shows at `path`; empty when there is none.
+    std::string fileBehind(const std::string& path, std::uint64_t size) const;
     void write(const std::string& path, FileContent content, Text what, Text why);
     void write(const std::string& path, std::vector<std::byte> content, Text what, Text why)
     {

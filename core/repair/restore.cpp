@@ -4,10 +4,10 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/health/replicas/replica_findings.h"
 #include "core/io/content_parts.h"
 #include "core/io/disk_file.h"
 #include "core/io/growing_content.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/restore_pieces.h"
 #include "core/segment/walk.h"
@@ -37,6 +37,7 @@ public:
         , request_(request)
         , surveyed_(request.surveyed)
         , state_(surveyed_.partition.replicas[request.replica])
+        , needs_(surveyed_.comparison.needs[request.replica])
         , log_(log)
         , before_(work.partition())
     {
@@ -57,10 +58,10 @@ public:
             work_.stopIfAsked();
             writeSegment(base, pieces);
         }
-        for (const OffsetSpan& lost : surveyed_.comparison.needs[request_.replica].lost) {
-            const auto hole = std::ranges::find(state_.holes, lost, &ReplicaHole::offsets);
-            work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes : 0});
+        if (log_.replaced) {
+            removeProducerFiles();
         }
+        stateLosses();
         rewritten_.insert(request_.suspect.begin(), request_.suspect.end());
         if (state_.lostItsEnd() && surveyed_.partition.isComplete() && !layout.empty()) {
             rewritten_.insert(layout.rbegin()->first); // its other files still describe the lost end
@@ -72,7 +73,39 @@ public:
     }
 
 private:
-    bool isOwn(const RestorePiece& piece) const { return piece.replica == request_.replica; }
+    /// It stays in its segment.
+    bool isOwn(const RestorePiece& piece) const { return piece.replica == request_.replica && !log_.replaced; }
+
+    /// They describe the log that is replaced, and a replay would start from them.
+    void removeProducerFiles()
+    {
+        for (const NamedFile& file : before_.files) {
+            if ((file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::TxnIndex) &&
+                file.name.state == FileState::Live) {
+                work_.unlink(work_.in(file.entry.name), sentence(CORE_TEXT("core", "Replace or delete the file")),
+                             sentence(CORE_TEXT("core", "It describes the log that is replaced.")));
+            }
+        }
+    }
+
+    void stateLosses()
+    {
+        for (const OffsetSpan& lost : needs_.lost) {
+            const auto hole = std::ranges::find(state_.holes, lost, &ReplicaHole::offsets);
+            work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes : 0});
+        }
+        if (!needs_.lost.empty() && std::ranges::any_of(surveyed_.partition.replicas, &ReplicaState::transactional)) {
+            rewritten_.merge(restoreMarkersStep(work_, witnessesOf(surveyed_)));
+        }
+        if (needs_.dropsTail) {
+            const OffsetSpan tail{*needs_.divergedAt, state_.end};
+            work_.lose({tail.from, tail.to, 0, static_cast<std::uint64_t>(tail.size())});
+        }
+        if (log_.unproven) {
+            const Offset first = log_.unproven->first;
+            work_.lose({first, std::max(first + 1, state_.end), 0, std::max<std::uint64_t>(log_.unproven->count, 1)});
+        }
+    }
 
     /// A donor's batches go into the replica's own segments. After its last own batch in one, they start a new segment
     /// where the donor did, or where the segment would grow too large.
@@ -161,7 +194,8 @@ private:
     /// False unless the donors' batches take exactly the place of the corrupt bytes.
     bool patchInPlace(const Segment& segment, const SegmentPieces& pieces)
     {
-        const std::optional<std::string> disk = work_.overlay()->base().diskPath();
+        const std::string path = work_.in(segment.log.name);
+        const std::string disk = work_.fileBehind(path, segment.log.size);
         std::vector<FilePatch> patches;
         std::uint64_t pos = 0;
         std::uint64_t patched = 0;
@@ -176,13 +210,12 @@ private:
             }
             pos += piece.run.bytes;
         }
-        if (!disk || pos != segment.log.size || patches.empty()) {
+        if (disk.empty() || pos != segment.log.size || patches.empty()) {
             return false;
         }
-        const std::string path = work_.in(segment.log.name);
         auto [what, why] = describe(pieces);
         const std::uint64_t from = patches.front().pos;
-        work_.patch(path, orThrow(openPatchedFile(joinPath(*disk, path), segment.log.size, patches)),
+        work_.patch(path, orThrow(openPatchedFile(disk, segment.log.size, patches)),
                     {from, patches.back().pos + patches.back().bytes.size() - from}, std::move(what), std::move(why));
         return true;
     }
@@ -235,7 +268,7 @@ private:
         for (const NamedFile& file : donor.files.files) {
             const FileKind kind = file.name.kind;
             const bool missing = (kind == FileKind::PartitionMetadata || kind == FileKind::KraftSnapshot) &&
-                                 !work_.exists(work_.in(file.entry.name));
+                                 (needs_.otherTopic || !work_.exists(work_.in(file.entry.name)));
             if (file.name.state == FileState::Live &&
                 (missing || (kind == FileKind::ProducerSnapshot && file.name.base == first.run.segment))) {
                 copyFile(donor, file.entry.name);
@@ -246,7 +279,8 @@ private:
             setCheckpointLine(work_, kCleanerPointFile, std::nullopt,
                               sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
         }
-        if (donor.files.logStartCheckpoint > before_.logStartCheckpoint) {
+        if (donor.files.logStartCheckpoint > before_.logStartCheckpoint ||
+            (needs_.otherTopic && before_.logStartCheckpoint)) {
             setCheckpointLine(work_, kLogStartFile, donor.files.logStartCheckpoint,
                               sentence(CORE_TEXT("core", "The records before this offset were deleted.")));
         }
@@ -298,8 +332,9 @@ private:
             return (at(piece.run.offsets.from) && at(piece.run.offsets.to + -1)) ||
                    piece.run.offsets.from < before_.logStartCheckpoint;
         };
-        const bool ownAreRight = before_.leaderEpochs && before_.leaderEpochs->entries == state_.epochs &&
-                                 !state_.epochs.empty() && state_.epochs.back().startOffset <= endOf(now) &&
+        const bool ownAreRight = !needs_.otherTopic && before_.leaderEpochs &&
+                                 before_.leaderEpochs->entries == state_.epochs && !state_.epochs.empty() &&
+                                 state_.epochs.back().startOffset <= endOf(now) &&
                                  std::ranges::all_of(log_.pieces, agrees);
         if (ownAreRight || epochs.empty()) {
             return;
@@ -350,7 +385,7 @@ private:
         writeEpochs(now);
         // Unless every replica was read, a checkpoint beyond the end is the proof that another may have more.
         const Offset end = endOf(now);
-        const bool complete = surveyed_.partition.isComplete();
+        const bool complete = surveyed_.partition.isComplete() || needs_.otherTopic || needs_.dropsTail;
         if (complete) {
             clampCheckpointsStep(work_, end);
         }
@@ -364,10 +399,39 @@ private:
     const RestoreRequest& request_;
     const SurveyedPartition& surveyed_;
     const ReplicaState& state_;
+    const ReplicaNeeds& needs_;
     const RestoredLog& log_;
     const PartitionDir before_;
     std::set<Offset> rewritten_; // segments whose derived files are void
 };
+
+void requireAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed)
+{
+    if (allowed == AllowedLoss::None && !lost.empty()) {
+        refuse(sentence(CORE_TEXT("core", "No replica has offsets %1 to %2 intact, so this repair is not lossless."),
+                        {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
+    }
+}
+
+/// Valid records that only this replica has go only with the user's word.
+void requireProof(const RestoreRequest& request, const RestoredLog& log)
+{
+    const ReplicaNeeds& needs = request.surveyed.comparison.needs[request.replica];
+    if (request.allowed == AllowedLoss::Any) {
+        return;
+    }
+    if (needs.dropsTail) {
+        refuse(sentence(CORE_TEXT("core", "Only this replica has its records from offset %1 on. Export them, then add "
+                                          "--accept-loss."),
+                        {arg::offset(needs.divergedAt->value)}));
+    }
+    if (log.unproven) {
+        refuse(sentence(
+            CORE_TEXT("core", "The replica must be replaced whole, but nothing proves that %1 has every key "
+                              "from offset %2 on. Add a third replica. If there is none, add --accept-loss."),
+            {arg::path(request.surveyed.files[log.unproven->other].shown), arg::offset(log.unproven->first.value)}));
+    }
+}
 
 } // namespace
 
@@ -377,14 +441,9 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
     const std::string& dir = request.surveyed.files[request.replica].files.dir;
     const std::vector<OffsetSpan>& lost = request.surveyed.comparison.needs[request.replica].lost;
     return makeRepair(logDir, {}, request.settings, context, [&](RepairWork& work) {
-        if (request.lossless && !lost.empty()) {
-            refuse(
-                sentence(CORE_TEXT("core", "No replica has offsets %1 to %2 intact, so this repair is not lossless."),
-                         {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
-        }
         const PartitionReplicas& partition = request.surveyed.partition;
-        if (isUnproven(partition, request.surveyed.comparison)) {
-            refuse(sentence(CORE_TEXT("core", "Nothing proves that a restore would leave the right records.")));
+        if (std::ranges::none_of(partition.replicas, &ReplicaState::transactional)) { // no marker can fill the gap
+            requireAllowed(lost, request.allowed);
         }
         for (const ReplicaHole& hole : partition.replicas[request.replica].holes) {
             const auto rest = std::ranges::find_if(lost, [&](const OffsetSpan& each) {
@@ -398,11 +457,21 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
             }
         }
         const RestoredLog log = restoredLogOf(request.surveyed, request.replica, context);
+        requireProof(request, log);
         if (partition.replicas[request.replica].absent) {
             orThrow(work.overlay()->makeDirectory(dir));
         }
         work.enter(dir);
         Restoration(work, request, log).run();
+        std::vector<OffsetSpan> left;
+        for (const LostRange& range : work.outcome().lost) {
+            left.push_back({range.from, range.to});
+        }
+        if (request.allowed != AllowedLoss::Any && !work.outcome().transactions.empty()) {
+            refuse(sentence(CORE_TEXT("core", "%1 If no backup has the marker, add --accept-loss."),
+                            {arg::text(work.outcome().transactions.front().consequence)}));
+        }
+        requireAllowed(OffsetSet(std::move(left)).spans(), request.allowed);
     });
 }
 

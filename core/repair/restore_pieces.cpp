@@ -1,9 +1,9 @@
 #include "core/repair/restore_pieces.h"
 
 #include <algorithm>
-#include <numeric>
 
-#include "core/compare/compare.h"
+#include "core/health/replicas/partition_outcome.h"
+#include "core/health/replicas/replica_contents.h"
 #include "core/io/pages_behind.h"
 #include "core/repair/repair_work.h"
 
@@ -11,12 +11,9 @@ namespace core {
 
 namespace {
 
-std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos)
-{
-    return pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole
-               ? readBatchHeader(log.bytes(), pos)
-               : std::nullopt;
-}
+constexpr const char* kCompactedDifferently =
+    CORE_TEXT("core", "The other replicas were compacted differently, and none of them is whole. Their batches could "
+                      "bring back deleted keys.");
 
 class PieceFinder {
 public:
@@ -27,16 +24,22 @@ public:
         , state_(replicas_[target])
         , needs_(surveyed.comparison.needs[target])
         , context_(context)
+        , cleanedTo_(std::ranges::max_element(replicas_, {}, &ReplicaState::cleanedTo)->cleanedTo)
     {
     }
 
     RestoredLog run() &&
     {
-        log_.replaced = state_.absent || needs_.outdated;
         std::vector<ReplicaFill> fills = needs_.fills;
-        if (!log_.replaced && !matchCompactedHoles(fills)) {
-            log_.replaced = true;
+        log_.replaced = true;
+        if (state_.absent || needs_.outdated || needs_.otherTopic) {
+            requireOneState(fills);
+        } else if (state_.hasDeletedKeys() || appendsCleanedBatches() || !matchCompactedHoles(fills)) {
             fills = wholeCopy();
+        } else if (needs_.dropsTail) {
+            addOwn(fills, state_.start);
+        } else {
+            log_.replaced = false;
         }
         if (!log_.replaced) {
             for (const BatchRun& run : surveyed_.files[target_].runs) {
@@ -139,29 +142,68 @@ private:
                firstEpochConflict(replicas_[donor], state_).value_or(offsets.to) >= offsets.to;
     }
 
+    bool fitsExactly(std::size_t donor, const ReplicaHole& hole) const
+    {
+        if (hole.bytes == 0 || !hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys()) {
+            return false;
+        }
+        std::uint64_t bytes = 0;
+        for (const RestorePiece& piece : piecesOf({hole.offsets, donor})) {
+            bytes += piece.run.bytes;
+        }
+        return bytes == hole.bytes;
+    }
+
+    /// After the replica's own values would come batches from which the cleaner has removed their tombstones.
+    bool appendsCleanedBatches() const
+    {
+        const Offset end = needs_.divergedAt.value_or(state_.end);
+        return end > state_.start && std::ranges::any_of(needs_.fills, [&](const ReplicaFill& fill) {
+                   return fill.offsets.from >= end && fill.offsets.from < cleanedTo_ &&
+                          surveyed_.files[fill.donor].gaplessFrom > fill.offsets.from;
+               });
+    }
+
+    /// A new copy of a compacted log may only change its donor where both are in the same state.
+    void requireOneState(const std::vector<ReplicaFill>& fills) const
+    {
+        for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedTo_; ++i) {
+            const ReplicaState& earlier = replicas_[fills[i - 1].donor];
+            const auto fits = [&](const ReplicaHole& hole) {
+                return hole.offsets.from == fills[i].offsets.from && fitsExactly(fills[i].donor, hole);
+            };
+            if (fills[i].donor != fills[i - 1].donor &&
+                surveyed_.files[fills[i].donor].gaplessFrom > fills[i].offsets.from &&
+                std::ranges::none_of(earlier.holes, fits)) {
+                refuse(sentence(kCompactedDifferently));
+            }
+        }
+    }
+
+    /// Its own intact batches from this offset on, as a part of a log that replaces it.
+    void addOwn(std::vector<ReplicaFill>& fills, Offset from) const
+    {
+        const OffsetSet own = intactOffsetsOf(state_, needs_).from(from);
+        for (const OffsetSpan& span : own.spans()) {
+            fills.push_back({span, target_});
+        }
+    }
+
     /// Batches of a replica that was compacted earlier or later could bring back deleted keys and aborted records. A
     /// donor whose batches have exactly the size of the corrupt bytes is in the same state. False if there is none.
     bool matchCompactedHoles(std::vector<ReplicaFill>& fills) const
     {
-        const Offset cleanedTo = std::ranges::max_element(replicas_, {}, &ReplicaState::cleanedTo)->cleanedTo;
         for (const ReplicaHole& hole : state_.holes) {
             const auto isInside = [&](const ReplicaFill& fill) {
                 return fill.offsets.from >= hole.offsets.from && fill.offsets.to <= hole.offsets.to;
             };
-            const bool findsNothing = std::ranges::any_of(
-                fills, [&](const ReplicaFill& fill) { return isInside(fill) && piecesOf(fill).empty(); });
-            if ((hole.offsets.from >= cleanedTo && !findsNothing) || std::erase_if(fills, isInside) == 0) {
+            const auto findsNothing = [&](const ReplicaFill& fill) { return isInside(fill) && piecesOf(fill).empty(); };
+            if ((hole.offsets.from >= cleanedTo_ && std::ranges::none_of(fills, findsNothing)) ||
+                std::erase_if(fills, isInside) == 0) {
                 continue;
             }
-            const auto fits = [&](std::size_t donor) {
-                std::uint64_t bytes = 0;
-                for (const RestorePiece& piece : piecesOf({hole.offsets, donor})) {
-                    bytes += piece.run.bytes;
-                }
-                return bytes > 0 && bytes == hole.bytes;
-            };
             std::size_t donor = 0;
-            while (donor < replicas_.size() && !(hasIntact(donor, hole.offsets) && fits(donor))) {
+            while (donor < replicas_.size() && !fitsExactly(donor, hole)) {
                 ++donor;
             }
             if (donor == replicas_.size()) {
@@ -172,38 +214,48 @@ private:
         return true;
     }
 
-    /// A segment that is missing from a compacted log leaves no hole, so the records must show it.
-    bool lacksOnlyWhatCompactionRemoves(std::size_t donor) const
+    /// It has all that the cleaner may have touched, or all that this replica has.
+    bool canReplace(std::size_t donor) const
     {
-        const PartitionDir& own = surveyed_.files[target_].files;
-        const PartitionDir& other = surveyed_.files[donor].files;
-        bool readable = true;
-        const Comparison comparison =
-            orThrow(compareLogs({CompareInput{&own, own.segments}, CompareInput{&other, other.segments}},
-                                {context_.stop}, [&readable](const Error&) { readable = false; }));
-        const MissingRecords& missing = comparison.missing[numberOf(CopySide::B)];
-        return readable && missing.unexplained == 0 && missing.looked == missing.records;
+        const ReplicaState& other = replicas_[donor];
+        const bool startsInTime = other.start <= state_.start || !surveyed_.partition.partialCopies;
+        return startsInTime && other.holes.empty() && !other.hasDeletedKeys() &&
+               hasIntact(donor, {other.start, std::max(other.end, std::min(cleanedTo_, surveyed_.comparison.end))});
     }
 
-    std::vector<ReplicaFill> wholeCopy() const
+    /// A segment that is missing from a compacted log leaves no hole. So the donor must have every key that this
+    /// replica has, or agree with a third one that the others are deleted.
+    std::vector<ReplicaFill> wholeCopy()
     {
-        for (std::size_t donor = 0; donor < replicas_.size(); ++donor) {
-            const ReplicaState& other = replicas_[donor];
-            if (other.start <= state_.start && hasIntact(donor, {other.start, std::max(other.end, state_.end)}) &&
-                lacksOnlyWhatCompactionRemoves(donor)) {
-                std::vector<ReplicaFill> fills{{{other.start, other.end}, donor}};
-                for (ReplicaFill fill : needs_.fills) {
-                    fill.offsets.from = std::max(fill.offsets.from, other.end);
-                    if (fill.offsets.size() > 0) {
-                        fills.push_back(fill);
-                    }
-                }
-                return fills;
+        RecordComparisons records(surveyed_, context_);
+        std::optional<std::size_t> chosen;
+        for (std::size_t donor = 0; donor < replicas_.size() && (!chosen || log_.unproven); ++donor) {
+            if (!canReplace(donor)) {
+                continue;
+            }
+            const RecordComparisons::Lack lack = records.lackOf(donor, target_);
+            const Offset first = lack.keys ? lack.keys->first : replicas_[donor].start;
+            if ((lack.known && !lack.keys) || records.isSeconded(donor, target_, first)) {
+                chosen = donor;
+                log_.unproven.reset();
+            } else if (!chosen) {
+                chosen = donor;
+                log_.unproven = lack.keys.value_or(ExtraKeys{.first = first, .other = donor});
             }
         }
-        refuse(
-            sentence(CORE_TEXT("core", "The other replicas were compacted differently, and none of them is whole. "
-                                       "Their batches could bring back deleted keys. Use seglens salvage instead.")));
+        if (!chosen) {
+            refuse(sentence(kCompactedDifferently));
+        }
+        const Offset end = replicas_[*chosen].end;
+        std::vector<ReplicaFill> fills{{{replicas_[*chosen].start, end}, *chosen}};
+        addOwn(fills, end);
+        for (ReplicaFill fill : needs_.fills) {
+            fill.offsets.from = std::max(fill.offsets.from, end);
+            if (fill.offsets.size() > 0) {
+                fills.push_back(fill);
+            }
+        }
+        return fills;
     }
 
     /// The last offset that both replicas have intact before their histories part.
@@ -225,6 +277,13 @@ private:
     Text proofOf(std::size_t donor) const
     {
         const ReplicaState& other = replicas_[donor];
+        if (donor == target_) {
+            return sentence(CORE_TEXT("core", "The replica keeps these batches of its own."));
+        }
+        if (needs_.otherTopic) {
+            return sentence(CORE_TEXT("core", "%2 has the topic ID that the cluster metadata names, %1."),
+                            {arg::name(surveyed_.partition.assignment->topicId), nameOf(donor)});
+        }
         const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
         const std::string& topicId = state_.topicId.empty() && assignment ? assignment->topicId : state_.topicId;
         const bool sameId = !topicId.empty() && topicId == other.topicId;
@@ -247,9 +306,10 @@ private:
         // The partitions of a topic share its ID, and can have the same epochs.
         const bool sameName = surveyed_.files[donor].files.dir == surveyed_.files[target_].files.dir;
         const bool empty = surveyed_.files[target_].runs.empty();
-        const Offset last = std::min(std::max(state_.end, state_.formerEnd), other.end) + -1;
+        const Offset last = std::min(state_.end, other.end) + -1;
         if (sameName && sameId &&
-            (empty || needs_.outdated || (state_.epochAt(last) && state_.epochAt(last) == other.epochAt(last)))) {
+            (empty || needs_.outdated || needs_.dropsTail ||
+             (state_.epochAt(last) && state_.epochAt(last) == other.epochAt(last)))) {
             return sentence(empty || needs_.outdated
                                 ? CORE_TEXT("core", "%2 is the same partition, with the topic ID %1.")
                                 : CORE_TEXT("core",
@@ -274,6 +334,7 @@ private:
     const ReplicaState& state_;
     const ReplicaNeeds& needs_;
     const RunContext& context_;
+    const Offset cleanedTo_; // on any replica
     RestoredLog log_;
 };
 

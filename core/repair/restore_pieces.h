@@ -14,6 +14,8 @@ struct RestoredLog {
     std::vector<RestorePiece> pieces = {};   // by offset; none crosses the base of one of the replica's segments
     std::map<std::size_t, Text> proofs = {}; // by donor
     bool replaced = false;                   // none of its own segments stays
+    /// The replica is replaced by a copy that nothing proves complete, and these are the keys that only it has.
+    std::optional<ExtraKeys> unproven = {};
 };
 
 RestoredLog restoredLogOf(const SurveyedPartition& surveyed, std::size_t replica, const RunContext& context);

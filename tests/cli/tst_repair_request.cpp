@@ -11,6 +11,7 @@
 #include "tests/support/bytes.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/repair_bench.h"
 
 using Verb = core::RepairRequest::Verb;
 
@@ -82,14 +83,14 @@ private Q_SLOTS:
 
     void aWholeLogDirIsNeverTruncated()
     {
-        const auto planned = core::planRepair({core::openPath(root_).value().directory}, {.verb = Verb::Truncate}, {});
+        const auto planned = test::planAlone({core::openPath(root_).value().directory}, {.verb = Verb::Truncate}, {});
         QVERIFY(!planned && planned.error().code == core::Errc::Unsupported);
     }
 
 private:
     void verify(const core::RepairRequest& request, const std::vector<std::string>& dirs = {"txn-0"}) const
     {
-        const auto planned = core::planRepair({core::openPath(root_).value().directory, dirs}, request, {});
+        const auto planned = test::planAlone({core::openPath(root_).value().directory, dirs}, request, {});
         QVERIFY2(planned, planned ? "" : planned.error().detail.c_str());
         test::verifyCommandGivesSamePlan(planned.value().plan);
     }

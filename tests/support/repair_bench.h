@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/repair/plan_repair.h"
 #include "core/change/plan.h"
 #include "core/io/atomic_file.h"
 #include "tests/support/partition_builder.h"
@@ -62,6 +63,13 @@ int inChild(Work work)
     int status = 0;
     ::waitpid(child, &status, 0);
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+/// Plans the request for a case that has only this log dir.
+inline core::Result<core::RequestedPlan> planAlone(const core::RepairTarget& target, const core::RepairRequest& request,
+                                                   const core::RunContext& context)
+{
+    return core::planRepair(core::caseOf(target.logDir, request.start), target, request, context);
 }
 
 } // namespace test

@@ -158,6 +158,13 @@ std::string PlanRun::question(std::size_t steps) const
     const core::TextArg files =
         core::arg::text(core::sentence(steps == 1 ? CORE_TEXT("core", "%1 file") : CORE_TEXT("core", "%1 files"),
                                        {core::arg::count(static_cast<std::int64_t>(steps))}));
+    const bool loses = std::ranges::any_of(plans_, [](const core::RepairPlan& plan) {
+        return !plan.transactions.empty() ||
+               std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
+    });
+    if (loses && outputDir_.empty()) {
+        return session_.say(core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
+    }
     return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
                                                           : CORE_TEXT("core", "Copy to %2 and change %1 there?"),
                                        {files, core::arg::path(outputDir_)}));

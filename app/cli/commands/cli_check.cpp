@@ -5,6 +5,7 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "core/advice/advise.h"
 #include "core/base/escape.h"
 #include "core/cluster/replica_state.h"
 #include "core/evidence/case_evidence.h"
@@ -161,7 +162,7 @@ private:
             session_.progress().pieceDone(one.files.logBytes());
             return !session_.mustEnd();
         };
-        return core::assess(case_, options_, session_.context(), events);
+        return core::assessAndAdvise(case_, options_, session_.context(), events);
     }
 
     core::FindingOrigin originOf(std::size_t index, const std::string& dir) const
@@ -195,6 +196,7 @@ private:
             core::writeScanned(json.key("scanned"), result.scanned, seconds);
             core::writeBrokers(json.key("brokers"), case_);
             core::writeIncidents(json.key("incidents"), result, listed_);
+            core::writeSteps(json.key("steps"), result.steps);
             if (isStreaming()) {
                 core::writeLogDirReplicas(json.key("logDirs"), std::move(replicas_).finish());
             }

@@ -9,7 +9,7 @@
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/input/log_dir_set.h"
-#include "core/repair/plan_case.h"
+#include "core/repair/case_repair.h"
 #include "core/repair/plan_repair.h"
 #include "core/segment/open_input.h"
 #include "core/start/start_node.h"
@@ -32,14 +32,18 @@ std::optional<OpenedPath> openDirectory(Session& session)
     return path && refuseArchive(session, *path) ? std::nullopt : path;
 }
 
-core::RepairRequest repairRequestOf(const Arguments& arguments, RequestVerb verb, const core::StartOptions& start)
+core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const core::StartOptions& start)
 {
+    const Arguments& arguments = session.arguments();
     core::RepairRequest request;
+    request.asksFirst =
+        !arguments.yes && !arguments.dryRun && session.streams().inIsTerminal && session.streams().errIsTerminal;
     request.verb = verb;
     request.ids.insert(arguments.findings.begin(), arguments.findings.end());
     request.replicas = arguments.replicas;
     request.lossless = arguments.lossless;
     request.acceptLoss = arguments.acceptLoss;
+    request.partitions.insert(arguments.partitionNames.begin(), arguments.partitionNames.end());
     request.restoreBits = arguments.restoreBits;
     request.downgrade = arguments.downgrade;
     request.topicId = arguments.topicId;
@@ -69,15 +73,16 @@ core::RepairEvents eventsFor(Session& session, std::optional<std::string>& repor
     return events;
 }
 
-void addRequestedPlan(Session& session, const core::Opened& opened, const core::RepairRequest& request, PlanRun& plans)
+void addRequestedPlan(Session& session, const core::Case& subject, const core::RepairRequest& request, PlanRun& plans)
 {
+    const core::Opened& opened = subject.inputs().front().opened;
     core::RepairTarget target{opened.directory};
     if (opened.what == core::Opened::What::PartitionDir) {
         target.dirs = {opened.partitionDir};
     }
     std::optional<std::string> reported; // planRepair returns the last failure again if nothing else succeeded
     const core::RepairEvents events = eventsFor(session, reported);
-    core::Result<core::RequestedPlan> planned = core::planRepair(target, request, session.context(), events);
+    core::Result<core::RequestedPlan> planned = core::planRepair(subject, target, request, session.context(), events);
     if (!planned) {
         if (planned.error().detail != reported) {
             session.fail(planned.error());
@@ -121,52 +126,80 @@ void runRequest(Session& session, RequestVerb verb)
     if (!addLogDirs(session, *start)) {
         return;
     }
-    start = caseOf(session, {{path->opened}}, *start).contextOf(0);
+    const core::Case subject = caseOf(session, {{path->opened}}, *start);
     PlanRun plans(session, *path);
-    if (mayDowngrade(session, *start) && plans.begin()) {
-        addRequestedPlan(session, path->opened, repairRequestOf(session.arguments(), verb, *start), plans);
+    if (mayDowngrade(session, subject.contextOf(0)) && plans.begin()) {
+        addRequestedPlan(session, subject, repairRequestOf(session, verb, *start), plans);
         plans.end();
     }
 }
 
-/// Several paths, or a folder with the log dirs of several brokers.
+/// Anything but one log dir or partition directory. A folder that only contains one is taken from a printed step, which
+/// says what to repair; otherwise the user must name the log dir.
 bool isCase(Session& session)
 {
-    const std::vector<std::string>& paths = session.arguments().paths;
-    if (paths.size() > 1 || paths.front() == "-" || core::isArchive(paths.front())) {
-        return paths.size() > 1;
+    const Arguments& arguments = session.arguments();
+    const std::vector<std::string>& paths = arguments.paths;
+    if (paths.size() > 1 || !arguments.partitionNames.empty()) {
+        return true;
     }
-    const core::Result<core::Opened> input = core::openInput(paths.front(), session.context());
-    return input && input.value().logDirs != nullptr && input.value().logDirs->brokers().size() > 1;
+    if (paths.front() == "-" || core::isArchive(paths.front())) {
+        return false;
+    }
+    const core::Result<core::Opened> input = openOnce(session, paths.front());
+    const bool specific = arguments.lossless || arguments.acceptLoss || !arguments.findings.empty();
+    return input && ((input.value().logDirs != nullptr && input.value().logDirs->brokers().size() > 1) ||
+                     (specific && input.value().match == core::Opened::Match::Below));
+}
+
+/// The data of the case as a path to change. Nothing after a failure, which has been told.
+std::optional<OpenedPath> changedPathOf(Session& session, const core::Case& subject)
+{
+    if (!subject.hasData()) {
+        session.fail({core::Errc::Unsupported, "repair needs a log directory or a partition directory"});
+        return std::nullopt;
+    }
+    std::optional<OpenedPath> path;
+    for (const core::CaseInput& input : subject.inputs()) {
+        path = {core::escapeName(input.paths.front()), input.opened};
+        if (refuseArchive(session, *path)) {
+            return std::nullopt;
+        }
+    }
+    return path;
 }
 
 void repairCase(Session& session)
 {
     const Arguments& arguments = session.arguments();
-    if (!arguments.replicas.empty() || !arguments.outputDir.empty() || !arguments.topicId.empty() ||
-        arguments.downgrade) {
+    const std::optional<core::Case> subject = openCase(session);
+    const std::optional<OpenedPath> path =
+        subject && !session.failed() ? changedPathOf(session, *subject) : std::nullopt;
+    if (!path) {
+        return;
+    }
+    const bool oneDirectory = subject->inputs().size() == 1 && path->opened.directory->diskPath();
+    if (!arguments.outputDir.empty() || arguments.downgrade ||
+        (!oneDirectory &&
+         (!arguments.replicas.empty() || (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
         session.failUsage("--replica, --output, --topic-id and --downgrade take one log dir or partition directory");
         return;
     }
-    const std::optional<core::StartOptions> start = startOptionsOf(session);
-    std::vector<core::CaseInput> inputs;
-    std::optional<OpenedPath> last;
-    for (auto path = arguments.paths.begin(); start && path != arguments.paths.end(); ++path) {
-        if (last = openTarget(session, *path); !last || refuseArchive(session, *last)) {
-            return;
+    const core::RepairRequest request = repairRequestOf(session, RequestVerb::Findings, subject->given());
+    PlanRun plans(session, *path);
+    if (!request.replicas.empty()) {
+        if (plans.begin()) {
+            addRequestedPlan(session, *subject, request, plans);
+            plans.end();
         }
-        inputs.push_back({last->opened, {*path}});
-    }
-    if (!last) {
         return;
     }
     std::optional<std::string> reported;
-    core::Result<std::vector<core::RepairPlan>> planned = core::planCaseRepair(
-        caseOf(session, std::move(inputs), *start), repairRequestOf(arguments, RequestVerb::Findings, *start),
-        session.context(), eventsFor(session, reported));
+    core::Result<std::vector<core::RepairPlan>> planned =
+        core::planCaseRepair(*subject, request, session.context(), eventsFor(session, reported));
     if (!planned) {
         session.fail(planned.error());
-    } else if (PlanRun plans(session, *last); plans.begin()) {
+    } else if (plans.begin()) {
         for (core::RepairPlan& plan : planned.value()) {
             plans.add(std::move(plan));
         }
@@ -193,8 +226,8 @@ void runRepair(Session& session)
             return;
         }
     }
-    if ((!session.arguments().replicas.empty() || session.arguments().acceptLoss) &&
-        (!session.arguments().findings.empty() || session.arguments().downgrade)) {
+    const Arguments& arguments = session.arguments();
+    if ((!arguments.replicas.empty() || arguments.acceptLoss) && (!arguments.findings.empty() || arguments.downgrade)) {
         session.failUsage("--replica and --accept-loss cannot be combined with --finding or --downgrade");
         return;
     }

@@ -78,7 +78,7 @@ struct Arguments {
     bool watch = false;
     std::optional<std::uint64_t> intervalSeconds = {};
     std::string metricsFormat = {};
-    std::vector<std::string> movedPartitions = {};
+    std::vector<std::string> partitionNames = {};
     std::string drainDir = {};
     std::string targetDir = {};
     std::string assignmentFile = {};

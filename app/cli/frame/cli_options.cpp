@@ -384,6 +384,10 @@ CommandSpec repairSpec()
          .value = "ID",
          .target = &Arguments::findings,
          .help = "Only findings with this id; repeatable"},
+        {.name = "partition",
+         .value = "TOPIC-N",
+         .target = &Arguments::partitionNames,
+         .help = "Only this partition, on every broker; repeatable"},
         {.name = "replica",
          .value = "PATH",
          .target = &Arguments::replicas,
@@ -391,7 +395,7 @@ CommandSpec repairSpec()
          .path = true},
         {.name = "accept-loss",
          .target = &Arguments::acceptLoss,
-         .help = "Give up the records that none of the given replicas has, because no other has them either"},
+         .help = "Also give up the records that no given replica has intact, because no other has them either"},
         {.name = "lossless", .target = &Arguments::lossless, .help = "Only automatic repairs that lose no data"},
         {.name = "restore-bits", .target = &Arguments::restoreBits, .help = "Restore single flipped bits by the CRC"},
         {.name = "downgrade", .target = &Arguments::downgrade, .help = "Adapt meta.properties to an older --release"},
@@ -408,7 +412,7 @@ CommandSpec repairSpec()
     return {.name = "repair",
             .help = "Repair the problems found by check",
             .positionalHelp =
-                "A log directory or a partition directory; or those of several brokers, or a folder with them",
+                "The paths that check was given: log directories or partition directories, logs and settings",
             .options =
                 joined({own, start(), intoCopy(), release(), config(), changing(), language(), output(), threads()})};
 }

@@ -42,7 +42,7 @@ CommandSpec moveSpec()
     const Options own = {
         {.name = "partition",
          .value = "TOPIC-N",
-         .target = &Arguments::movedPartitions,
+         .target = &Arguments::partitionNames,
          .help = "Move this partition instead of balancing; repeatable",
          .list = true},
         {.name = "drain",

@@ -146,7 +146,7 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
     };
     request.drain = logDir(arguments.drainDir);
     request.target = logDir(arguments.targetDir);
-    for (const std::string& name : arguments.movedPartitions) {
+    for (const std::string& name : arguments.partitionNames) {
         if (const std::optional<core::PartitionKey> key = core::liveKeyOf(core::parsePartitionDirName(name))) {
             request.partitions.insert(*key);
         } else {

@@ -48,7 +48,19 @@ struct FixSpec {
 /// also name the paths {logDir}, {dirPath} and {filePath}, and {inputs}, which are the paths of the case. Each value in
 /// a command is quoted as one word for a shell, except {inputs} and a fact that is the whole command: "{command}".
 struct StepSpec {
-    enum Kind : std::uint8_t { Own, Stop, Repair, Check };
+    enum Kind : std::uint8_t {
+        Own,       // advice, perhaps with a command of Kafka's
+        Stop,      // stop the broker, or keep it stopped
+        Repair,    // `seglens repair`
+        Check,     // `seglens check`
+        Recheck,   // the same, after advice that the text gives
+        Export,    // `seglens records`, from the fact `offset` on
+        Groups,    // `seglens groups`
+        OnCluster, // advice for when the cluster runs
+        Fetch,     // bring a copy of another replica
+        Hold,      // no broker may start yet
+        Start      // start a broker, and wait for the ISR
+    };
     const char* text = nullptr; // CORE_TEXT
     const char* command = "";
     const char* loses = ""; // CORE_TEXT

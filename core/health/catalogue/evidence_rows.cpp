@@ -43,7 +43,7 @@ constexpr FindingText kNoLongerShown{
     .confirm = {CORE_TEXT("core", "If the files were repaired after this was logged, start the broker and check again "
                                   "with its new log. The next steps apply only if the error returns.")}};
 constexpr StepSpec kStartAndCheckStep = {CORE_TEXT("core", "Start the broker, and check again with its new log."),
-                                         "seglens check {inputs}"};
+                                         "seglens check {inputs}", "", StepSpec::Recheck};
 
 const CheckRow kEvidenceRows[] = {
     {.info = {"logged-failure", Depth::Glance, CORE_TEXT("core", "The broker's log shows a failure"),
@@ -73,7 +73,7 @@ const CheckRow kEvidenceRows[] = {
                    .steps = {{kLoggedFix},
                              {CORE_TEXT("core", "Restart the broker, since only that brings a log dir back. Check "
                                                 "again with its new log."),
-                              "seglens check {inputs}"}}},
+                              "seglens check {inputs}", "", StepSpec::Recheck}}},
                   {.variant = "restarted",
                    .effect = BrokerEffect::LeavesIt,
                    .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},

@@ -21,12 +21,13 @@ constexpr Explains kEffectsOnReplicas{Explains::AllReplicas,
                                        "seg-first-missing seg-active-missing seg-gap kraft-log-gap pid-sequence-gap "
                                        "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
-constexpr FixSpec kRestoreFix{
-    RepairVerb::Restore, false,
-    CORE_TEXT("core", "Copy the missing batches from the other replicas. Nothing is lost, and it can be undone.")};
+constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,
+                              CORE_TEXT("core", "Copy the missing batches from the other replicas.")};
+constexpr FixSpec kReplaceWholeFix{RepairVerb::Restore, false,
+                                   CORE_TEXT("core", "Replace the whole replica with a copy of those that agree.")};
 constexpr FixSpec kRestorePartlyFix{
     RepairVerb::Restore, false,
-    CORE_TEXT("core", "Restore what any replica has, and remove the remaining corrupt bytes. This can be undone."),
+    CORE_TEXT("core", "Restore what any replica has, and remove the remaining corrupt bytes."),
     CORE_TEXT("core", "The records at {lost}. They leave the same gap on all replicas.")};
 constexpr const char* kIfElected =
     CORE_TEXT("core", "If {broker} is elected, the other replicas truncate to the end of its log.");
@@ -66,6 +67,7 @@ constexpr FindingText kVoterVariant{
     .inService =
         CORE_TEXT("core", "A majority of the voters is intact, so the node also heals if it starts after them."),
     .fix = kRestoreFix,
+    .traits = Trait::Refetched,
     .consequence = {CORE_TEXT("core", "At startup {broker} loses part of its metadata log, and must fetch it again.")}};
 constexpr FindingText kQuorumVariant{
     .variant = "quorum",
@@ -81,11 +83,14 @@ constexpr FindingText kAskOthersVariant{
             CORE_TEXT("core", "Start no broker yet. Check again with the log dir of {others} too, which may have the "
                               "records at {lost}. Only if that is gone, run seglens repair with --accept-loss.")}};
 
-constexpr FindingText kUnprovenVariant{
-    .variant = "unproven",
-    .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Start no broker, and back up every replica of {dir}. Seglens cannot prove that a "
-                              "restore would leave the right records, so it offers none.")}};
+constexpr StepSpec kExportTail{
+    .text = CORE_TEXT("core", "Export the records from offset {offset} on that only {broker} has."),
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
+    .kind = StepSpec::Export};
+constexpr StepSpec kProduceAgain{
+    .text = CORE_TEXT("core", "The offsets of the exported records now belong to other records. Once the cluster runs, "
+                              "produce them again if they are still needed."),
+    .kind = StepSpec::OnCluster};
 
 const CheckRow kReplicaRows[] = {
     {.info = {"replica-incomplete", Depth::Walk, CORE_TEXT("core", "Replica lacks records"),
@@ -112,7 +117,6 @@ const CheckRow kReplicaRows[] = {
               .fix = kRestoreFix},
      .variants =
          {kDiscardVariant,
-          kUnprovenVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           kVoterVariant,
@@ -125,6 +129,18 @@ const CheckRow kReplicaRows[] = {
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT(
                "core", "Consumers of {dir} cannot get past offset {offset} while {broker} is the leader.")}},
+          {.variant = "foreign",
+           .cause =
+               CORE_TEXT("core", "The disk wrote a page to the wrong file, or a file was copied to the wrong place."),
+           .inService =
+               CORE_TEXT("core", "Valid batches of another log stand there, and the brokers do not notice it."),
+           .fix = {RepairVerb::Restore, false,
+                   CORE_TEXT("core", "Replace the foreign batches with those of the other replicas.")},
+           .consequence = {CORE_TEXT("core", "Consumers of {dir} get errors or records of another log from offset "
+                                             "{offset} on while {broker} is the leader.")}},
+          {.variant = "replace-whole", .fix = kReplaceWholeFix},
+          {.variant = "marker",
+           .fix = {RepairVerb::Restore, false, CORE_TEXT("core", "Write the lost transaction marker again.")}},
           {.variant = "gap",
            .fix = kRestoreFix,
            .traits = Trait::MissingRecords,
@@ -133,6 +149,7 @@ const CheckRow kReplicaRows[] = {
           {.variant = "follower",
            .inService = CORE_TEXT("core", "It cannot be elected, so it also fetches them by itself once it follows."),
            .fix = kRestoreFix,
+           .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
                                      "The end of {dir} is missing on {broker}, but not on the other replicas.")}},
           {.variant = "offsets",
@@ -173,10 +190,11 @@ const CheckRow kReplicaRows[] = {
               CORE_TEXT("core", "The broker is assigned this partition but has no directory for it, so it creates an "
                                 "empty log. If it is then elected, the other replicas truncate to nothing."),
               "health checks 12"},
-     .explains = {kEffectsOnReplicas},
+     .explains = {kEffectsOnReplicas, {Explains::SamePartition, {Trait::ForeignTopicId}}},
      .facts = {kReplicaBroker,
                kWhereIntact,
                kMetadataTime,
+               {"topicId", FactKind::Name},
                {"offsets", FactKind::Words},
                {"lost", FactKind::Words},
                {"others", FactKind::Words},
@@ -190,12 +208,22 @@ const CheckRow kReplicaRows[] = {
                           "core", "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
               .consequence = {CORE_TEXT("core", "{dir} has one replica less until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
-                  kUnprovenVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   kVoterVariant,
                   kQuorumVariant,
                   kAskOthersVariant,
+                  {.variant = "old-topic",
+                   .message = {CORE_TEXT("core",
+                                         "The directory on {broker} has the ID of an earlier topic ({topicId}), "
+                                         "so the broker sets it aside and starts without the records at "
+                                         "{offsets}. {intact}")},
+                   .cause = CORE_TEXT("core", "The directory is from before the topic was deleted and created again.")},
+                  {.variant = "replace-old-topic",
+                   .fix = {RepairVerb::Restore, false,
+                           CORE_TEXT("core", "Move the earlier topic's files into the backup, and copy the current "
+                                             "records from the other replicas.")}},
+                  {.variant = "old-topic-follower", .traits = Trait::Refetched},
                   {.variant = "metadata-log-dir",
                    .confirm = {CORE_TEXT("core",
                                          "Confirm that {broker} sets no metadata.log.dir. If it does, check again with "
@@ -262,7 +290,7 @@ const CheckRow kReplicaRows[] = {
                          "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES"},
                         {CORE_TEXT("core", "Start it while the other brokers run, so that it fetches from them. If "
                                            "they are stopped, first check again, because it could be elected."),
-                         "seglens check {inputs}"}}}},
+                         "seglens check {inputs}", "", StepSpec::Recheck}}}},
     {.info = {"replica-behind", Depth::Walk, CORE_TEXT("core", "Replica lags behind"),
               CORE_TEXT("core", "Another broker has newer records of this partition. They are lost if this replica "
                                 "becomes leader before it has caught up."),
@@ -284,7 +312,6 @@ const CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core", "If {broker} is elected, {dir} loses its records from offset {logEnd} "
                                                 "on.")}},
      .variants = {kDiscardVariant,
-                  kUnprovenVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   {.variant = "follower",
@@ -299,11 +326,15 @@ const CheckRow kReplicaRows[] = {
                                             "Nothing to do, unless the hosts lost power. Then seglens repair with all "
                                             "log dirs keeps these records.")},
                    .traits = Trait::Routine},
+                  {.variant = "elected",
+                   .cause =
+                       CORE_TEXT("core", "It was elected while it was out of sync, and nothing was written since.")},
                   {.variant = "power-loss",
                    .cause = kUncleanEnd,
-                   .confirm = {CORE_TEXT("core", "Confirm that the brokers are to start from these files. This does "
-                                                 "not apply to copies of brokers that are still running. If only the "
-                                                 "processes were killed, no record was acknowledged with acks=all.")}},
+                   .confirm = {CORE_TEXT("core",
+                                         "Confirm that the brokers are to start from these files. The warning does "
+                                         "not apply to copies of brokers that kept running, or if only the "
+                                         "processes were killed and all producers use acks=all.")}},
                   {.variant = "metadata-log",
                    .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
                    .fix = {.how = CORE_TEXT(
@@ -316,6 +347,8 @@ const CheckRow kReplicaRows[] = {
      .facts = {kOtherReplica,
                kReplicaBroker,
                kReplicaLogEnd,
+               kMetadataTime,
+               {"keys", FactKind::Words},
                {"offset", FactKind::LogOffset, CORE_TEXT("core", "First difference")}},
      .text = {.message = {CORE_TEXT("core", "This replica differs from {other} at offset {offset}.")},
               .cause =
@@ -326,8 +359,7 @@ const CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core",
                                         "What consumers read from {dir} depends on which broker is the leader.")}},
      .variants =
-         {kUnprovenVariant,
-          {.variant = "only-copy",
+         {{.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
            .inService = CORE_TEXT("core",
                                   "The other one has a newer leader epoch, so this one truncates to offset "
@@ -339,11 +371,30 @@ const CheckRow kReplicaRows[] = {
                                "Starting {broker} discards the only copy of %n records of {dir} that "
                                "were acknowledged."),
                            "Starting {broker} discards the only copy of %n record of {dir} that was acknowledged."},
-           .steps = {kStopStep,
-                     {CORE_TEXT("core", "Export these records."),
-                      "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl"},
-                     {CORE_TEXT("core", "Their offsets now belong to other records. Once the cluster runs, produce "
-                                        "them again if they are still needed.")}}},
+           .steps = {kStopStep, kExportTail, kProduceAgain}},
+          kDiscardVariant,
+          kUnconfirmedVariant,
+          kElectableVariant,
+          {.variant = "follow",
+           .cause = CORE_TEXT("core", "This replica missed an election, or was restored from an old copy."),
+           .fix = {RepairVerb::Restore, false,
+                   CORE_TEXT("core", "Replace the end of this replica with the records of the newer leader epoch."),
+                   CORE_TEXT("core", "The records from offset {offset} on that only {broker} has.")},
+           .steps = {kStopStep, kExportTail, kRepairStep, kCheckStep, kProduceAgain}},
+          {.variant = "deleted-keys",
+           .message = {CORE_TEXT("core", "This replica has {keys} that the other replicas have deleted.")},
+           .cause =
+               CORE_TEXT("core", "It was away for longer than delete.retention.ms, or was restored from an old copy."),
+           .inService = CORE_TEXT("core", "The others have removed the tombstones, so replication never repairs this."),
+           .fix = kReplaceWholeFix,
+           .consequence = {CORE_TEXT("core", "Deleted keys of {dir} return while {broker} is the leader.")}},
+          {.variant = "disputed-keys",
+           .message = {CORE_TEXT("core", "This replica has {keys} that {other} lacks.")},
+           .cause = CORE_TEXT("core", "Either this replica missed their tombstones, or the other one lost records. "
+                                      "The files do not show which."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Back up both replicas. Check again with the log dir of a third replica, or ask "
+                                     "the topic's owner whether these keys were deleted.")}},
           {.variant = "uncommitted",
            .cause = CORE_TEXT("core", "The leader changed before these records were replicated."),
            .inService = CORE_TEXT("core", "It truncates to offset {offset} when it follows."),

@@ -246,7 +246,7 @@ const CheckRow kStartupRows[] = {
                       CORE_TEXT("core", "What was created since {created}, and any last changes that this broker had "
                                         "not fetched.")},
                      {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
-                      "seglens check {inputs}"}}},
+                      "seglens check {inputs}", "", StepSpec::Recheck}}},
           {.variant = "copy-unfit",
            .message = {CORE_TEXT("core", "The controllers began a new metadata log at {created}. {source} cannot "
                                          "replace it, because it is corrupt or already has records of the new log.")},

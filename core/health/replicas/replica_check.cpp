@@ -4,9 +4,9 @@
 #include <numeric>
 
 #include "core/base/escape.h"
-#include "core/compare/compare.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/input/lone_file.h"
 #include "core/insight/group_table.h"
@@ -123,7 +123,7 @@ public:
         }
     }
 
-    void run(std::vector<SurveyedPartition>& troubled) const
+    void run(const ReplicaCheckOptions& options, std::vector<SurveyedPartition>& troubled) const
     {
         reportUnseenBrokers();
         for (const Broker* const broker : brokers_) {
@@ -137,19 +137,25 @@ public:
                 return;
             }
             SurveyedPartition surveyed = survey(dir, places);
-            report(surveyed);
-            if (std::ranges::any_of(surveyed.comparison.needs, [](const ReplicaNeeds& needs) {
-                    return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt;
-                })) {
+            report(surveyed, options);
+            const auto differs = [](const ReplicaNeeds& needs) {
+                return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt;
+            };
+            if (std::ranges::any_of(surveyed.comparison.needs, differs) || options.kept.contains(dir) ||
+                std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::hasDeletedKeys)) {
                 troubled.push_back(std::move(surveyed));
             }
         }
     }
 
-    SurveyedPartition surveyOf(const std::string& dir) const
+    /// `alone`: the log dir of the replica that is read if there are no others.
+    SurveyedPartition surveyOf(const std::string& dir, std::optional<std::size_t> alone) const
     {
         const auto places = replicaPlaces();
-        return places.contains(dir) ? survey(dir, places.at(dir)) : SurveyedPartition();
+        if (places.contains(dir)) {
+            return survey(dir, places.at(dir));
+        }
+        return alone && listed_.at(*alone).has(dir) ? survey(dir, {{*alone}}) : SurveyedPartition();
     }
 
 private:
@@ -233,8 +239,8 @@ private:
 
     SurveyedPartition survey(const std::string& dir, const std::vector<ReplicaPlace>& places) const
     {
-        const Settings settings =
-            settingsOfTopic(brokers_.front()->settings, cluster_.get(), parsePartitionDirName(dir)->topic);
+        const Settings settings = settingsOfTopic(brokers_.front()->settings, cluster_.get(),
+                                                  parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
         SurveyedPartition surveyed{{dir, {}, assignmentIn(case_, cluster_.get(), dir, settings), rules_}};
         std::vector<ReplicaFiles> all;
         std::vector<ReplicaPlace> read;
@@ -259,67 +265,45 @@ private:
                 read[i].absent ? stateOfBroker(*all[i].files.root) : surveyReplica(all[i], options, context_);
             if (state) {
                 state->place = read[i].logDir;
+                state->cleanShutdown = cleanShutdownOf(read[i].logDir);
                 state->absent = read[i].absent;
                 surveyed.partition.replicas.push_back(std::move(*state));
                 surveyed.files.push_back(std::move(all[i]));
             }
         }
-        surveyed.comparison = compareReplicas(surveyed.partition);
-        if (compareContents(surveyed)) {
-            surveyed.comparison = compareReplicas(surveyed.partition);
+        for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {
+            FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, dir, {});
+            draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
+            sink_(surveyed.partition.replicas[conflict.replica].place, std::move(draft).finish());
         }
         return surveyed;
     }
 
-    /// Epochs do not show other records at the same offsets, or that records are missing from a compacted log. Returns
-    /// whether it added a hole.
-    bool compareContents(SurveyedPartition& surveyed) const
+    std::optional<std::int64_t> cleanShutdownOf(std::size_t logDir) const
     {
-        std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
-        const std::size_t reference = surveyed.comparison.reference;
-        const auto isWhole = [&](std::size_t i) {
-            const ReplicaNeeds& needs = surveyed.comparison.needs[i];
-            return !needs.otherTopic && !needs.divergedAt && replicas[i].holes.empty() && !replicas[i].lostItsEnd() &&
-                   !replicas[i].segments.empty();
-        };
-        bool added = false;
-        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
-            if (!isWhole(i) || !isWhole(reference) || surveyed.files[i].digest == surveyed.files[reference].digest) {
-                continue;
-            }
-            const PartitionDir& a = surveyed.files[reference].files;
-            const PartitionDir& b = surveyed.files[i].files;
-            bool readable = true;
-            const Result<Comparison> compared =
-                compareLogs({CompareInput{&a, a.segments}, CompareInput{&b, b.segments}}, context_,
-                            [&readable](const Error&) { readable = false; });
-            if (!compared || !readable) {
-                continue;
-            }
-            const Comparison& result = compared.value();
-            using Outcome = Comparison::Outcome;
-            if ((result.outcome == Outcome::Diverged || result.outcome == Outcome::Altered) && result.divergence) {
-                FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, b.dir, {});
-                draft.fact("other", escapeName(surveyed.files[reference].shown));
-                sink_(replicas[i].place, std::move(draft.fact("offset", result.divergence->offset)).finish());
-            }
-            for (const auto& [side, replica] : {std::pair(CopySide::A, reference), std::pair(CopySide::B, i)}) {
-                const std::optional<Offset> first = result.missing[numberOf(side)].firstUnexplained;
-                if (result.outcome == Outcome::Lost && first && !replicas[reference].running && !replicas[i].running) {
-                    replicas[replica].holes.push_back({missingAround(result, *first)});
-                    replicas[replica].cleanedTo = std::max(replicas[replica].cleanedTo, *first + 1);
-                    added = true;
-                }
-            }
+        const auto [known, isNew] = cleanShutdowns_.try_emplace(logDir);
+        if (isNew) {
+            known->second = brokerStateOf(case_, logDir, *listed_.at(logDir).root).cleanShutdown;
         }
-        return added;
+        return known->second;
     }
 
-    static OffsetSpan missingAround(const Comparison& comparison, Offset offset)
+    /// Those in the offsets that no replica has, as the first replica that lacks any sees them.
+    std::vector<LostMarker> lostMarkersOf(const SurveyedPartition& surveyed) const
     {
-        const auto range = std::ranges::find_if(
-            comparison.ranges, [&](const ComparedRange& each) { return each.from <= offset && offset <= each.to; });
-        return {offset, (range == comparison.ranges.end() ? offset : range->to) + 1};
+        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+            const std::vector<OffsetSpan>& lost = surveyed.comparison.needs[i].lost;
+            if (lost.empty() || !surveyed.partition.replicas[i].transactional) {
+                continue;
+            }
+            MarkerSearch search{.witnesses = witnessesOf(surveyed)};
+            for (const OffsetSpan& span : lost) {
+                search.givenUp.push_back({span.from, span.to});
+            }
+            Result<std::vector<LostMarker>> markers = findLostMarkers(surveyed.files[i].files, search, context_);
+            return markers ? std::move(markers).value() : std::vector<LostMarker>();
+        }
+        return {};
     }
 
     std::vector<std::string> groupsIn(const SurveyedPartition& surveyed) const
@@ -335,10 +319,12 @@ private:
         return groups;
     }
 
-    void report(const SurveyedPartition& surveyed) const
+    void report(const SurveyedPartition& surveyed, const ReplicaCheckOptions& options) const
     {
         const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
         ReplicaWords words{[&](std::size_t i) { return escapeName(surveyed.files[i].shown); }};
+        words.markers = lostMarkersOf(surveyed);
+        words.showsKeys = options.showsKeys;
         if (surveyed.partition.name.starts_with(kOffsetsTopic) && !surveyed.comparison.needs.empty() &&
             std::ranges::any_of(replicas, [](const ReplicaState& each) { return !each.holes.empty(); })) {
             words.groups = groupsIn(surveyed);
@@ -424,12 +410,29 @@ private:
     std::shared_ptr<const ClusterState> cluster_;
     std::shared_ptr<const ElectionRules> rules_;
     Listings listed_;
-    mutable std::set<std::size_t> scrubbed_; // the log dirs that were named as such
+    mutable std::map<std::size_t, std::optional<std::int64_t>> cleanShutdowns_; // by log dir
+    mutable std::set<std::size_t> scrubbed_;                                    // the log dirs that were named as such
 };
+
+SurveyedPartition surveyInCluster(const Case& subject, std::size_t logDir, const std::string& dir, bool evenAlone,
+                                  const RunContext& context)
+{
+    const Broker& own = subject.brokerOf(logDir);
+    std::vector<const Broker*> brokers;
+    for (const Broker& broker : subject.brokers()) {
+        if (&broker == &own || (!broker.successor && !own.successor && broker.clusterId == own.clusterId)) {
+            brokers.push_back(&broker);
+        }
+    }
+    const RootSink ignore = [](std::size_t, const Finding&) {};
+    return ClusterCheck(subject, std::move(brokers), context, ignore)
+        .surveyOf(dir, evenAlone ? std::optional(logDir) : std::nullopt);
+}
 
 } // namespace
 
-std::vector<SurveyedPartition> checkReplicas(const Case& subject, const RunContext& context, const RootSink& sink)
+std::vector<SurveyedPartition> checkReplicas(const Case& subject, const ReplicaCheckOptions& options,
+                                             const RunContext& context, const RootSink& sink)
 {
     std::map<std::string, std::vector<const Broker*>> clusters;
     for (const Broker& broker : subject.brokers()) {
@@ -444,7 +447,7 @@ std::vector<SurveyedPartition> checkReplicas(const Case& subject, const RunConte
         const auto inView = std::ranges::find_if(brokers, &Broker::inView);
         if (inView != brokers.end() &&
             !(alone && ((*inView)->cluster == nullptr || subject.logDirs()[(*inView)->logDirs.front()].onlyDirs()))) {
-            ClusterCheck(subject, std::move(brokers), quiet, sink).run(troubled);
+            ClusterCheck(subject, std::move(brokers), quiet, sink).run(options, troubled);
         }
     }
     return troubled;
@@ -452,15 +455,31 @@ std::vector<SurveyedPartition> checkReplicas(const Case& subject, const RunConte
 
 SurveyedPartition surveyPartition(const Case& subject, const std::string& dir, const RunContext& context)
 {
-    const Broker& own = subject.brokerOf(subject.indexOf());
-    std::vector<const Broker*> brokers;
-    for (const Broker& broker : subject.brokers()) {
-        if (&broker == &own || (!broker.successor && !own.successor && broker.clusterId == own.clusterId)) {
-            brokers.push_back(&broker);
+    return surveyInCluster(subject, subject.indexOf(), dir, false, context);
+}
+
+SurveyedPartition surveyWithPeers(const Case& subject, std::size_t logDir, const std::string& dir,
+                                  const RunContext& context)
+{
+    return surveyInCluster(subject, logDir, dir, true, context);
+}
+
+ReplicaState brokerStateOf(const Case& subject, std::size_t logDir, const RootState& root)
+{
+    ReplicaState state = stateOfBroker(root);
+    for (const std::size_t other : subject.brokerOf(logDir).logDirs) {
+        const Directory& directory = *subject.logDirs()[other].directory;
+        if (other == logDir || !state.cleanShutdown || !directory.hasRootFiles()) {
+            continue;
+        }
+        // A metadata.log.dir has no checkpoints, and gets no clean shutdown file.
+        const auto its = readRoot(directory);
+        if (its && (its.value()->cleanMarker || !its.value()->recoveryPoints.entries.empty()) &&
+            stateOfBroker(*its.value()).cleanShutdown != state.cleanShutdown) {
+            state.cleanShutdown = -1;
         }
     }
-    const RootSink ignore = [](std::size_t, const Finding&) {};
-    return ClusterCheck(subject, std::move(brokers), context, ignore).surveyOf(dir);
+    return state;
 }
 
 std::optional<Assignment> assignmentIn(const Case& subject, const ClusterState* cluster, const std::string& dir,

@@ -7,12 +7,24 @@
 
 namespace core {
 
+struct ReplicaCheckOptions {
+    std::set<std::string> kept = {}; // the partitions that are returned even if they are healthy
+    bool showsKeys = true;
+};
+
 /// Covers the partitions that have a replica in view; the others of their replicas are read too. Corruption and read
 /// errors are also left to each partition's own check. Returns the partitions whose replicas lack offsets.
-std::vector<SurveyedPartition> checkReplicas(const Case& subject, const RunContext& context, const RootSink& sink);
+std::vector<SurveyedPartition> checkReplicas(const Case& subject, const ReplicaCheckOptions& options,
+                                             const RunContext& context, const RootSink& sink);
 
 /// Reads the replicas of a partition in view, healthy or not. Without replicas if the case has only one.
 SurveyedPartition surveyPartition(const Case& subject, const std::string& dir, const RunContext& context);
+/// The same for the cluster of this log dir, and also if the case has no other replica.
+SurveyedPartition surveyWithPeers(const Case& subject, std::size_t logDir, const std::string& dir,
+                                  const RunContext& context);
+
+/// stateOfBroker() for a log dir of the case. With ELR, a broker is clean only if all its log dirs name the same epoch.
+ReplicaState brokerStateOf(const Case& subject, std::size_t logDir, const RootState& root);
 
 /// From `cluster`, or without one from the output of kafka-topics.sh --describe in the case.
 std::optional<Assignment> assignmentIn(const Case& subject, const ClusterState* cluster, const std::string& dir,

@@ -1,9 +1,9 @@
 #include "core/health/replicas/replica_findings.h"
 
 #include <algorithm>
-#include <numeric>
 #include <set>
 
+#include "core/base/escape.h"
 #include "core/format/file_name.h"
 #include "core/health/dirs/root_check.h"
 
@@ -11,56 +11,11 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMostNamed = 4;
-
-Text listPhrase(const std::vector<Text>& items)
-{
-    const std::size_t named = items.size() > kMostNamed + 1 ? kMostNamed : items.size();
-    Text text = items.front();
-    for (std::size_t i = 1; i < named; ++i) {
-        text = sentence(i + 1 == items.size() ? CORE_TEXT("core", "%1 and %2") : CORE_TEXT("core", "%1, %2"),
-                        {arg::text(text), arg::text(items[i])});
-    }
-    return named == items.size()
-               ? text
-               : sentence(CORE_TEXT("core", "%1 and %2 more"),
-                          {arg::text(text), arg::count(static_cast<std::int64_t>(items.size() - named))});
-}
-
 Text spanPhrase(OffsetSpan span)
 {
     return span.size() == 1 ? sentence(CORE_TEXT("core", "offset %1"), {arg::offset(span.from.value)})
                             : sentence(CORE_TEXT("core", "offsets %1 to %2"),
                                        {arg::offset(span.from.value), arg::offset((span.to + -1).value)});
-}
-
-/// In order, with neighbours joined.
-std::vector<OffsetSpan> joined(std::vector<OffsetSpan> spans)
-{
-    std::ranges::sort(spans, {}, &OffsetSpan::from);
-    std::vector<OffsetSpan> all;
-    for (const OffsetSpan& span : spans) {
-        if (!all.empty() && span.from <= all.back().to) {
-            all.back().to = std::max(all.back().to, span.to);
-        } else {
-            all.push_back(span);
-        }
-    }
-    return all;
-}
-
-Text spansPhrase(const std::vector<OffsetSpan>& spans)
-{
-    std::vector<Text> items;
-    std::ranges::transform(spans, std::back_inserter(items), spanPhrase);
-    return listPhrase(items);
-}
-
-std::int64_t offsetsIn(const std::vector<OffsetSpan>& spans)
-{
-    return std::accumulate(spans.begin(), spans.end(), Offset{},
-                           [](Offset sum, const OffsetSpan& span) { return sum + span.size(); })
-        .value;
 }
 
 class ReplicaReporter {
@@ -70,23 +25,27 @@ public:
         , replicas_(partition.replicas)
         , comparison_(comparison)
         , words_(words)
+        , outcome_(outcomeOf(partition, comparison))
     {
         for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
             if (isDamaged(i)) {
                 damaged_.push_back(i);
-                lost_.insert(lost_.end(), needs(i).lost.begin(), needs(i).lost.end());
+                lost_ = lost_ | OffsetSet(needs(i).lost);
             }
         }
-        lost_ = joined(std::move(lost_));
+        lost_ = lost_ - outcome_.intact;
+        for (const LostMarker& each : words.markers) {
+            if (each.marker) {
+                lost_ = lost_ - OffsetSet({{each.marker->offset, each.marker->offset + 1}});
+                markersProven_ = true;
+            }
+        }
     }
 
     void run(const ReplicaSink& sink) const
     {
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
-            for (std::optional<FindingDraft> draft : {divergence(i), shortfall(i)}) {
-                if (draft && draft->severity != Severity::Info && isUnproven(partition_, comparison_)) {
-                    draft->variant("unproven");
-                }
+            for (std::optional<FindingDraft> draft : {divergence(i), shortfall(i), keyDifference(i)}) {
                 if (draft) {
                     sink(i, std::move(*draft).finish());
                 }
@@ -101,21 +60,45 @@ private:
     bool isDamaged(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
-        if (replica.absent || !needsRestoring(partition_, comparison_, i)) {
+        const bool lacksAny = !needs(i).fills.empty() || !needs(i).lost.empty();
+        if (startsEmpty(i) || needs(i).dropsTail || !lacksAny || !needsRestoring(partition_, comparison_, i)) {
             return false;
         }
         return replica.lostItsEnd() || partition_.isMetadataLog() ||
-               (!needs(i).outdated && lacked(i).front().from < replica.end);
+               (!needs(i).outdated && firstLacked(i) < replica.end);
     }
 
-    std::vector<OffsetSpan> lacked(std::size_t i) const
+    bool startsEmpty(std::size_t i) const { return replicas_[i].absent || needs(i).otherTopic; }
+
+    OffsetSet lacked(std::size_t i) const
     {
         std::vector<OffsetSpan> spans = needs(i).lost;
         std::ranges::transform(needs(i).fills, std::back_inserter(spans), &ReplicaFill::offsets);
-        return joined(std::move(spans));
+        return OffsetSet(std::move(spans));
     }
 
-    std::optional<Offset> cutIfElected(std::size_t i) const { return core::cutIfElected(partition_, comparison_, i); }
+    Offset firstLacked(std::size_t i) const { return lacked(i).empty() ? replicas_[i].end : lacked(i).first(); }
+
+    /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
+    bool fetchesWhatItLacks(std::size_t i) const
+    {
+        const ReplicaState& replica = replicas_[i];
+        return firstLacked(i) >= replica.recoveryCut.value_or(replica.end) && needs(i).electable == false &&
+               !replica.extraKeys;
+    }
+
+    Text keysPhrase(const ExtraKeys& keys) const
+    {
+        const auto count = static_cast<std::int64_t>(keys.count);
+        if (!words_.showsKeys || keys.key.empty()) {
+            return {{CORE_TEXT_N("core", "%n keys (the first at offset %1)"), "%n key (at offset %1)"},
+                    {arg::offset(keys.first.value)},
+                    count};
+        }
+        return {{CORE_TEXT_N("core", "%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
+                {arg::offset(keys.first.value), arg::words(escapeName(keys.key))},
+                count};
+    }
 
     Text brokers(const std::vector<std::size_t>& some) const
     {
@@ -151,11 +134,13 @@ private:
     Text whereIntact(const std::vector<std::size_t>& targets) const
     {
         if (std::ranges::all_of(targets, [this](std::size_t i) { return needs(i).fills.empty(); })) {
-            return sentence(CORE_TEXT("core", "No other replica has them intact."));
+            return sentence(markersProven_ && lost_.empty()
+                                ? CORE_TEXT("core", "These are transaction markers, whose outcome other files prove.")
+                                : CORE_TEXT("core", "No other replica has them intact."));
         }
         if (!lost_.empty()) {
             return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
-                            {arg::text(spansPhrase(lost_))});
+                            {arg::text(offsetsPhrase(lost_))});
         }
         const std::vector<std::size_t> donors = completeDonors(targets);
         return donors.empty() ? sentence(CORE_TEXT("core", "Together the replicas are whole."))
@@ -172,10 +157,11 @@ private:
     /// The consequence for a replica that can be elected although it lacks the end of the log.
     void warnOfDiscard(FindingDraft& draft, std::size_t i, Offset cut) const
     {
-        const Offset committed = std::min(comparison_.committed, comparison_.end);
+        const OffsetSet discarded = outcome_.intact.from(cut);
+        const OffsetSet acknowledged = discarded.below(outcome_.acknowledged);
         draft.severity = Severity::Loss;
-        draft.variant(committed > cut ? "discard" : "discard-unconfirmed");
-        draft.plural((committed > cut ? committed : comparison_.end) - cut);
+        draft.variant(acknowledged.empty() ? "discard-unconfirmed" : "discard");
+        draft.plural((acknowledged.empty() ? discarded : acknowledged).size());
         if (needs(i).electable && partition_.rules != nullptr && partition_.rules->asOf) {
             draft.variant("electable").fact("metadataTime", *partition_.rules->asOf);
         }
@@ -201,9 +187,12 @@ private:
     {
         const std::vector<ReplicaHole>& holes = replicas_[i].holes;
         const auto corrupt = std::ranges::find_if(holes, &ReplicaHole::bytes);
-        if (lacked(i).front().from >= replicas_[i].end) {
+        const auto foreign = std::ranges::find_if(holes, &ReplicaHole::foreign);
+        if (firstLacked(i) >= replicas_[i].end || fetchesWhatItLacks(i)) {
             draft.severity = Severity::Degraded;
             draft.variant("follower");
+        } else if (foreign != holes.end()) {
+            draft.variant("foreign").fact("offset", foreign->offsets.from);
         } else if (partition_.name.starts_with(kOffsetsTopic)) {
             std::vector<Text> groups;
             for (const std::string& group : words_.groups) {
@@ -216,28 +205,27 @@ private:
             draft.variant("corrupt").fact("offset", corrupt->offsets.from);
         } else {
             draft.severity = Severity::Loss;
-            draft.variant("gap").plural(offsetsIn(lacked(i)));
+            draft.variant("gap").plural(lacked(i).size());
         }
     }
 
     void describeLoss(FindingDraft& draft) const
     {
         draft.severity = Severity::Loss;
-        draft.phrase("lost", spansPhrase(lost_)).fact("lostOffsets", offsetsIn(lost_)).plural(offsetsIn(lost_));
+        draft.phrase("lost", offsetsPhrase(lost_)).fact("lostOffsets", lost_.size()).plural(lost_.size());
         draft.variant(partition_.isComplete() ? "lost" : "lost-here");
         std::vector<std::size_t> stuck;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            if (!replicas_[i].lostItsEnd() && replicas_[i].end == lost_.front().from &&
-                replicas_[i].end < comparison_.end) {
+            if (!replicas_[i].lostItsEnd() && replicas_[i].end == lost_.first() && replicas_[i].end < comparison_.end) {
                 stuck.push_back(i);
             }
         }
         if (!stuck.empty()) {
-            draft.variant("stuck").phrase("stuck", brokers(stuck)).fact("offset", lost_.front().from);
+            draft.variant("stuck").phrase("stuck", brokers(stuck)).fact("offset", lost_.first());
         }
     }
 
-    void askUnreadReplicas(FindingDraft& draft, const std::vector<OffsetSpan>& lost) const
+    void askUnreadReplicas(FindingDraft& draft, const OffsetSet& lost) const
     {
         if (lost.empty() || !partition_.assignment || partition_.isComplete()) {
             return;
@@ -248,8 +236,16 @@ private:
         }
         draft.variant("ask-others").phrase("others", nodesPhrase(others));
         if (!draft.evidence.find("lost")) {
-            draft.phrase("lost", spansPhrase(lost));
+            draft.phrase("lost", offsetsPhrase(lost));
         }
+    }
+
+    Text withDeletedKeys(const Text& text, std::size_t i) const
+    {
+        return !replicas_[i].hasDeletedKeys()
+                   ? text
+                   : sentence(CORE_TEXT("core", "%1 This replica also has %2 that the others have deleted."),
+                              {arg::text(text), arg::text(keysPhrase(*replicas_[i].extraKeys))});
     }
 
     FindingDraft incomplete(std::size_t i) const
@@ -259,15 +255,15 @@ private:
         std::optional<Offset> lowestCut;
         for (const std::size_t each : damaged_) {
             places.push_back(sentence(CORE_TEXT("core", "%1 on %2"),
-                                      {arg::text(spansPhrase(lacked(each))), arg::text(brokers({each}))}));
-            if (const std::optional<Offset> cut = cutIfElected(each)) {
+                                      {arg::text(offsetsPhrase(lacked(each))), arg::text(brokers({each}))}));
+            if (const std::optional<Offset> cut = outcome_.cutIfElected(each)) {
                 lowestCut = std::min(lowestCut.value_or(*cut), *cut);
             }
         }
-        draft.phrase("places", listPhrase(places)).phrase("intact", whereIntact(damaged_));
-        draft.fact("firstMissing", lacked(i).front().from).fact("missingOffsets", offsetsIn(lacked(i)));
+        draft.phrase("places", listPhrase(places)).phrase("intact", withDeletedKeys(whereIntact(damaged_), i));
+        draft.fact("firstMissing", firstLacked(i)).fact("missingOffsets", lacked(i).size());
         const ReplicaState& replica = replicas_[i];
-        const auto next = std::ranges::upper_bound(replica.segments, lacked(i).front().from);
+        const auto next = std::ranges::upper_bound(replica.segments, firstLacked(i));
         if (next != replica.segments.begin() &&
             (replica.holes.empty() ? replica.tail : replica.holes.front()).bytes > 0) {
             draft.segment = *std::prev(next);
@@ -275,10 +271,13 @@ private:
         }
         if (partition_.isMetadataLog()) {
             adviseOnMetadataLog(draft, i);
-        } else if (cutIfElected(i)) {
+        } else if (outcome_.cutIfElected(i)) {
             warnOfDiscard(draft, i, *lowestCut);
         } else if (lost_.empty()) {
             describeHoles(draft, i);
+            if (markersProven_ && needs(i).fills.empty()) {
+                draft.variant("marker");
+            }
         } else {
             describeLoss(draft);
         }
@@ -286,7 +285,10 @@ private:
             draft.variant(needs(i).fills.empty() ? "copied-or-lost" : "unclean-end");
         }
         if (!lost_.empty() && !draft.evidence.find("lostOffsets")) {
-            draft.variant("partly").phrase("lost", spansPhrase(lost_)).fact("lostOffsets", offsetsIn(lost_));
+            draft.variant("partly").phrase("lost", offsetsPhrase(lost_)).fact("lostOffsets", lost_.size());
+        }
+        if (replica.hasDeletedKeys() && lost_.empty()) {
+            draft.variant("replace-whole");
         }
         askUnreadReplicas(draft, lost_);
         return draft;
@@ -297,13 +299,22 @@ private:
         // Beside a damaged replica it must not lead the incident, because by itself it needs no repair.
         const bool minor = replicas_[i].running || !damaged_.empty();
         FindingDraft draft = draftOf("replica-absent", minor ? Severity::Info : Severity::Degraded, i);
-        draft.phrase("offsets", spansPhrase(lacked(i))).phrase("intact", whereIntact({i}));
+        draft.phrase("offsets", offsetsPhrase(lacked(i))).phrase("intact", whereIntact({i}));
+        if (needs(i).otherTopic) {
+            draft.severity = Severity::Info;
+            draft.variant("old-topic").fact("topicId", escapeName(replicas_[i].topicId));
+        }
         if (partition_.isMetadataLog() && !replicas_[i].running) {
             adviseOnMetadataLog(draft, i);
             draft.variant("metadata-log-dir");
-        } else if (const std::optional<Offset> cut = cutIfElected(i)) {
+        } else if (const std::optional<Offset> cut = outcome_.cutIfElected(i)) {
             warnOfDiscard(draft, i, *cut);
-            askUnreadReplicas(draft, needs(i).lost);
+            if (needs(i).otherTopic) {
+                draft.variant("replace-old-topic");
+            }
+            askUnreadReplicas(draft, OffsetSet(needs(i).lost));
+        } else if (needs(i).otherTopic) {
+            draft.variant("old-topic-follower");
         }
         return draft;
     }
@@ -324,7 +335,11 @@ private:
         } else if (replica.indexAhead &&
                    replicas_[comparison_.reference].epochAt(replica.end) == replica.epochAt(replica.end + -1)) {
             warnOfDiscard(draft, i, replica.end); // a follower truncates only to the end of an epoch
-        } else if (!replica.cleanShutdown && replica.node && !needs(i).outdated && replica.end > replica.start) {
+        } else if (replica.ledWithoutWriting() && replica.end < comparison_.committed) {
+            warnOfDiscard(draft, i, replica.end);
+            draft.variant("elected");
+        } else if (!replica.cleanShutdown && replica.node && !needs(i).outdated &&
+                   (replica.end > replica.start || replica.end >= comparison_.committed)) {
             warnOfDiscard(draft, i, replica.end);
             draft.variant("power-loss");
         } else if (replica.end >= comparison_.committed) {
@@ -332,7 +347,7 @@ private:
         } else if (!needs(i).electable) {
             draft.severity = Severity::Degraded;
         } else {
-            warnOfDiscard(draft, i, cutIfElected(i).value_or(replica.end));
+            warnOfDiscard(draft, i, outcome_.cutIfElected(i).value_or(replica.end));
         }
         return draft;
     }
@@ -342,10 +357,22 @@ private:
         if (isDamaged(i)) {
             return incomplete(i);
         }
-        if (needs(i).fills.empty()) {
+        if (needs(i).fills.empty() || needs(i).dropsTail) {
             return std::nullopt;
         }
-        return replicas_[i].absent ? absence(i) : lag(i);
+        return startsEmpty(i) ? absence(i) : lag(i);
+    }
+
+    std::optional<FindingDraft> keyDifference(std::size_t i) const
+    {
+        const std::optional<ExtraKeys>& keys = replicas_[i].extraKeys;
+        if (!keys || isDamaged(i)) {
+            return std::nullopt;
+        }
+        FindingDraft draft = draftOf("replica-diverged", Severity::Wrong, i);
+        draft.fact("other", words_.path(keys->other)).fact("offset", keys->first).phrase("keys", keysPhrase(*keys));
+        draft.variant(keys->deleted ? "deleted-keys" : "disputed-keys");
+        return draft;
     }
 
     std::optional<FindingDraft> divergence(std::size_t i) const
@@ -357,7 +384,7 @@ private:
         // A running broker may be about to truncate what is above its high watermark.
         const bool settled = (!replica.running || at < acknowledged) &&
                              (!reference.running || at < reference.highWatermark.value_or(at));
-        if (!needs(i).otherTopic && (at >= replica.end || !settled)) {
+        if (needs(i).otherTopic ? !needs(i).fills.empty() : at >= replica.end || !settled) {
             return std::nullopt;
         }
         FindingDraft draft = draftOf("replica-diverged", Severity::Wrong, i);
@@ -366,6 +393,10 @@ private:
             return std::move(draft.variant("topic-id"));
         }
         draft.fact("offset", at).fact("logEnd", replica.end);
+        if (needs(i).dropsTail && outcome_.cutIfElected(i)) {
+            warnOfDiscard(draft, i, *outcome_.cutIfElected(i));
+            return std::move(draft.variant("follow"));
+        }
         if (partition_.isMetadataLog() || at >= acknowledged) {
             draft.severity = Severity::Info;
             return std::move(draft.variant("uncommitted"));
@@ -378,43 +409,33 @@ private:
     const std::vector<ReplicaState>& replicas_;
     const ReplicaComparison& comparison_;
     const ReplicaWords& words_;
+    const PartitionOutcome outcome_;
     std::vector<std::size_t> damaged_;
-    std::vector<OffsetSpan> lost_; // of those
+    OffsetSet lost_; // of those, without the transaction markers that can be written again
+    bool markersProven_ = false;
 };
 
 } // namespace
 
-bool isUnproven(const PartitionReplicas& partition, const ReplicaComparison& comparison)
+Text listPhrase(const std::vector<Text>& items, std::size_t most)
 {
-    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
-        const ReplicaState& replica = partition.replicas[i];
-        const ReplicaNeeds& needs = comparison.needs[i];
-        const bool mixesCompaction = std::ranges::any_of(needs.fills, [&](const ReplicaFill& fill) {
-            const auto hole = std::ranges::find(replica.holes, fill.offsets, &ReplicaHole::offsets);
-            return fill.offsets.from > replica.start && fill.offsets.from < replica.cleanedTo &&
-                   (hole == replica.holes.end() ? fill.offsets.from >= replica.end : hole->bytes == 0);
-        });
-        const bool historyUnclear =
-            needs.divergedAt && (replica.lostItsEnd() || !partition.replicas[comparison.reference].holes.empty());
-        if (mixesCompaction || historyUnclear || (needs.otherTopic && needs.electable.value_or(true)) ||
-            (replica.transactional && !needs.lost.empty())) {
-            return true;
-        }
+    const std::size_t named = items.size() > most + 1 ? most : items.size();
+    Text text = items.front();
+    for (std::size_t i = 1; i < named; ++i) {
+        text = sentence(i + 1 == items.size() ? CORE_TEXT("core", "%1 and %2") : CORE_TEXT("core", "%1, %2"),
+                        {arg::text(text), arg::text(items[i])});
     }
-    return false;
+    return named == items.size()
+               ? text
+               : sentence(CORE_TEXT("core", "%1 and %2 more"),
+                          {arg::text(text), arg::count(static_cast<std::int64_t>(items.size() - named))});
 }
 
-std::optional<Offset> cutIfElected(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                   std::size_t i)
+Text offsetsPhrase(const OffsetSet& offsets)
 {
-    const ReplicaState& replica = partition.replicas[i];
-    const ReplicaNeeds& needs = comparison.needs[i];
-    if (replica.running || needs.fills.empty() || !needs.electable.value_or(true)) {
-        return std::nullopt;
-    }
-    const Offset cut =
-        replica.absent || needs.outdated ? needs.fills.front().offsets.from : replica.recoveryCut.value_or(replica.end);
-    return cut < comparison.end ? std::optional(cut) : std::nullopt;
+    std::vector<Text> items;
+    std::ranges::transform(offsets.spans(), std::back_inserter(items), spanPhrase);
+    return items.empty() ? sentence(CORE_TEXT("core", "bytes that hold no offsets")) : listPhrase(items);
 }
 
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaWords& words,

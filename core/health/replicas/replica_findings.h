@@ -4,7 +4,8 @@
 #include <functional>
 
 #include "core/health/catalogue/finding.h"
-#include "core/health/replicas/replica_model.h"
+#include "core/health/producers/lost_markers.h"
+#include "core/health/replicas/partition_outcome.h"
 
 namespace core {
 
@@ -15,6 +16,8 @@ inline constexpr const char* kNoOtherReplica = CORE_TEXT(
 struct ReplicaWords {
     std::function<std::string(std::size_t replica)> path; // escaped
     std::vector<std::string> groups = {};                 // that a partition of __consumer_offsets holds; escaped
+    std::vector<LostMarker> markers = {};                 // in the offsets that no replica has
+    bool showsKeys = true;
 };
 
 using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
@@ -29,14 +32,11 @@ Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const s
 /// Also of a partition that has none now; -1 if unknown.
 std::int32_t lastLeaderOf(const ClusterPartition& state);
 
+/// "a, b and c". Of many, the first `most` and how many more.
+Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);
+/// "offset 7 and offsets 20 to 39"
+Text offsetsPhrase(const OffsetSet& offsets);
 /// "broker 2", "brokers 2 and 3"
 Text nodesPhrase(const std::vector<std::int32_t>& nodes);
-
-/// A restore could bring back deleted keys, change the outcome of a transaction or keep foreign batches.
-bool isUnproven(const PartitionReplicas& partition, const ReplicaComparison& comparison);
-
-/// Where the others truncate if replica `i` is elected; nothing if they lose nothing, or it cannot be.
-std::optional<Offset> cutIfElected(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                   std::size_t i);
 
 } // namespace core

@@ -7,11 +7,21 @@ namespace core {
 
 namespace {
 
-/// The end of the offsets whose epochs count. An epoch that starts at the log end has no records, unless they were
-/// lost.
+/// The end of the offsets whose epochs it knows. Its last epoch ends with its log, because an old copy lacks the later
+/// ones. An epoch that starts at or after the log end has no records, unless they were lost.
 Offset historyEndOf(const ReplicaState& replica)
 {
-    return replica.lostItsEnd() ? std::max(replica.formerEnd, replica.end + 1) : replica.end;
+    if (!replica.lostItsEnd() || replica.epochs.empty()) {
+        return replica.end;
+    }
+    const Offset lastStart = replica.epochs.back().startOffset;
+    const bool hadRecords = replica.formerEnd > lastStart || (lastStart == replica.end && replica.tail.bytes > 0);
+    return std::max(replica.end, hadRecords ? lastStart + 1 : lastStart);
+}
+
+std::int32_t lastEpochWithRecords(const ReplicaState& replica)
+{
+    return replica.epochAt(historyEndOf(replica) + -1).value_or(-1);
 }
 
 bool hasNode(const std::vector<std::int32_t>& nodes, std::int32_t node)
@@ -102,7 +112,7 @@ public:
             const Offset common = std::min(replica.end, reference.end);
             needs.comparable = i == result_.reference || common <= std::max(replica.start, reference.start) ||
                                lastComparable(replica, reference);
-            needs.divergedAt = firstEpochConflict(replica, reference);
+            needs.divergedAt = divergenceOf(replica, reference);
             result_.end = std::max(result_.end, std::min(replica.end, needs.divergedAt.value_or(replica.end)));
             if (!needs.divergedAt) {
                 result_.committed = std::max(result_.committed, replica.highWatermark.value_or(Offset{}));
@@ -112,7 +122,8 @@ public:
             result_.committed = std::max(result_.committed, result_.end);
         }
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            if (!result_.needs[i].otherTopic) {
+            // Without the metadata, either topic ID may be the current one.
+            if (!result_.needs[i].otherTopic || (partition_.assignment && !partition_.assignment->topicId.empty())) {
                 findFills(i);
             }
         }
@@ -125,19 +136,49 @@ private:
         return !topicId_.empty() && !replica.topicId.empty() && replica.topicId != topicId_;
     }
 
+    bool isUsable(const ReplicaState& replica) const { return !replica.absent && !isOfAnotherTopic(replica); }
+
+    /// The first record that `replica` discards when it follows `leader`. If a stopped leader has written nothing in
+    /// its epoch, it can still be given the others' later records, so it only counts as behind.
+    std::optional<Offset> divergenceOf(const ReplicaState& replica, const ReplicaState& leader) const
+    {
+        std::optional<Offset> at = firstEpochConflict(replica, leader);
+        if (!at && leader.running && leader.ledWithoutWriting() && !partition_.isMetadataLog() &&
+            replica.epochAt(leader.end).value_or(INT32_MAX) < leader.epochs.back().epoch) {
+            at = leader.end;
+        }
+        return at && *at < replica.end ? at : std::nullopt;
+    }
+
+    /// The replica that was elected last. An old copy that can be elected is not it, and is to be restored instead.
+    const ReplicaState& lastLeader() const
+    {
+        const ReplicaState& newest = *std::ranges::max_element(replicas_, {}, [this](const ReplicaState& each) {
+            const bool idle = each.ledWithoutWriting() && !partition_.isMetadataLog();
+            return std::tuple(isUsable(each), idle ? each.epochs.back().epoch : lastEpochWithRecords(each), each.end,
+                              each.holes.empty());
+        });
+        const auto winner = std::ranges::find_if(replicas_, [&](const ReplicaState& each) {
+            const std::optional<Offset> conflict = divergenceOf(each, newest);
+            return isUsable(each) && conflict && conflict < each.highWatermark && !each.lostItsEnd() &&
+                   isElectable(partition_, each) == true;
+        });
+        return winner != replicas_.end() && isElectable(partition_, newest) == false ? *winner : newest;
+    }
+
     bool chooseReference()
     {
         topicId_ = partition_.assignment ? partition_.assignment->topicId : std::string();
-        const auto best = std::ranges::max_element(replicas_, {}, [this](const ReplicaState& replica) {
-            return std::tuple(!replica.absent && !isOfAnotherTopic(replica),
-                              replica.epochAt(historyEndOf(replica) + -1).value_or(-1), replica.end,
-                              replica.holes.empty());
-        });
-        if (best == replicas_.end() || best->absent || isOfAnotherTopic(*best)) {
+        if (std::ranges::none_of(replicas_, [this](const ReplicaState& each) { return isUsable(each); })) {
             return false;
         }
+        const ReplicaState& leader = lastLeader();
+        topicId_ = topicId_.empty() ? leader.topicId : topicId_;
+        const auto best = std::ranges::max_element(replicas_, {}, [&](const ReplicaState& each) {
+            return std::tuple(isUsable(each) && !divergenceOf(each, leader) && !firstEpochConflict(leader, each),
+                              lastEpochWithRecords(each), each.end, each.holes.empty());
+        });
         result_.reference = static_cast<std::size_t>(best - replicas_.begin());
-        topicId_ = topicId_.empty() ? best->topicId : topicId_;
         return true;
     }
 
@@ -155,7 +196,8 @@ private:
         shared.reserve(replicas_.size());
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const Offset conflict = firstEpochConflict(replicas_[i], history).value_or(wanted.to);
-            shared.push_back(isDonor(i, target) ? std::min(conflict, wanted.to) : wanted.from);
+            const bool stale = replicas_[i].hasDeletedKeys() && wanted.from < replicas_[i].cleanedTo;
+            shared.push_back(isDonor(i, target) && !stale ? std::min(conflict, wanted.to) : wanted.from);
         }
         std::vector<OffsetSpan> lost;
         for (Offset at = wanted.from; at < wanted.to;) {
@@ -209,17 +251,27 @@ private:
             needs.lost.insert(needs.lost.end(), lost.begin(), lost.end());
         };
         const Offset others = firstOffsetOfOthers(target);
-        needs.outdated = !replica.absent && replica.end < others && !needs.divergedAt && !partition_.partialCopies;
-        if (replica.absent || needs.outdated) {
+        const bool startsEmpty = replica.absent || needs.otherTopic;
+        needs.outdated = !startsEmpty && replica.end < others && !needs.divergedAt && !partition_.partialCopies;
+        needs.dropsTail = needs.divergedAt && needs.electable == true && !replica.running &&
+                          *needs.divergedAt < std::min(result_.committed, result_.end);
+        if (startsEmpty || needs.outdated) {
             lose(fill(target, {others, result_.end}, replicas_[result_.reference]), {});
             return;
         }
         for (const ReplicaHole& hole : replica.holes) {
+            if (needs.dropsTail && hole.offsets.from >= *needs.divergedAt) {
+                break;
+            }
             // Retention may have deleted from the others what is missing before this one's first segment.
             const bool atStart = hole.bytes == 0 && hole.offsets.from == replica.start;
             const Offset from = atStart ? std::max(hole.offsets.from, others) : hole.offsets.from;
-            lose(fill(target, {from, hole.offsets.to}, replica), hole);
+            const Offset to = needs.dropsTail ? std::min(hole.offsets.to, *needs.divergedAt) : hole.offsets.to;
+            lose(fill(target, {from, to}, replica), hole);
             needs.manual = needs.manual || (hole.holdsBatches && hole.offsets.size() == 0);
+        }
+        if (needs.dropsTail) {
+            lose(fill(target, {*needs.divergedAt, result_.end}, replicas_[result_.reference]), {});
         }
         if (needs.divergedAt) {
             return;
@@ -318,8 +370,14 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     const ReplicaState& state = partition.replicas[replica];
     const ReplicaNeeds& needs = comparison.needs[replica];
     const bool leavesGap = !needs.lost.empty() && needs.lost.front().from < comparison.end;
-    if (needs.otherTopic || needs.manual || (partition.isMetadataLog() && leavesGap)) { // a gap would stop the node
+    if (needs.manual || (partition.isMetadataLog() && leavesGap)) { // a gap would stop the node
         return false;
+    }
+    if (needs.otherTopic) {
+        return !needs.fills.empty() && !state.running && needs.electable.value_or(true);
+    }
+    if (state.hasDeletedKeys() || needs.dropsTail) {
+        return true;
     }
     if (needs.fills.empty()) { // corrupt bytes are only given up once every replica was read
         const bool corrupt = state.lostItsEnd() || std::ranges::any_of(state.holes, &ReplicaHole::bytes);

@@ -1,31 +1,34 @@
 #pragma once
 // A partition as all its replicas, in offsets and epochs only, so that the files of a case and the results of its hosts
 // give the same answer. compareReplicas()
-//   1. takes the log with the highest last leader epoch as the partition's history,
-//   2. finds where each other log leaves that history. One leader writes each offset once per epoch, so two logs with
+//   1. asks the metadata which replicas can be elected. No election looks at the logs,
+//   2. takes the log with the highest last leader epoch as the partition's history, unless only another one can win,
+//   3. finds where each other log leaves that history. One leader writes each offset once per epoch, so two logs with
 //      the same epoch at an offset are the same up to it,
-//   3. gives each range that a replica lacks to the replica of the same history whose intact batches reach furthest,
-//   4. asks the metadata which replicas can be elected. No election looks at the logs.
+//   4. gives each range that a replica lacks to the replica of the same history whose intact batches reach furthest.
 
 #include <map>
 
 #include "core/format/text_files.h"
+#include "core/health/replicas/offset_set.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
-
-struct OffsetSpan {
-    Offset from = {};
-    Offset to = {}; // exclusive
-
-    std::int64_t size() const { return to > from ? to - from : 0; }
-    friend bool operator==(const OffsetSpan&, const OffsetSpan&) = default;
-};
 
 struct ReplicaHole {
     OffsetSpan offsets = {};
     std::uint64_t bytes = 0;   // that stand in their place
     bool holdsBatches = false; // with a valid CRC and a wrong header, which a local repair can save
+    bool foreign = false;      // with valid batches that the other replicas prove not to belong here
+};
+
+/// Keys that have a value on one replica of a compacted log, and no record on another.
+struct ExtraKeys {
+    std::uint64_t count = 0;
+    Offset first = {};
+    std::string key = {};  // of the first, raw and perhaps shortened
+    std::size_t other = 0; // the replica without them
+    bool deleted = false;  // two replicas agree on that. Otherwise the other one may as well have lost them
 };
 
 struct ReplicaState {
@@ -48,9 +51,13 @@ struct ReplicaState {
     std::vector<EpochEntry> epochs = {};
     std::vector<ReplicaHole> holes = {}; // in order, below `end`
     std::vector<Offset> segments = {};
+    std::optional<ExtraKeys> extraKeys = {};
 
     /// Its own files show that it was longer.
     bool lostItsEnd() const { return !running && (formerEnd > end || tail.bytes > 0); }
+    /// It was elected at its log end, and nothing was written since.
+    bool ledWithoutWriting() const { return !epochs.empty() && epochs.back().startOffset == end && !lostItsEnd(); }
+    bool hasDeletedKeys() const { return extraKeys && extraKeys->deleted; }
     std::optional<std::int32_t> epochAt(Offset offset) const;
 };
 
@@ -94,6 +101,7 @@ struct ReplicaNeeds {
     std::optional<Offset> divergedAt = {}; // it truncates to this offset when it follows
     std::optional<bool> electable = {};    // nothing: the ISR is unknown
     bool outdated = false;                 // it ends before the other logs start, so it begins anew
+    bool dropsTail = false;                // it has diverged and can be elected, so a restore replaces its end
     bool manual = false;                   // a restore would drop valid batches that no other replica has
     std::vector<ReplicaFill> fills = {};   // in order
     std::vector<OffsetSpan> lost = {};     // no replica has these intact
@@ -113,7 +121,7 @@ std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaSta
 /// The offset up to which `replica` is intact from `offset` on; `offset` itself if it lacks that.
 Offset intactUntil(const ReplicaState& replica, Offset offset);
 
-/// Whether a repair changes this replica: it is damaged, or it can be elected and lacks records.
+/// Whether a repair changes this replica: it is damaged, has deleted keys, or can be elected and lacks records.
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
 } // namespace core

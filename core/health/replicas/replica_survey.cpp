@@ -1,13 +1,13 @@
 #include "core/health/replicas/replica_survey.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/hash.h"
 #include "core/health/frame/sequence.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/decode.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -16,32 +16,10 @@ namespace {
 /// Bounds the memory for one replica. Real damage and leader changes make a few runs per segment.
 constexpr std::size_t kMostRuns = 200'000;
 
-/// Empty if the file is missing or cannot be a history.
-std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition)
-{
-    if (!partition.leaderEpochs || partition.leaderEpochs->fault) {
-        return {};
-    }
-    const std::vector<EpochEntry>& entries = partition.leaderEpochs->entries;
-    const bool ordered = std::ranges::is_sorted(entries, {}, &EpochEntry::startOffset) &&
-                         std::ranges::is_sorted(entries, {}, &EpochEntry::epoch);
-    return ordered && !entries.empty() && entries.front().startOffset >= Offset{0} ? entries
-                                                                                   : std::vector<EpochEntry>();
-}
-
-/// The highest offset that a checkpoint or the name of a file shows the log to have reached.
 Offset formerEndOf(const PartitionDir& partition, const ReplicaState& state)
 {
-    Offset end =
-        std::max({state.end, partition.highWatermark.value_or(Offset{}), partition.recoveryPoint.value_or(Offset{}),
-                  state.epochs.empty() ? Offset{} : state.epochs.back().startOffset});
-    for (const NamedFile& file : partition.files) {
-        const bool named = file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::OffsetIndex;
-        if (named && file.name.state == FileState::Live && file.name.base) {
-            end = std::max(end, *file.name.base);
-        }
-    }
-    return end;
+    return std::max(
+        {state.end, checkpointedEnd(partition), state.epochs.empty() ? Offset{} : state.epochs.back().startOffset});
 }
 
 class ReplicaSurveyor {
@@ -55,6 +33,9 @@ public:
         , state_(glanceReplica(replica.files))
     {
         state_.cleanedTo = options.cleanedTo;
+        runs_.clear();
+        replica_.digest = 0;
+        replica_.gaplessFrom = {};
     }
 
     std::optional<ReplicaState> run() &&
@@ -63,6 +44,7 @@ public:
             !walk()) {
             return std::nullopt;
         }
+        std::ranges::sort(misplaced_);
         settleEpochs();
         findHoles();
         state_.formerEnd = formerEndOf(files_, state_);
@@ -86,7 +68,9 @@ private:
                                     {files_.highWatermark.value_or(Offset{}), files_.recoveryPoint.value_or(Offset{})});
                 }
                 for (const WalkedBatch& batch : block.batches) {
-                    sequence_.add(batch);
+                    if (!isStray(segment, batch)) {
+                        sequence_.add(batch);
+                    }
                 }
                 takeJudged(segment);
                 sequence_.keep();
@@ -98,6 +82,30 @@ private:
                 return whole = whole && summary && !summary.value().fileChanged;
             });
         return walked && whole;
+    }
+
+    /// Batches that must not take part in the sequence of offsets, because they would displace the log's own.
+    bool isStray(const Segment& segment, const WalkedBatch& batch)
+    {
+        const BatchHeader& header = batch.header;
+        const auto pos = static_cast<std::uint64_t>(header.pos.value);
+        if (!replica_.foreign.empty()) {
+            const auto next = std::ranges::upper_bound(replica_.foreign, SegmentSpan{segment.base, pos, UINT64_MAX});
+            if (next != replica_.foreign.begin() && std::prev(next)->segment == segment.base &&
+                pos < std::prev(next)->end) {
+                return true;
+            }
+        }
+        if (!batch.crcValid()) {
+            return false;
+        }
+        if (segment.nextBase && header.baseOffset >= *segment.nextBase && header.baseOffset != expected_ &&
+            !header.isLegacy()) {
+            misplaced_.emplace_back(segment.base, pos);
+            return true;
+        }
+        expected_ = header.nextOffset();
+        return false;
     }
 
     void takeJudged(const Segment& segment)
@@ -128,7 +136,11 @@ private:
             from = std::clamp(log ? BatchDecoder().decode(log.value().bytes(), header, all).baseOffset : before,
                               std::min(before, header.lastOffset), header.lastOffset);
         }
-        if ((!header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1) ||
+        const bool thinned = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
+        if (thinned || from != before) {
+            replica_.gaplessFrom = thinned ? header.nextOffset() : from;
+        }
+        if (thinned ||
             (isCompacted() && adjacent && from != before)) { // the cleaner checkpoints only at the end of a pass
             state_.cleanedTo = std::max(state_.cleanedTo, segment.nextBase.value_or(header.nextOffset()));
         }
@@ -146,8 +158,9 @@ private:
 
     bool isCompacted() const { return options_.compacted || state_.cleanedTo > Offset{}; }
 
-    /// No checksum covers the epoch of a batch or the checkpoint. If the two agree except for single batches, those
-    /// are corrupt. Otherwise the checkpoint is, and the batches alone tell the history.
+    /// No checksum covers the epoch of a batch or the checkpoint. If the two agree except for single batches, or
+    /// for batches that break the order of epochs, those do not belong. Otherwise the checkpoint is, and the batches
+    /// alone tell the history.
     void settleEpochs()
     {
         const auto disagrees = [this](const BatchRun& run) {
@@ -156,9 +169,16 @@ private:
             };
             return run.epoch >= 0 && (differsAt(run.offsets.from) || differsAt(run.offsets.to + -1));
         };
+        const auto breaksOrder = [&](const BatchRun& run) {
+            const BatchRun* const next = &run == &runs_.back() ? nullptr : &run + 1;
+            const BatchRun* const previous = &run == runs_.data() ? nullptr : &run - 1;
+            return (next != nullptr && next->epoch >= 0 && next->epoch < run.epoch && !disagrees(*next)) ||
+                   (previous != nullptr && previous->epoch > run.epoch && !disagrees(*previous) &&
+                    previous->offsets.to != run.offsets.from);
+        };
         const auto isOutlier = [&](const BatchRun& run) {
-            return !state_.running && run.single &&
-                   (disagrees(run) || (run.epoch < 0 && &run != runs_.data() && (&run - 1)->epoch >= 0));
+            const bool losesEpoch = run.epoch < 0 && &run != runs_.data() && (&run - 1)->epoch >= 0;
+            return !state_.running && (run.single ? disagrees(run) || losesEpoch : disagrees(run) && breaksOrder(run));
         };
         if (!state_.epochs.empty() &&
             std::ranges::all_of(runs_, [&](const BatchRun& run) { return !disagrees(run) || isOutlier(run); })) {
@@ -188,6 +208,8 @@ private:
         ReplicaHole hole{offsets};
         const auto next = std::ranges::lower_bound(misplaced_, from);
         hole.holdsBatches = next != misplaced_.end() && *next < to;
+        const auto foreign = std::ranges::lower_bound(replica_.foreign, SegmentSpan{from.first, from.second});
+        hole.foreign = foreign != replica_.foreign.end() && Place(foreign->segment, foreign->pos) < to;
         for (auto segment = std::ranges::lower_bound(files_.segments, from.first, {}, &Segment::base);
              segment != files_.segments.end() && segment->base <= to.first; ++segment) {
             const std::uint64_t bytes = (segment->base == to.first ? to.second : segment->log.size) -
@@ -261,10 +283,42 @@ private:
     const RunContext& context_;
     ReplicaState state_;
     OffsetSequence sequence_;
+    Offset expected_ = {-1};       // after the last valid batch
     std::vector<Place> misplaced_; // batches with a valid CRC whose header does not fit
 };
 
 } // namespace
+
+std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition)
+{
+    if (!partition.leaderEpochs || partition.leaderEpochs->fault) {
+        return {};
+    }
+    const std::vector<EpochEntry>& entries = partition.leaderEpochs->entries;
+    const bool ordered = std::ranges::is_sorted(entries, {}, &EpochEntry::startOffset) &&
+                         std::ranges::is_sorted(entries, {}, &EpochEntry::epoch);
+    return ordered && !entries.empty() && entries.front().startOffset >= Offset{0} ? entries
+                                                                                   : std::vector<EpochEntry>();
+}
+
+Offset checkpointedEnd(const PartitionDir& partition)
+{
+    Offset end = std::max(partition.highWatermark.value_or(Offset{}), partition.recoveryPoint.value_or(Offset{}));
+    for (const NamedFile& file : partition.files) {
+        const bool named = file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::OffsetIndex;
+        if (named && file.name.state == FileState::Live && file.name.base) {
+            end = std::max(end, *file.name.base);
+        }
+    }
+    return end;
+}
+
+std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos)
+{
+    return pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole
+               ? readBatchHeader(log.bytes(), pos)
+               : std::nullopt;
+}
 
 PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std::string& dir,
                              std::shared_ptr<const RootState> root)
@@ -326,6 +380,17 @@ std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOpt
     return ReplicaSurveyor(replica, options, context).run();
 }
 
+MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed)
+{
+    MarkerWitnesses witnesses;
+    for (const ReplicaFiles& replica : surveyed.files) {
+        if (!replica.files.segments.empty()) {
+            witnesses.replicas.push_back(replica.files);
+        }
+    }
+    return witnesses;
+}
+
 SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings)
 {
     SurveyOptions options{.digested = {{}, {INT64_MAX}}};
@@ -373,11 +438,8 @@ std::optional<Assignment> assignmentOf(const ClusterState& cluster, const std::s
 Assignment assignmentOf(const ClusterPartition& state, const Settings& settings)
 {
     Assignment assignment{state};
-    const auto unclean = settings.given.find("unclean.leader.election.enable");
-    assignment.uncleanElection = unclean != settings.given.end() && unclean->second == "true";
-    if (const auto minIsr = settings.given.find("min.insync.replicas"); minIsr != settings.given.end()) {
-        std::from_chars(minIsr->second.data(), minIsr->second.data() + minIsr->second.size(), assignment.minIsr);
-    }
+    assignment.uncleanElection = givenFlag(settings, {"unclean.leader.election.enable"}).value_or(false);
+    assignment.minIsr = givenNumber(settings, {"min.insync.replicas"}).value_or(assignment.minIsr);
     return assignment;
 }
 

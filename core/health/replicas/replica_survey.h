@@ -1,6 +1,7 @@
 #pragma once
 // Reads a replica's files into the state that replica_model.h compares, and keeps where its intact batches are.
 
+#include "core/health/producers/lost_markers.h"
 #include "core/health/replicas/replica_model.h"
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"
@@ -17,11 +18,21 @@ struct BatchRun {
     bool single = true; // one batch
 };
 
+/// Bytes of a segment.
+struct SegmentSpan {
+    Offset segment = {};
+    std::uint64_t pos = 0;
+    std::uint64_t end = 0;
+    friend auto operator<=>(const SegmentSpan&, const SegmentSpan&) = default;
+};
+
 struct ReplicaFiles {
     PartitionDir files = {};
     std::string shown = {}; // its path in messages, not escaped
     std::vector<BatchRun> runs = {};
-    std::uint64_t digest = 0; // of the batches in SurveyOptions::digested
+    std::uint64_t digest = 0;              // of the batches in SurveyOptions::digested
+    Offset gaplessFrom = {};               // from here to its end, it has a record at every offset
+    std::vector<SegmentSpan> foreign = {}; // in order. A survey takes the batches in them for corrupt bytes
 };
 
 struct SurveyedPartition {
@@ -41,6 +52,12 @@ PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std:
                              std::shared_ptr<const RootState> root);
 /// What the root files say about a replica's broker.
 ReplicaState stateOfBroker(const RootState& root);
+/// Empty if the file is missing or cannot be a history.
+std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition);
+/// The highest offset that a root checkpoint or the name of a file shows the log to have reached.
+Offset checkpointedEnd(const PartitionDir& partition);
+/// The header at a position of a BatchRun; nothing if the file has changed since.
+std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos);
 /// ReplicaState::indexAhead of a log that ends at `end`.
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 /// Takes every batch for intact, and reads none.
@@ -49,6 +66,9 @@ ReplicaState glanceReplica(const PartitionDir& partition);
 /// if the damage is scattered over too many places, or if `context` is stopped.
 std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOptions& options,
                                           const RunContext& context);
+
+/// The replicas as witnesses of transaction markers.
+MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed);
 
 /// The options for these replicas of one partition.
 SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings);

@@ -5,6 +5,9 @@
 #include <cctype>
 #include <fmt/format.h>
 
+#include "core/base/escape.h"
+#include "core/health/catalogue/finding_draft.h"
+#include "core/health/replicas/replica_findings.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/text/readable.h"
 
@@ -17,6 +20,8 @@ constexpr std::size_t kIncidentLines = 20;
 constexpr std::size_t kScreenLines = 40;
 constexpr std::size_t kMostBareTitles = 5;
 constexpr std::size_t kMostNotes = 3;
+constexpr std::size_t kMostPlaceRows = 8;
+constexpr std::size_t kMostPlaceNames = 40;
 /// What fits is measured at this width if the output is not wrapped.
 constexpr std::size_t kAssumedColumns = 120;
 
@@ -81,11 +86,6 @@ void endWithColon(std::string& text)
     }
 }
 
-bool isFinalCheck(const Step& step)
-{
-    return step.common && !step.command.empty();
-}
-
 class AnswerScreen {
 public:
     AnswerScreen(const Assessment& assessment, const AnswerLayout& layout)
@@ -134,12 +134,16 @@ private:
                 say(incident.inferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(label)}) + "  ", 2};
     }
 
-    Paragraph stepParagraph(const Step& step, std::size_t number) const
+    Paragraph stepParagraph(const Step& step, std::size_t number, bool named) const
     {
         std::string text = say(step.loses.empty() ? "%1" : CORE_TEXT("core", "%1 What is lost: %2"),
                                {arg::text(step.text), arg::text(step.loses)});
         if (!step.command.empty() && step.loses.empty()) {
             endWithColon(text);
+        }
+        if (const std::string place = escapeName(lastName(step.partition));
+            named && !step.isShared() && text.find(place) == std::string::npos) {
+            text = say(CORE_TEXT("core", "%1: %2"), {arg::name(place), arg::words(text)});
         }
         const std::string lead = fmt::format("  {}. ", number);
         return {text, Tone::Plain, lead, lead.size()};
@@ -368,8 +372,75 @@ private:
         return place.empty() ? cause.id : cause.id + "  " + place;
     }
 
-    /// `said` are the common steps of the incidents above.
-    void addIncident(Paragraphs& out, const CaseIncident& incident, std::vector<Text>& said) const
+    std::string extentOf(const Finding& cause) const
+    {
+        const std::optional<TextArg> count = cause.facts.find(kPluralFact);
+        if (count && cause.has(Trait::Replicas) && cause.severity == Severity::Loss) {
+            return say({{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, count->number});
+        }
+        std::optional<TextArg> first = cause.evidence.find("firstMissing");
+        if (!first && !cause.places.empty() && cause.places.front().offset) {
+            first = arg::offset(cause.places.front().offset->value);
+        }
+        return first ? say(CORE_TEXT("core", "offset %1"), {arg::offset(first->number)}) : "";
+    }
+
+    /// The other partitions of an incident, one to a row.
+    void addOtherPlaces(Paragraphs& out, const CaseIncident& incident) const
+    {
+        std::set<std::string> seen{lastName(causeOf(incident).partition()), ""};
+        std::vector<std::pair<std::string, const Finding*>> rows;
+        std::vector<Text> names;
+        std::size_t width = 0;
+        for (const std::size_t i : incident.repeats) {
+            const Finding& cause = assessment_.findings[i];
+            if (const std::string name = lastName(cause.partition()); seen.insert(name).second) {
+                names.push_back(sentence("%1", {arg::path(name)}));
+                if (rows.size() < kMostPlaceRows) {
+                    width = std::max(
+                        width,
+                        columnsTaken(rows.emplace_back(findingPath(layout_.originOf(cause), cause), &cause).first));
+                }
+            }
+        }
+        const auto list = [this](const std::vector<Text>& some) {
+            return say(CORE_TEXT("core", "Also in %1."), {arg::text(listPhrase(some, kMostPlaceNames))});
+        };
+        for (const auto& [path, cause] : rows) {
+            const std::string extent = extentOf(*cause);
+            out.push_back(
+                {extent.empty() ? path : std::string(path).append(width + 2 - columnsTaken(path), ' ') + extent,
+                 Tone::Dim, "    ", 0, false, Spare::Aside, cause == rows.front().second ? list(names) : ""});
+        }
+        if (names.size() > rows.size()) {
+            out.push_back(
+                {list({names.begin() + std::ssize(rows), names.end()}), Tone::Dim, "    ", 4, true, Spare::Aside});
+        }
+    }
+
+    /// Steps that stop or repair a broker serve several incidents, so all steps then follow them as one list.
+    bool hasOneList() const
+    {
+        return problems_.size() > 1 && std::ranges::any_of(assessment_.steps, [](const Step& step) {
+                   return step.kind == StepSpec::Stop || step.kind == StepSpec::Repair;
+               });
+    }
+
+    template <class Wanted>
+    void addSteps(Paragraphs& out, const Wanted& wanted) const
+    {
+        std::size_t number = 0;
+        for (const Step& step : assessment_.steps) {
+            if (wanted(step)) {
+                out.push_back(stepParagraph(step, ++number, hasOneList()));
+                if (!step.command.empty()) {
+                    out.push_back({step.command, Tone::Strong, "       ", 0, false});
+                }
+            }
+        }
+    }
+
+    void addIncident(Paragraphs& out, const CaseIncident& incident) const
     {
         out.push_back({});
         out.push_back(titleParagraph(incident));
@@ -378,29 +449,14 @@ private:
                 {joinedSentences(incident.why), Tone::Plain, "  ", 2, true, Spare::Detail, say(incident.why.front())});
         }
         out.push_back({placeOf(incident), Tone::Dim, "  ", 0, false, Spare::Place});
-        out.push_back({});
-        std::size_t number = 0;
-        const Step* previous = nullptr;
-        for (const Step& step : incident.steps) {
-            const bool comesLast = isFinalCheck(step) && problems_.size() > 1 && &step == &incident.steps.back() &&
-                                   incident.steps.size() > 1;
-            if (comesLast || (step.common && std::ranges::count(said, step.text) > 0)) {
-                continue;
-            }
-            if (step.common) {
-                said.push_back(step.text);
-            }
-            // The same step in several places is worded once.
-            if (previous == nullptr || previous->text != step.text || previous->loses != step.loses) {
-                out.push_back(stepParagraph(step, ++number));
-            }
-            if (!step.command.empty()) {
-                out.push_back({step.command, Tone::Strong, "       ", 0, false});
-            }
-            previous = &step;
-        }
-        if (number == 0) {
-            out.pop_back();
+        addOtherPlaces(out, incident);
+        Paragraphs steps{{}};
+        addSteps(steps, [&](const Step& step) {
+            return !hasOneList() && step.incidents.front() == incident.index &&
+                   (problems_.size() == 1 || step.kind != StepSpec::Check);
+        });
+        if (steps.size() > 1) {
+            out.insert(out.end(), steps.begin(), steps.end());
         }
     }
 
@@ -412,7 +468,7 @@ private:
         const bool told =
             readable(problems_.front()->title).find(' ' + readableCount(outlook.lostRecords) + " record") !=
             std::string::npos;
-        if (outlook.lostRecords > 0 ? !told : outlook.recordsAtRisk > 0) {
+        if (outlook.lostRecords > 0 ? !told && !assessment_.losesOnlyInReplicaIncidents() : outlook.recordsAtRisk > 0) {
             out.push_back({say(startup.lossSentence), Tone::Warning});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {
@@ -427,11 +483,9 @@ private:
     Paragraphs ending() const
     {
         Paragraphs out{{}};
-        const auto checked = std::ranges::find_if(problems_, [](const CaseIncident* each) {
-            return each->steps.size() > 1 && isFinalCheck(each->steps.back());
-        });
-        if (problems_.size() > 1 && checked != problems_.end()) {
-            const Step& check = (*checked)->steps.back();
+        const auto checked = std::ranges::find(assessment_.steps, StepSpec::Check, &Step::kind);
+        if (problems_.size() > 1 && !hasOneList() && checked != assessment_.steps.end()) {
+            const Step& check = *checked;
             std::string text = say(check.text);
             text.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(text.front())));
             endWithColon(text);
@@ -474,15 +528,18 @@ private:
         const Paragraphs end = ending();
         const auto completed = [&](Paragraphs screen, std::size_t listed) {
             std::ranges::copy(remaining(listed), std::back_inserter(screen));
+            if (hasOneList()) {
+                screen.insert(screen.end(), {{}, {say(CORE_TEXT("core", "What to do")), Tone::Strong}});
+                addSteps(screen, [listed](const Step& step) { return step.isListed(listed); });
+            }
             std::ranges::copy(end, std::back_inserter(screen));
             return screen;
         };
         Paragraphs out = whatWasRead();
-        std::vector<Text> said;
         std::size_t listed = 0;
         for (; listed < std::min<std::uint64_t>(problems_.size(), layout_.limit.value_or(UINT64_MAX)); ++listed) {
             const std::size_t before = out.size();
-            addIncident(out, *problems_[listed], said);
+            addIncident(out, *problems_[listed]);
             if (listed > 0 && !layout_.limit && heightOf(completed(out, listed + 1)) > kScreenLines) {
                 out.resize(before);
                 break;

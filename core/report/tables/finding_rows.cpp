@@ -164,6 +164,20 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.endObject();
 }
 
+static void writeStep(JsonWriter& json, const Step& step)
+{
+    constexpr std::array kKinds{"advice", "stop",   "repair", "check", "check", "export",
+                                "advice", "advice", "fetch",  "hold",  "start"};
+    json.beginObject();
+    json.member("text", english(step.text));
+    json.member("command", step.command.empty() ? std::nullopt : std::optional(step.command));
+    json.member("loses", englishOrNothing(step.loses));
+    json.member("kind", std::string_view(kKinds.at(step.kind)));
+    json.member("needsCluster", step.needsCluster);
+    json.member("rehearsed", step.rehearsed);
+    json.endObject();
+}
+
 void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
 {
     json.member("title", english(incident.title));
@@ -175,11 +189,18 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
     json.endArray();
     json.key("steps").beginArray();
     for (const Step& step : incident.steps) {
-        json.beginObject();
-        json.member("text", english(step.text));
-        json.member("command", step.command.empty() ? std::nullopt : std::optional(step.command));
-        json.member("loses", englishOrNothing(step.loses));
-        json.endObject();
+        // Whoever runs the steps of one incident after another must not run a repair twice.
+        const bool done = step.kind == StepSpec::Repair && incident.index > step.incidents.front();
+        writeStep(json, done ? Step{sentence(CORE_TEXT("core", "The repair of an earlier incident resolves this too."))} : step);
+    }
+    json.endArray();
+}
+
+void writeSteps(JsonWriter& json, std::span<const Step> steps)
+{
+    json.beginArray();
+    for (const Step& step : steps) {
+        writeStep(json, step);
     }
     json.endArray();
 }

@@ -126,9 +126,7 @@ bool isIntactElsewhere(const HarmedRange& range, std::span<const TimelineRow> ro
 void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool exists)
 {
     const auto losing = std::ranges::find_if(steps, [](const Step& step) { return !step.loses.empty(); });
-    const auto repairs = [](const Step& step) {
-        return step.command.find("seglens repair ") != std::string::npos || step.command.starts_with("seglens place ");
-    };
+    const auto repairs = [](const Step& step) { return step.kind == StepSpec::Repair; };
     if (losing != steps.end()) {
         risk.result = sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(losing->loses)});
     } else if (!exists) {
@@ -209,12 +207,8 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
 
 std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const ReplicaComparison& comparison)
 {
-    std::optional<Offset> cut;
-    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
-        const std::optional<Offset> own =
-            partition.isMetadataLog() ? std::nullopt : cutIfElected(partition, comparison, i);
-        cut = own && (!cut || *own < *cut) ? own : cut;
-    }
+    const OffsetSet discardable = outcomeOf(partition, comparison).discardable();
+    const std::optional<Offset> cut = discardable.empty() ? std::nullopt : std::optional(discardable.first());
     std::vector<TimelineRow> rows;
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
         const ReplicaState& replica = partition.replicas[i];

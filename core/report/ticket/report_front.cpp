@@ -118,29 +118,14 @@ private:
         }
     }
 
-    /// One list. Stopping the broker is repeated only after advice, which may have been to start it, and a closing
-    /// check waits for the end.
     void addSteps()
     {
-        const auto isCheck = [](const Step& step) { return step.common && !step.command.empty(); };
         const bool several = page_.namesPlaces || told_.size() > 1;
-        const Step* check = nullptr;
-        std::vector<Text> settled;
-        for (const FrontPage::Incident& incident : told_) {
-            for (const Step& step : incident.steps) {
-                if (isCheck(step) && &step == &incident.steps.back()) {
-                    check = &step;
-                } else if (!step.common || isCheck(step)) {
-                    addStep(step, several && !step.common ? incident.place : Text{});
-                    settled.resize(step.command.empty() ? 0 : settled.size());
-                } else if (std::ranges::count(settled, step.text) == 0) {
-                    addStep(step, {});
-                    settled.push_back(step.text);
-                }
+        for (const Step& step : page_.steps) {
+            if (step.isListed(told_.size())) {
+                const bool named = several && !step.isShared() && !step.partition.empty();
+                addStep(step, named ? sentence("%1", {arg::path(lastName(step.partition))}) : Text{});
             }
-        }
-        if (check != nullptr) {
-            addStep(*check, {});
         }
         if (page_.further) {
             addStep(*page_.further, {});
@@ -157,7 +142,8 @@ private:
         }
         const std::string text = said(step.text);
         const std::string where = said(place);
-        runsSeglens_ = runsSeglens_ || step.command.starts_with("seglens ");
+        runsSeglens_ = runsSeglens_ || (step.kind != StepSpec::Start && !step.command.empty() &&
+                                        (step.kind != StepSpec::Own || page_.further));
         blocks_.push_back(
             {.kind = Kind::Step,
              .text = text,

@@ -1,7 +1,7 @@
 #pragma once
 // Page 1 of every report: what happened, the picture, what is at risk, the steps, and what was and was not checked.
 
-#include "core/health/steps.h"
+#include "core/health/step.h"
 #include "core/report/ticket/report_blocks.h"
 #include "core/report/ticket/report_timeline.h"
 
@@ -16,8 +16,6 @@ struct FrontPage {
         Text title = {};
         std::vector<Text> why = {};
         bool inferred = false;
-        std::vector<Step> steps = {};
-        Text place = {}; // tells its steps from those of the others
     };
     struct Risk {
         Harm harm = Harm::Corrupt;
@@ -43,6 +41,7 @@ struct FrontPage {
     std::vector<TimelineRow> replicas = {};
     std::vector<GroupMark> groups = {};
     std::vector<Risk> risks = {};
+    std::vector<Step> steps = {};
     std::optional<Step> further = {}; // what else could be checked
     bool namesPlaces = false;         // even in the steps of a single incident
     Text whereToRun = {};

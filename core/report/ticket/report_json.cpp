@@ -154,11 +154,11 @@ void writeCommands(JsonWriter& json, const Report& report)
     std::string hint;
     bool any = false;
     json.key("commands").beginArray();
-    for (const Step* const step : combinedSteps(*report.assessment)) {
-        hint += any ? "" : (hint.empty() ? "" : " ") + english(step->text);
-        if (!step->command.empty() && !step->common) {
+    for (const Step& step : report.assessment->steps) {
+        hint += any ? "" : (hint.empty() ? "" : " ") + english(step.text);
+        if (!step.command.empty() && step.kind != StepSpec::Check) {
             any = true;
-            json.value(step->command);
+            json.value(step.command);
         }
     }
     json.endArray();

@@ -55,23 +55,13 @@ void addCoverage(FrontPage& page, const Report& report)
     page.notChecked.push_back(sentence(CORE_TEXT("core", "Changes since these files were copied or read")));
 }
 
-void addIncident(FrontPage& page, const Report& report, const ReportIncident& incident,
-                 const std::vector<const Step*>& needed)
+void addIncident(FrontPage& page, const Report& report, const ReportIncident& incident)
 {
     const CaseIncident& told = incident.told;
-    FrontPage::Incident& added =
-        page.incidents.emplace_back(FrontPage::Incident{incident.severity, told.title, told.why, told.inferred});
+    page.incidents.push_back({incident.severity, told.title, told.why, told.inferred});
     if (page.incidents.size() > FrontPage::kMaxIncidents) {
         return;
     }
-    // An earlier repair can resolve this incident too, and its commands would then fail.
-    if (page.incidents.size() == 1 || std::ranges::all_of(told.steps, [&](const Step& step) {
-            return step.common || step.command.empty() || std::ranges::count(needed, &step) > 0;
-        })) {
-        added.steps = told.steps;
-    }
-    const std::string partition = lastName(incident.cause.finding.partition());
-    added.place = partition.empty() ? Text{} : cell::asText(arg::path(partition));
     for (const FrontPage::Risk& risk : risksOf(report, told)) {
         const auto same = [&](const FrontPage::Risk& each) {
             return each.harm == risk.harm && each.records == risk.records;
@@ -83,10 +73,11 @@ void addIncident(FrontPage& page, const Report& report, const ReportIncident& in
 }
 
 /// What the headline leaves open. That a broker starts is no comfort if it then loses records.
-void addOutlook(FrontPage& page, const NextStartup& startup, const StartOutlook& outlook)
+void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
+    const StartOutlook& outlook = assessment.outlook;
     const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().severity;
-    if (outlook.lostRecords > 0 || outlook.recordsAtRisk > 0) {
+    if ((outlook.lostRecords > 0 && !assessment.losesOnlyInReplicaIncidents()) || outlook.recordsAtRisk > 0) {
         page.outlook.push_back(startup.lossSentence);
     }
     if (!outlook.failure && !outlook.possibleFailure.empty()) {
@@ -116,10 +107,10 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    report.payload != PayloadForm::Hidden,
                    sentenceOf(verdict.problem, translate),
                    verdictStyle(verdict.problem)};
-    const std::vector<const Step*> needed = combinedSteps(*report.assessment);
+    page.steps = report.assessment->steps;
     for (const ReportIncident& incident : report.incidents) {
         if (incident.isProblem()) {
-            addIncident(page, report, incident, needed);
+            addIncident(page, report, incident);
         }
     }
     if (!page.risks.empty() || report.partitions.size() == 1) {
@@ -131,7 +122,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
             page.groups = replica.localDir == pictured && page.groups.empty() ? replica.groups : page.groups;
         }
     }
-    addOutlook(page, verdict.startup, report.assessment->outlook);
+    addOutlook(page, verdict.startup, *report.assessment);
     page.further = report.assessment->further;
     page.headline = page.incidents.empty() ? page.headline : page.incidents.front().title;
     if (!report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData) {

@@ -10,6 +10,7 @@
 #include "core/repair/repair_work.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
+#include "tests/support/repair_bench.h"
 
 namespace {
 
@@ -73,8 +74,8 @@ private Q_SLOTS:
         const auto few = crashedLogDir(work.filePath(QStringLiteral("few")).toStdString(), "a", 4);
         const auto many = crashedLogDir(work.filePath(QStringLiteral("many")).toStdString(), "a", 40);
         const core::RepairRequest request{.verb = core::RepairRequest::Verb::Findings};
-        QVERIFY(core::planRepair({few}, request, {}));
-        const auto planned = core::planRepair({many}, request, {});
+        QVERIFY(test::planAlone({few}, request, {}));
+        const auto planned = test::planAlone({many}, request, {});
         QVERIFY(planned);
         QVERIFY(many->entries <= 10 * few->entries);
         QCOMPARE(many->checkpointReads.load(), few->checkpointReads.load());
@@ -127,7 +128,7 @@ private Q_SLOTS:
         test::PartitionBuilder healthy("b");
         healthy.segment().records(3);
         test::writeFiles(work.path().toStdString(), healthy.rootFiles(false).files());
-        const auto planned = core::planRepair({crashedLogDir(work.path().toStdString(), "a", 1)},
+        const auto planned = test::planAlone({crashedLogDir(work.path().toStdString(), "a", 1)},
                                               {.verb = core::RepairRequest::Verb::Findings}, {});
         const auto& after = dynamic_cast<const core::Overlay&>(*planned.value().after);
         QVERIFY(after.isRead("a-0") && !after.isRead("b-0"));
@@ -148,7 +149,7 @@ private Q_SLOTS:
         const QTemporaryDir work;
         test::writeFiles(work.path().toStdString(), files);
         const auto planned =
-            core::planRepair({core::diskDirectory(work.path().toStdString(), true)},
+            test::planAlone({core::diskDirectory(work.path().toStdString(), true)},
                              {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
         for (const std::string& path : {builder.path(0, ".log"), builder.path(12, ".log"),
                                         builder.path(0, ".timeindex"), builder.path(12, ".timeindex")}) {

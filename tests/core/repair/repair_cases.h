@@ -10,6 +10,7 @@
 #include "tests/support/change_bench.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
+#include "tests/support/repair_bench.h"
 
 namespace test {
 
@@ -99,7 +100,7 @@ struct RepairCase {
             target.findings = checkedLogDirs({target.logDir}, optionsWith({{"cleanup.policy", "compact"}})).findings;
             std::erase_if(*target.findings, [this](const core::Finding& each) { return each.repair.verb != damage; });
         }
-        auto planned = core::planRepair(target, asked, {});
+        auto planned = test::planAlone(target, asked, {});
         if (!planned) {
             throw std::runtime_error(planned.error().detail);
         }

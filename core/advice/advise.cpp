@@ -1,0 +1,368 @@
+#include "core/advice/advise.h"
+
+#include <algorithm>
+
+#include "core/advice/rehearsal.h"
+#include "core/advice/step_order.h"
+#include "core/advice/stop_warning.h"
+#include "core/base/escape.h"
+#include "core/evidence/case_evidence.h"
+#include "core/health/evidence_check.h"
+#include "core/health/incident_text.h"
+#include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/repair/case_repair.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostFetchedPartitions = 5; // the next check lists the others
+
+Step marker(StepSpec::Kind kind)
+{
+    return {.kind = kind};
+}
+
+/// Removing or cutting it would make final a loss that another replica may undo.
+bool givesUpRecords(const Finding& fix)
+{
+    return fix.repair.verb == RepairVerb::Salvage || fix.cost.acknowledged;
+}
+
+class Adviser {
+public:
+    Adviser(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context)
+        : case_(subject)
+        , options_(options)
+        , assessment_(assessment)
+        , findings_(assessment.findings)
+        , verdict_(assessment.verdict)
+        , context_(context)
+        , commands_(subject, options)
+        , unread_(unreadReplicas(subject, assessment))
+        , all_(repeatsOf(verdict_.incidents, findings_))
+    {
+    }
+
+    void run()
+    {
+        for (std::size_t i = 0; i < all_.size(); ++i) {
+            addCandidates(i);
+        }
+        std::vector<Step> repairs = rehearseRepairs(case_, assessment_, options_, candidates_, context_);
+        std::vector<std::vector<Step>> ofProblems;
+        for (std::size_t i = 0; i < all_.size(); ++i) {
+            (all_[i].front()->kind == Incident::Kind::Problem ? ofProblems.emplace_back()
+                                                              : assessment_.incidents[i].steps) = stepsOf(i, repairs);
+        }
+        assessment_.steps = orderSteps(ofProblems, std::move(repairs), stepBrokers(), commands_.check());
+        for (const Step& step : assessment_.steps) {
+            for (const std::size_t i : step.incidents) {
+                assessment_.incidents[i].steps.push_back(step);
+            }
+        }
+        for (std::size_t i = ofProblems.size(); i < all_.size(); ++i) { // each note stands alone
+            std::vector<Step>& steps = assessment_.incidents[i].steps;
+            steps = orderSteps({&steps, 1}, {}, stepBrokers(), commands_.check());
+        }
+        if (!case_.hasData()) {
+            assessment_.further = collectionStep(case_);
+        } else if (verdict_.problem.rating == Rating::Healthy && case_.evidence().logs.empty()) {
+            assessment_.further = {sentence(CORE_TEXT("core", "If something is still wrong, add the broker's log:")),
+                                   commands_.check() + " server.log"};
+        }
+    }
+
+private:
+    const Finding& fixOf(std::size_t incident) const { return findings_[all_[incident].front()->fix]; }
+
+    bool canBeChanged() const
+    {
+        return std::ranges::all_of(
+            case_.logDirs(), [](const CaseLogDir& each) { return each.views.empty() || each.directory->diskPath(); });
+    }
+
+    bool startupRepairs(const Finding& fix) const
+    {
+        return verdict_.action.advice == Advice::LetTheBroker && fix.effect == BrokerEffect::Repairs;
+    }
+
+    /// Another incident's steps, such as finishing an interrupted change, decide what is still to be repaired.
+    bool waitsForAnother() const { return findings_[all_.front().front()->cause].has(Trait::ComesFirst); }
+
+    static bool asksForRepairStep(const Finding& fix)
+    {
+        return hasRepair(fix) && (fix.stepsFrom == nullptr ||
+                                  std::ranges::count(fix.stepsFrom->steps, StepSpec::Repair, &StepSpec::kind) > 0);
+    }
+
+    bool mayHaveUnreadReplica(const Finding& fix) const
+    {
+        return !case_.brokerOf(fix.logDir).peerLogDirs.empty() && !verdict_.complete;
+    }
+
+    void addCandidates(std::size_t incident)
+    {
+        const Finding& first = fixOf(incident);
+        if (all_[incident].front()->kind != Incident::Kind::Problem || !asksForRepairStep(first) || !canBeChanged() ||
+            startupRepairs(first) || unread_ || waitsForAnother()) {
+            return;
+        }
+        for (const Incident* const each : all_[incident]) {
+            const Finding& fix = findings_[each->fix];
+            const bool waits = fix.repair.verb == RepairVerb::Restore
+                                   ? !verdict_.complete
+                                   : givesUpRecords(fix) && (mayHaveUnreadReplica(fix) || !unseenNodes(fix).empty());
+            candidates_.push_back({incident, each, !waits});
+        }
+    }
+
+    std::vector<std::int32_t> unseenNodes(const Finding& fix) const
+    {
+        return unseenReplicasOf(case_, fix).value_or(std::vector<std::int32_t>());
+    }
+
+    Step stopOf(std::size_t incident, std::span<const Step> repairs) const
+    {
+        std::set<std::size_t> brokers;
+        for (const Incident* const each : all_[incident]) {
+            brokers.insert(case_.logDirs()[findings_[each->fix].logDir].broker);
+        }
+        for (const Step& repair : repairs) {
+            if (std::ranges::binary_search(repair.incidents, incident)) {
+                brokers.insert(repair.brokers.begin(), repair.brokers.end());
+            }
+        }
+        return {.kind = StepSpec::Stop, .brokers = {brokers.begin(), brokers.end()}};
+    }
+
+    Step fetchStep(const Finding& fix) const
+    {
+        return {sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) into a folder outside the log dir, and "
+                                           "restore from that COPY. The plan says what to do if it cannot help."),
+                         {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(unseenNodes(fix)))}),
+                commands_.restoreFromCopy(fix),
+                {},
+                StepSpec::Fetch};
+    }
+
+    /// What stands in the place of the repair: the repair itself, and advice for what it does not resolve.
+    void addRepair(std::vector<Step>& steps, std::size_t incident, std::span<const Step> repairs) const
+    {
+        const Finding& first = fixOf(incident);
+        const auto mayLose = [incident](const Step& repair) {
+            return !repair.repair->lossless && std::ranges::binary_search(repair.incidents, incident);
+        };
+        if (givesUpRecords(first) && std::ranges::any_of(repairs, mayLose) && !unseenReplicasOf(case_, first)) {
+            steps.push_back({sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
+                                                        "here and run %1 instead."),
+                                      {arg::name(escapeName(commands_.restoreFromCopy(first)))})});
+        }
+        steps.push_back(marker(StepSpec::Repair));
+        std::size_t told = 0;
+        for (const RepairCandidate& candidate : candidates_) {
+            if (candidate.incident == incident && !candidate.resolved && told++ < kMostFetchedPartitions) {
+                steps.push_back(stepInsteadOfRepair(candidate));
+                steps.back().partition = findings_[candidate.findings->fix].partition();
+            }
+        }
+    }
+
+    Step stepInsteadOfRepair(const RepairCandidate& candidate) const
+    {
+        const Finding& fix = findings_[candidate.findings->fix];
+        if (!candidate.mayLose && !unseenNodes(fix).empty()) {
+            return fetchStep(fix);
+        }
+        if (!candidate.mayLose) {
+            return {.text = sentence(CORE_TEXT("core", "Check everything before a repair that loses records, because "
+                                                       "another replica may be intact.")),
+                    .kind = StepSpec::Hold};
+        }
+        if (candidate.refusal) {
+            return {.text =
+                        sentence(CORE_TEXT("core", "Seglens has no safe repair for this: %1. Back up the files, and "
+                                                   "start no broker until you have decided what to keep."),
+                                 {arg::error(*candidate.refusal)}),
+                    .kind = StepSpec::Hold};
+        }
+        return {.text = sentence(CORE_TEXT("core", "No repair resolved this in a rehearsal. By hand: %1"),
+                                 {arg::text(fix.repair.how)}),
+                .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+    }
+
+    /// The rows advise for any deployment. Empty unless the case shows where the other replicas are.
+    std::vector<Step> stepsForMissingRecords(std::size_t incident) const
+    {
+        const Finding& fix = fixOf(incident);
+        // With "files", the records are still here, in files that the broker does not read.
+        if (!isProblem(fix) || !fix.has(Trait::MissingRecords) || hasRepair(fix) ||
+            fix.has(Trait::Replicas | Trait::HealedByQuorum) || fix.evidence.find("files")) {
+            return {};
+        }
+        const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, fix);
+        if (unseen && unseen->empty() && verdict_.complete) {
+            return {{sentence(kNoOtherReplica)}};
+        }
+        if (!unseen || unseen->empty() || !canBeChanged()) {
+            return {};
+        }
+        return {stopOf(incident, {}), fetchStep(fix), marker(StepSpec::Check)};
+    }
+
+    std::vector<Step> stepsOfFix(std::size_t incident, std::span<const Step> repairs) const
+    {
+        const Finding& fix = fixOf(incident);
+        Step advice{fix.repair.how, fix.evidence.find("command").value_or(TextArg()).text, fix.repair.loses};
+        const Step check = marker(StepSpec::Check);
+        if (all_[incident].front()->kind != Incident::Kind::Problem || fix.repair.verb == RepairVerb::None) {
+            return {advice}; // without a fix in the files, a check would find the same again
+        }
+        if (!hasRepair(fix)) {
+            advice.kind = fix.has(Trait::Replicas) && fix.severity <= Severity::Loss ? StepSpec::Hold : advice.kind;
+            return {advice, check};
+        }
+        if (!canBeChanged()) {
+            return {
+                advice,
+                {sentence(CORE_TEXT("core", "For the commands, extract or copy the whole partition into a directory, "
+                                            "and check that."))}};
+        }
+        if (unread_) {
+            return {
+                {.text = sentence(CORE_TEXT("core", "Seglens repairs nothing while it cannot read all replicas. Give "
+                                                    "this user access to what was not read.")),
+                 .kind = StepSpec::Hold},
+                check};
+        }
+        if (waitsForAnother()) {
+            return {
+                {sentence(CORE_TEXT("core", "The next check lists the repair, once the first problem is resolved."))}};
+        }
+        if (startupRepairs(fix)) {
+            return {{sentence(CORE_TEXT("core", "Start the broker, which repairs this.")), {}, fix.repair.loses},
+                    check};
+        }
+        std::vector steps{stopOf(incident, repairs)};
+        addRepair(steps, incident, repairs);
+        steps.push_back(check);
+        return steps;
+    }
+
+    void addRowStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding, std::size_t incident,
+                    std::span<const Step> repairs) const
+    {
+        if (spec.kind == StepSpec::Stop || spec.kind == StepSpec::Check) {
+            steps.push_back(spec.kind == StepSpec::Stop ? stopOf(incident, repairs) : marker(spec.kind));
+        } else if (spec.kind == StepSpec::Repair) {
+            std::ranges::copy_if(stepsOfFix(incident, repairs), std::back_inserter(steps), [](const Step& step) {
+                return step.kind != StepSpec::Stop && step.kind != StepSpec::Check;
+            });
+        } else if (spec.text != nullptr) {
+            const std::optional<Text> text = boundText({spec.text}, finding);
+            const std::optional<std::string> command =
+                spec.kind == StepSpec::Recheck ? commands_.check() : commands_.fromRow(spec.command, finding);
+            const std::optional<Text> loses = boundText({spec.loses}, finding);
+            if (text && command && loses) {
+                steps.push_back({*text, *command, *loses, spec.kind, spec.kind == StepSpec::OnCluster});
+            }
+        }
+    }
+
+    std::vector<Step> stepsOf(std::size_t incident, std::span<const Step> repairs) const
+    {
+        const Incident& first = *all_[incident].front();
+        const Finding& cause = findings_[first.cause];
+        const Finding& fix = findings_[first.fix];
+        std::vector<Step> steps = stepsForMissingRecords(incident);
+        if (steps.empty() && fix.stepsFrom != nullptr) {
+            for (const StepSpec& spec : fix.stepsFrom->steps) {
+                addRowStep(steps, spec, fix, incident, repairs);
+            }
+        }
+        if (steps.empty()) {
+            steps = stepsOfFix(incident, repairs);
+        }
+        if (isProblem(fix) && steps.back().kind != StepSpec::Check) {
+            addRowStep(steps, checkRow(fix.id).verify, fix, incident, repairs);
+        }
+        if (cause.confirmFrom != nullptr) {
+            std::vector<Step> confirming;
+            addRowStep(confirming, cause.confirmFrom->confirm, cause, incident, repairs);
+            steps.insert(steps.begin(), confirming.begin(), confirming.end());
+        }
+        const bool onCluster = fix.has(Trait::Topic | Trait::OpenTransaction) &&
+                               !fix.has(Trait::Logged | Trait::DependsOnSettings) &&
+                               std::ranges::count(steps, StepSpec::Stop, &Step::kind) == 0;
+        const std::size_t own = steps.size();
+        if (const auto affected = std::ranges::find_if(first.related,
+                                                       [this](std::size_t i) {
+                                                           return namesWhoIsAffected(findings_[i]) &&
+                                                                  findings_[i].stepsFrom != nullptr;
+                                                       });
+            affected != first.related.end()) {
+            for (const StepSpec& spec : findings_[*affected].stepsFrom->steps) {
+                addRowStep(steps, spec, findings_[*affected], incident, repairs);
+            }
+        }
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            steps[i].needsCluster = steps[i].needsCluster || onCluster || i >= own;
+            steps[i].partition = steps[i].partition.empty() ? fix.partition() : steps[i].partition;
+        }
+        return steps;
+    }
+
+    const std::vector<StepBroker>& stepBrokers()
+    {
+        if (!brokers_.empty()) {
+            return brokers_;
+        }
+        for (const Broker& broker : case_.brokers()) {
+            brokers_.push_back({broker.nodeId, broker.running, !broker.peerLogDirs.empty()});
+            if (!broker.running || broker.cluster == nullptr || !broker.nodeId) {
+                continue;
+            }
+            std::set<std::int32_t> stopped;
+            for (const auto& [node, registration] : broker.cluster->quorum.brokers) {
+                if (registration.isDown()) {
+                    stopped.insert(node);
+                }
+            }
+            brokers_.back().warning =
+                stopWarning(*broker.cluster, *broker.nodeId, stopped, [&](const std::string& topic) {
+                    return assignmentOf({}, broker.settingsOf(topic)).minIsr;
+                });
+        }
+        return brokers_;
+    }
+
+    const Case& case_;
+    const AssessOptions& options_;
+    Assessment& assessment_;
+    const std::vector<Finding>& findings_;
+    const Verdict& verdict_;
+    const RunContext& context_;
+    const CaseCommands commands_;
+    const std::optional<Error> unread_;
+    const std::vector<Repeats> all_; // by index of Assessment::incidents
+    std::vector<RepairCandidate> candidates_;
+    std::vector<StepBroker> brokers_;
+};
+
+} // namespace
+
+void advise(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context)
+{
+    Adviser(subject, options, assessment, context).run();
+}
+
+Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,
+                           const AssessEvents& events)
+{
+    Assessment assessment = assess(subject, options, context, events);
+    advise(subject, options, assessment, context);
+    return assessment;
+}
+
+} // namespace core

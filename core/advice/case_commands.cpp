@@ -1,0 +1,154 @@
+#include "core/advice/case_commands.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/base/shell_word.h"
+#include "core/case/option_words.h"
+#include "core/change/executor.h"
+#include "core/evidence/case_evidence.h"
+#include "core/health/incident_text.h"
+
+namespace core {
+
+namespace {
+
+/// Reverses escapeName().
+std::string rawName(std::string_view escaped)
+{
+    std::string raw;
+    for (std::size_t i = 0; i < escaped.size(); ++i) {
+        const std::string_view next = escaped.substr(i, 4);
+        unsigned char byte = 0;
+        if (next.starts_with("\\x") &&
+            std::from_chars(next.data() + 2, next.data() + next.size(), byte, 16).ptr == next.data() + 4) {
+            raw += static_cast<char>(byte);
+            i += 3;
+        } else {
+            raw += escaped[i];
+            i += next.starts_with("\\\\") ? 1U : 0U;
+        }
+    }
+    return raw;
+}
+
+std::string wordsOfPaths(const std::vector<std::string>& paths)
+{
+    std::string words;
+    for (const std::string& path : paths) {
+        words += words.empty() ? "" : " ";
+        words += shellPath(path);
+    }
+    return words;
+}
+
+} // namespace
+
+std::string CaseCommands::shown(const std::string& path) const
+{
+    const std::string& workingDir = options_.workingDir;
+    const std::string prefix = workingDir.ends_with('/') ? workingDir : workingDir + '/';
+    if (workingDir.empty() || !(path + '/').starts_with(prefix)) {
+        return path;
+    }
+    return path == workingDir ? "." : path.substr(prefix.size());
+}
+
+std::vector<std::string> CaseCommands::paths() const
+{
+    std::vector<std::string> all = case_.paths();
+    if (!case_.inputs().empty() && case_.inputs().front().paths.empty()) {
+        std::ranges::transform(all, all.begin(), [this](const std::string& path) { return shown(path); });
+    }
+    return all;
+}
+
+std::string CaseCommands::pathOf(const Finding& finding, bool wholeLogDir) const
+{
+    const std::string logDir = case_.logDirs()[finding.logDir].directory->diskPath().value_or("");
+    return shown(wholeLogDir || finding.partition().empty() ? logDir : joinPath(logDir, lastName(finding.partition())));
+}
+
+std::string CaseCommands::backupWords() const
+{
+    return optionWords("backup", case_.backupRoot() == defaultBackupRoot() ? "" : case_.backupRoot());
+}
+
+std::string CaseCommands::check() const
+{
+    const StartOptions& given = case_.given();
+    return "seglens check " + wordsOfPaths(paths()) + checkingWords(request().depth, given.kind) +
+           optionWords("now", given.now ? std::to_string(given.now->value) : "") + settingWords(given.settings) +
+           backupWords();
+}
+
+RepairRequest CaseCommands::request() const
+{
+    return {.verb = RepairRequest::Verb::Findings,
+            .depth = options_.decodeLimitBytes ? std::nullopt : std::optional(options_.depth),
+            .start = {.kind = case_.given().kind, .settings = case_.given().settings}};
+}
+
+std::string CaseCommands::repair(const RepairRequest& request) const
+{
+    std::vector<std::string> all = paths();
+    std::erase(all, "-");
+    for (const CaseInput& input : case_.inputs()) { // a repair takes the directory of a file
+        if (const Opened& opened = input.opened; opened.what == Opened::What::File) {
+            const std::string file = opened.directory->displayPath(joinPath(opened.partitionDir, opened.file));
+            std::ranges::replace(all, input.paths.empty() ? shown(file) : input.paths.front(),
+                                 shown(opened.directory->displayPath(opened.partitionDir)));
+        }
+    }
+    return commandLineOf(request, all) + backupWords();
+}
+
+std::string CaseCommands::restoreFromCopy(const Finding& finding) const
+{
+    std::vector<std::string> all = case_.evidence().paths;
+    std::erase(all, "-");
+    all.insert(all.begin(), pathOf(finding, false));
+    return "seglens repair " + wordsOfPaths(all) + settingWords(case_.given().settings) + backupWords() +
+           " --replica COPY";
+}
+
+std::optional<std::string> CaseCommands::fromRow(std::string_view pattern, const Finding& finding) const
+{
+    const auto wordOf = [&](std::string_view key) -> std::optional<std::string> {
+        if (key == "inputs") {
+            return wordsOfPaths(paths());
+        }
+        if (key == "logDir" || key == "dirPath" || key == "filePath") {
+            // Only the user knows where the files of an archive belong.
+            const bool onDisk =
+                finding.logDir < case_.logDirs().size() && case_.logDirs()[finding.logDir].directory->diskPath();
+            const std::string logDir = onDisk ? pathOf(finding, true) : "LOG_DIR";
+            const std::string dir = finding.dir.empty() ? logDir : joinPath(logDir, lastName(finding.dir));
+            return shellPath(key == "logDir"    ? logDir
+                             : key == "dirPath" ? joinPath(logDir, lastName(finding.partition()))
+                                                : joinPath(dir, lastName(finding.file)));
+        }
+        const std::optional<TextArg> fact = factOf(finding, key);
+        if (!fact) {
+            return std::nullopt;
+        }
+        if (pattern.size() == key.size() + 2) {
+            return fact->text;
+        }
+        return fact->kind >= FactKind::Name ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
+    };
+    std::string command;
+    std::string_view rest = pattern;
+    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
+        const std::size_t close = rest.find('}', open);
+        const std::optional<std::string> word = wordOf(rest.substr(open + 1, close - open - 1));
+        if (!word) {
+            return std::nullopt;
+        }
+        command.append(rest.substr(0, open)).append(*word);
+        rest.remove_prefix(close + 1);
+    }
+    return command.append(rest);
+}
+
+} // namespace core

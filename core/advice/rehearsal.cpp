@@ -1,0 +1,480 @@
+#include "core/advice/rehearsal.h"
+
+#include <algorithm>
+#include <new>
+
+#include "core/advice/loss_text.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/repair/case_repair.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostRehearsedPartitions = 500;
+/// A rebuild writes no log, and the check has just read every batch that it needs. A rehearsal would add little, and
+/// read the segments twice more.
+constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} << 20;
+/// The next check lists the others.
+constexpr std::size_t kMostNamedRepairs = 5;
+
+/// Removing it would lose a batch that restoring one bit can save.
+bool hasOneFlippedBit(const Finding& finding)
+{
+    return finding.count == 1 && finding.evidence.find("flippedBit") && finding.repair.verb == RepairVerb::Salvage;
+}
+
+bool isAutomatic(const Finding& finding)
+{
+    return finding.repair.automatic && finding.repair.loses.empty() && hasRepair(finding);
+}
+
+/// Its repair takes batches from other replicas, or gives them up.
+bool concernsBatches(const Finding& finding)
+{
+    return finding.repair.verb == RepairVerb::Restore || finding.repair.verb == RepairVerb::Salvage;
+}
+
+std::string topicIdFor(const Finding& finding)
+{
+    return finding.evidence.find("proposedTopicId").value_or(TextArg()).text;
+}
+
+using FindingKey = std::tuple<std::size_t, std::string, std::string, std::optional<Offset>>;
+
+FindingKey keyOf(const Finding& finding)
+{
+    return {finding.logDir, lastName(finding.partition()), finding.id, finding.segment};
+}
+
+class Rehearsal {
+public:
+    Rehearsal(const Case& subject, const Assessment& assessment, const AssessOptions& options,
+              std::span<RepairCandidate> candidates, const RunContext& context)
+        : case_(subject)
+        , assessment_(assessment)
+        , options_(options)
+        , candidates_(candidates)
+        , commands_(subject, options)
+        , context_(context.withoutProgress())
+    {
+    }
+
+    std::vector<Step> run() &&
+    {
+        if (mayRehearse()) {
+            try {
+                state_.emplace(case_, assessment_.findings, assessment_.replicas, CaseRepair::Scope::Case, context_,
+                               events_);
+                chooseSteps();
+                return std::move(steps_);
+            } catch (const Error& error) { // such as no room for a temporary file
+                whyNot_ = sentence(CORE_TEXT("core", "the rehearsal failed (%1)"), {arg::error(error)});
+            } catch (const std::bad_alloc&) {
+                whyNot_ = sentence(CORE_TEXT("core", "there was not enough memory"));
+            }
+            state_.reset();
+            steps_.clear();
+        }
+        chooseSteps();
+        return std::move(steps_);
+    }
+
+private:
+    using Group = std::vector<RepairCandidate*>;
+
+    const Finding& fixOf(const RepairCandidate& candidate) const
+    {
+        return assessment_.findings[candidate.findings->fix];
+    }
+
+    /// The problems of the candidate that Seglens can repair, and that the steps so far have left.
+    std::vector<const Finding*> openProblems(const RepairCandidate& candidate) const
+    {
+        std::vector<std::size_t> all = candidate.findings->related;
+        all.insert(all.begin(), candidate.findings->cause);
+        std::vector<const Finding*> open;
+        for (const std::size_t i : all) {
+            const Finding& finding = assessment_.findings[i];
+            if (isProblem(finding) && hasRepair(finding) && remaining_.contains(keyOf(finding))) {
+                open.push_back(&finding);
+            }
+        }
+        return open;
+    }
+
+    template <class Test>
+    bool hasOpen(const RepairCandidate& candidate, const Test& test) const
+    {
+        return std::ranges::any_of(openProblems(candidate), [&](const Finding* each) { return test(*each); });
+    }
+
+    /// The problems that must go for the incident to be over. The others follow from them.
+    std::size_t countDecisive(const RepairCandidate& candidate) const
+    {
+        return static_cast<std::size_t>(std::ranges::count_if(openProblems(candidate), [&](const Finding* each) {
+            return each == &fixOf(candidate) || concernsBatches(*each);
+        }));
+    }
+
+    void takeRemaining(std::span<const Finding> findings)
+    {
+        remaining_.clear();
+        for (const Finding& finding : findings) {
+            if (isProblem(finding)) {
+                remaining_.insert(keyOf(finding));
+            }
+        }
+    }
+
+    std::uint64_t bytesToRead(const std::set<std::string>& dirs) const
+    {
+        if (dirs.contains("") || dirs.contains(kClusterMetadataDir)) { // every partition is assessed again
+            return assessment_.scanned.bytes;
+        }
+        std::uint64_t bytes = 0;
+        for (const CaseLogDir& logDir : case_.logDirs()) {
+            for (const std::string& dir : dirs) {
+                const auto found = logDir.directory->find(dir);
+                const auto entries = found && found.value() ? logDir.directory->list(dir) : std::vector<DirEntry>();
+                for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+                    bytes += entry.name.ends_with(".log") ? entry.size : 0;
+                }
+            }
+        }
+        return bytes;
+    }
+
+    /// Sets the reason if it may not, unless only indexes are rebuilt.
+    bool mayRehearse()
+    {
+        std::set<std::string> dirs;
+        bool running = false;
+        bool onlyIndexes = true;
+        takeRemaining(assessment_.findings);
+        for (const RepairCandidate& candidate : candidates_) {
+            for (const Finding* const finding : openProblems(candidate)) {
+                dirs.insert(lastName(finding->partition()));
+                running = running || case_.brokerOf(finding->logDir).running;
+                onlyIndexes =
+                    onlyIndexes && finding->repair.verb == RepairVerb::RebuildIndexes && isAutomatic(*finding);
+            }
+        }
+        const bool tooMany = dirs.size() > kMostRehearsedPartitions;
+        const std::uint64_t bytes = tooMany ? UINT64_MAX : bytesToRead(dirs);
+        if (running) {
+            whyNot_ = sentence(CORE_TEXT("core", "the broker is running"));
+        } else if (!assessment_.verdict.complete) {
+            whyNot_ = sentence(CORE_TEXT("core", "not everything was checked"));
+        } else if (tooMany) {
+            whyNot_ = sentence(CORE_TEXT("core", "the limit is %1 partitions"), {arg::count(kMostRehearsedPartitions)});
+        } else if (bytes > options_.rehearsalLimitBytes) {
+            whyNot_ = sentence(CORE_TEXT("core", "the logs have %1 and the limit is %2"),
+                               {arg::fileSize(bytes), arg::fileSize(options_.rehearsalLimitBytes)});
+        } else if (!onlyIndexes || bytes <= kMostRehearsedRebuildBytes) {
+            return true;
+        }
+        whyNot_ = onlyIndexes ? Text() : whyNot_;
+        return false;
+    }
+
+    void chooseSteps()
+    {
+        takeRemaining(assessment_.findings);
+        for (RepairCandidate& candidate : candidates_) {
+            candidate.refusal.reset();
+        }
+        offerLossless();
+        offerByName(true);
+        offerLossy();
+        offerByName(false);
+        for (RepairCandidate& candidate : candidates_) {
+            candidate.resolved = countDecisive(candidate) == 0;
+        }
+    }
+
+    /// Without a rehearsal, only the catalogue says what a restore loses.
+    bool mayBeLossless(const Finding& finding) const
+    {
+        const bool restores = finding.repair.verb == RepairVerb::Restore && (state_ || finding.repair.loses.empty());
+        return restores || hasOneFlippedBit(finding) || (state_ && finding.has(Trait::LostMarker));
+    }
+
+    void offerLossless()
+    {
+        RepairRequest request = commands_.request();
+        request.lossless = true;
+        Group group;
+        for (RepairCandidate& candidate : candidates_) {
+            const Finding& fix = fixOf(candidate);
+            const bool restores = fix.repair.verb == RepairVerb::Restore;
+            if (!isAutomatic(fix) && !mayBeLossless(fix) &&
+                !(state_ && hasOpen(candidate, [this](const Finding& each) { return mayBeLossless(each); }))) {
+                continue;
+            }
+            group.push_back(&candidate);
+            for (const Finding* const finding : openProblems(candidate)) {
+                // A batch from another replica is certain, and a restored bit only very likely.
+                request.restoreBits |= hasOneFlippedBit(*finding) && !(restores && fix.repair.loses.empty());
+                if (isAutomatic(*finding) || mayBeLossless(*finding)) {
+                    request.ids.insert(finding->id);
+                }
+            }
+        }
+        // Without names, a repair that restores no replica also acts on notes.
+        const bool sweepsNotes = std::ranges::any_of(assessment_.findings, [](const Finding& each) {
+            return !isProblem(each) && !each.harmless && each.repair.automatic;
+        });
+        if (options_.only.empty() && !assessment_.coverage.singleFiles &&
+            (restoresFromReplicas(request) || !sweepsNotes)) {
+            request.ids.clear();
+        }
+        offer(request, group);
+    }
+
+    /// The repairs that are not automatic, one command for each kind.
+    void offerByName(bool lossless)
+    {
+        std::map<std::pair<std::string, std::string>, Group> groups; // by finding id and topic ID
+        for (RepairCandidate& candidate : candidates_) {
+            const std::vector<const Finding*> open = openProblems(candidate);
+            const bool loses = hasOpen(candidate, [](const Finding& each) { return !each.repair.loses.empty(); });
+            const bool byHand = hasOpen(candidate, [](const Finding& each) { return !isAutomatic(each); });
+            if (byHand && !hasOpen(candidate, concernsBatches) && loses != lossless &&
+                (lossless || candidate.mayLose)) {
+                groups[{open.front()->id, topicIdFor(fixOf(candidate))}].push_back(&candidate);
+            }
+        }
+        std::size_t offered = 0;
+        for (auto each = groups.begin(); each != groups.end() && offered++ < kMostNamedRepairs; ++each) {
+            RepairRequest request = commands_.request();
+            request.lossless = lossless;
+            request.topicId = each->first.second;
+            for (const RepairCandidate* const candidate : each->second) {
+                for (const Finding* const finding : openProblems(*candidate)) {
+                    request.ids.insert(finding->id);
+                }
+            }
+            keepTo(each->second, request, [&](const Finding& finding) { return request.ids.contains(finding.id); });
+            if (!request.ids.empty()) {
+                offer(request, each->second);
+            }
+        }
+    }
+
+    void offerLossy()
+    {
+        RepairRequest request = commands_.request();
+        request.acceptLoss = true;
+        Group group;
+        for (RepairCandidate& candidate : candidates_) {
+            if (candidate.mayLose && hasOpen(candidate, concernsBatches)) {
+                group.push_back(&candidate);
+            }
+        }
+        keepTo(group, request, [](const Finding& finding) {
+            return isProblem(finding) &&
+                   (concernsBatches(finding) ||
+                    finding.has(Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd | Trait::Replicas));
+        });
+        offer(request, group);
+    }
+
+    /// Names the partitions of the group if the request would also reach others.
+    template <class Reaches>
+    void keepTo(const Group& group, RepairRequest& request, const Reaches& reaches) const
+    {
+        std::set<std::string> own;
+        for (const RepairCandidate* const candidate : group) {
+            for (const Finding* const finding : openProblems(*candidate)) {
+                own.insert(lastName(finding->partition()));
+            }
+        }
+        const bool reachesOthers = std::ranges::any_of(assessment_.findings, [&](const Finding& finding) {
+            return reaches(finding) && !own.contains(lastName(finding.partition())) &&
+                   (!isProblem(finding) || remaining_.contains(keyOf(finding)));
+        });
+        if ((reachesOthers || (!request.topicId.empty() && case_.paths().size() + case_.logDirs().size() > 2)) &&
+            !own.contains("")) {
+            request.partitions = std::move(own);
+        }
+    }
+
+    void offer(const RepairRequest& request, const Group& group)
+    {
+        if (group.empty()) {
+            return;
+        }
+        std::set<std::size_t> brokers;
+        std::vector<std::pair<std::size_t, std::size_t>> before;
+        std::vector<Text> ways;
+        for (const RepairCandidate* const candidate : group) {
+            before.emplace_back(countDecisive(*candidate), openProblems(*candidate).size());
+            ways.push_back(wayFor(*candidate, request));
+            for (const Finding* const finding : openProblems(*candidate)) {
+                brokers.insert(case_.logDirs()[finding->logDir].broker);
+            }
+        }
+        Step step{.command = commands_.repair(request),
+                  .kind = StepSpec::Repair,
+                  .rehearsed = state_.has_value(),
+                  .repair = std::make_shared<const RepairRequest>(request),
+                  .brokers = {brokers.begin(), brokers.end()}};
+        const std::set<FindingKey> earlier = remaining_;
+        std::optional<CaseRepair> next = state_ ? rehearse(request, group, step) : assume(group, step);
+        std::vector<Text> usedWays;
+        std::vector<const Finding*> fixes;
+        for (std::size_t i = 0; i < group.size(); ++i) {
+            const std::size_t decisive = countDecisive(*group[i]);
+            if (decisive < before[i].first || (decisive == 0 && openProblems(*group[i]).size() < before[i].second)) {
+                step.incidents.push_back(group[i]->incident);
+                usedWays.push_back(ways[i]);
+                fixes.push_back(&fixOf(*group[i]));
+            }
+        }
+        if (fixes.empty()) {
+            remaining_ = earlier;
+            return;
+        }
+        if (next) {
+            state_.emplace(std::move(*next));
+        }
+        std::ranges::sort(step.incidents);
+        step.incidents.erase(std::ranges::unique(step.incidents).begin(), step.incidents.end());
+        describe(step, usedWays, fixes);
+        steps_.push_back(std::move(step));
+    }
+
+    std::optional<CaseRepair> rehearse(const RepairRequest& request, const Group& group, Step& step)
+    {
+        CaseRepair next = *state_;
+        const Status done = next.apply(request);
+        if (!done && done.error().code != Errc::Refused) {
+            throw Error(done.error());
+        }
+        for (RepairCandidate* const candidate : group) {
+            const std::string dir = lastName(fixOf(*candidate).partition());
+            candidate->refusal = !done ? done.error() : dir.empty() ? std::nullopt : next.refusal(dir);
+        }
+        if (!done) {
+            return std::nullopt;
+        }
+        takeRemaining(next.findings());
+        std::vector<LostRange> lost;
+        std::vector<ChangedTransaction> transactions;
+        for (const auto& [logDir, work] : next.work()) {
+            const auto earlier = state_->work().find(logDir);
+            const RepairOutcome none;
+            const RepairOutcome& known = earlier == state_->work().end() ? none : earlier->second.made();
+            std::ranges::copy_if(work.made().lost, std::back_inserter(lost), [&](const LostRange& range) {
+                return std::ranges::count(known.lost, range) == 0 && !(request.lossless && range.from == range.to);
+            });
+            transactions.insert(transactions.end(), work.made().transactions.begin() + std::ssize(known.transactions),
+                                work.made().transactions.end());
+        }
+        step.loses = lossText(lost, transactions);
+        return next;
+    }
+
+    std::optional<CaseRepair> assume(const Group& group, Step& step)
+    {
+        for (const RepairCandidate* const candidate : group) {
+            for (const Finding* const finding : openProblems(*candidate)) {
+                remaining_.erase(keyOf(*finding));
+            }
+        }
+        if (step.repair->acceptLoss) {
+            step.loses = group.size() == 1 && !fixOf(*group.front()).repair.loses.empty()
+                             ? fixOf(*group.front()).repair.loses
+                             : sentence(CORE_TEXT("core", "the records that its plan lists."));
+        }
+        return std::nullopt;
+    }
+
+    Text wayFor(const RepairCandidate& candidate, const RepairRequest& request) const
+    {
+        const Finding& fix = fixOf(candidate);
+        if (request.restoreBits && hasOpen(candidate, hasOneFlippedBit)) {
+            return sentence(CORE_TEXT("core", "Restore the flipped bit that explains the CRC mismatch."));
+        }
+        if (fix.repair.verb == RepairVerb::Salvage) {
+            return sentence(request.lossless
+                                ? CORE_TEXT("core", "Write the lost transaction marker again.")
+                                : CORE_TEXT("core", "Remove the corrupt bytes, and keep every valid batch."));
+        }
+        const std::vector<const Finding*> open = openProblems(candidate);
+        return open.empty() || std::ranges::count(open, &fix) > 0 ? fix.repair.how : open.front()->repair.how;
+    }
+
+    void describe(Step& step, const std::vector<Text>& ways, const std::vector<const Finding*>& fixes) const
+    {
+        std::vector<Text> places;
+        for (const Finding* const fix : fixes) {
+            const Text place = fix->partition().empty() ? sentence(CORE_TEXT("core", "the log dir"))
+                                                        : sentence("%1", {arg::path(lastName(fix->partition()))});
+            if (places.size() <= kMostRehearsedPartitions && std::ranges::count(places, place) == 0) {
+                places.push_back(place);
+            }
+        }
+        const bool oneWay = std::ranges::count(ways, ways.front()) == std::ssize(ways);
+        const TextArg way = arg::text(
+            oneWay ? ways.front() : sentence(CORE_TEXT("core", "Repair %1."), {arg::text(listPhrase(places))}));
+        const bool lossless = step.repair->lossless;
+        if (!lossless && step.loses.empty()) { // it costs something other than records
+            step.loses = fixes.front()->repair.loses;
+        }
+        step.partition = fixes.size() == 1 && step.brokers.size() == 1 ? fixes.front()->partition() : "";
+        if (step.rehearsed) {
+            step.text = sentence(step.loses.empty() ? CORE_TEXT("core", "%1 Nothing is lost, and it can be undone.")
+                                                    : CORE_TEXT("core", "%1 This can be undone."),
+                                 {way});
+        } else if (whyNot_.empty()) {
+            step.text = sentence(CORE_TEXT("core", "%1 No log is changed, and it can be undone."), {way});
+        } else {
+            step.text = sentence(
+                lossless ? CORE_TEXT("core", "%1 This was not rehearsed, because %2, but --lossless refuses any loss.")
+                         : CORE_TEXT("core", "%1 This was not rehearsed, because %2, so read the plan first."),
+                {way, arg::text(whyNot_)});
+        }
+    }
+
+    const Case& case_;
+    const Assessment& assessment_;
+    const AssessOptions& options_;
+    std::span<RepairCandidate> candidates_;
+    const CaseCommands commands_;
+    const RunContext context_;
+    const RepairEvents events_;
+    std::optional<CaseRepair> state_; // after the steps so far; nothing: they are not rehearsed
+    Text whyNot_;
+    std::set<FindingKey> remaining_; // the problems after the steps so far
+    std::vector<Step> steps_;
+};
+
+} // namespace
+
+bool hasRepair(const Finding& finding)
+{
+    switch (finding.repair.verb) {
+    case RepairVerb::None:
+    case RepairVerb::Propose:
+        return false;
+    case RepairVerb::Salvage:
+        return true;
+    case RepairVerb::PartitionMetadata:
+        return !topicIdFor(finding).empty();
+    case RepairVerb::Permissions:
+        return !finding.dir.empty() || !finding.file.empty(); // repairs never change the log dir itself
+    default:
+        return !finding.has(Trait::SkippedByRecovery);
+    }
+}
+
+std::vector<Step> rehearseRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,
+                                  std::span<RepairCandidate> candidates, const RunContext& context)
+{
+    return candidates.empty() ? std::vector<Step>()
+                              : Rehearsal(subject, assessment, options, candidates, context).run();
+}
+
+} // namespace core

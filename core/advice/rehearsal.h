@@ -1,0 +1,29 @@
+#pragma once
+// Chooses the `seglens repair` commands for a case: the lossless ones first, then those that give something up. Each is
+// planned on the overlay that the earlier ones left, and is offered only if it resolves something. What it says about
+// loss is the result of that plan.
+
+#include <map>
+
+#include "core/advice/case_commands.h"
+
+namespace core {
+
+/// An incident, or one of its repeats, that Seglens may be able to repair.
+struct RepairCandidate {
+    std::size_t incident = 0; // in Assessment::incidents
+    const Incident* findings = nullptr;
+    bool mayLose = true; // false: a replica that is not here may have what it lacks
+
+    bool resolved = false;
+    std::optional<Error> refusal = {}; // if it is not
+};
+
+/// `seglens repair` has a way for this finding that needs no further input.
+bool hasRepair(const Finding& finding);
+
+/// In order. Sets `resolved` and `refusal` of the candidates.
+std::vector<Step> rehearseRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,
+                                  std::span<RepairCandidate> candidates, const RunContext& context);
+
+} // namespace core

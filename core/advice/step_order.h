@@ -1,0 +1,24 @@
+#pragma once
+// Makes one procedure of the steps of all incidents: what must be confirmed, then each broker's stop with the work on
+// its files, then the check and the start, and last what needs a running cluster. Running brokers are taken one at a
+// time.
+
+#include <span>
+
+#include "core/health/step.h"
+
+namespace core {
+
+struct StepBroker {
+    std::optional<std::int32_t> node = {};
+    bool running = false;
+    bool hasPeers = false;
+    Text warning = {}; // what stopping it takes offline
+};
+
+/// In `byIncident`, a step of the kind Stop, Repair or Check only marks a place; a Stop has its brokers. `repairs` keep
+/// their order. Step::brokers are indexes into `brokers`.
+std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,
+                             std::span<const StepBroker> brokers, const std::string& checkCommand);
+
+} // namespace core

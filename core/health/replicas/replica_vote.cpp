@@ -1,0 +1,260 @@
+#include "core/health/replicas/replica_vote.h"
+
+#include <algorithm>
+
+#include "core/io/pages_behind.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kMostMisdirectedBytes = std::uint64_t{64} << 10;
+constexpr std::size_t kMostForeignStretches = 10'000;
+
+/// Compaction keeps a batch's offsets, epoch and producer, and may change its records and its delete horizon.
+bool isSameBatch(const BatchHeader& a, const BatchHeader& b)
+{
+    if (a.isLegacy() || b.isLegacy()) { // without epochs, a difference can be an unclean election
+        return true;
+    }
+    const auto isRewritten = [](const BatchHeader& each) {
+        return each.hasDeleteHorizon() || each.count != std::int64_t{each.lastOffsetDelta} + 1;
+    };
+    return a.baseOffset == b.baseOffset && a.lastOffset == b.lastOffset &&
+           (a.crc == b.crc || ((isRewritten(a) || isRewritten(b)) && a.partitionLeaderEpoch == b.partitionLeaderEpoch &&
+                               a.producerId == b.producerId && a.baseSequence == b.baseSequence));
+}
+
+/// Adjacent batches of one replica that no other replica confirms, and what speaks against them.
+struct Unconfirmed {
+    SegmentSpan bytes = {};
+    OffsetSpan offsets = {};
+    bool afterCorruption = false;
+    bool beforeCorruption = false;
+    bool contradicted = false;
+    bool byTwo = false;           // that agree with each other
+    bool sameEpoch = false;       // so it is no divergence after an election
+    bool byCheckpoint = false;    // its own has the epoch of the other replica's batch
+    bool agreesLater = false;     // logs that have diverged never do
+    bool takesTheirPlace = false; // it lies where the others' earlier batches would, and beyond every checkpoint
+
+    bool isOutvoted() const { return takesTheirPlace || (byTwo && (sameEpoch || byCheckpoint || agreesLater)); }
+    /// With one other replica, the replica's own files must cast the second vote.
+    bool isSuspect() const
+    {
+        const bool small = bytes.end - bytes.pos <= kMostMisdirectedBytes;
+        const bool torn = (afterCorruption && beforeCorruption) || (small && (afterCorruption || beforeCorruption));
+        return contradicted && ((torn && (sameEpoch || byCheckpoint || agreesLater)) || (byCheckpoint && agreesLater));
+    }
+};
+
+/// The intact batches of one replica, in order.
+class Voter {
+public:
+    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters)
+        : replica_(replica)
+        , files_(&files)
+        , checkpointedEnd_(checkpointedEnd(files.files))
+        , othersInGap_(voters)
+    {
+        checkpoint_.epochs = checkpointedEpochs(files.files);
+        advance();
+    }
+
+    std::size_t replica() const { return replica_; }
+    const std::optional<BatchHeader>& front() const { return front_; }
+    bool failed() const { return failed_ || stretches_.size() > kMostForeignStretches; }
+    const std::vector<Unconfirmed>& stretches() const { return stretches_; }
+
+    /// Its batch at the offsets of `batch`, which is the lowest that any replica has left.
+    const BatchHeader* counterpartOf(const BatchHeader& batch) const
+    {
+        if (previous_ && previous_->lastOffset >= batch.baseOffset) {
+            return &*previous_;
+        }
+        return front_ && front_->baseOffset <= batch.lastOffset ? &*front_ : nullptr;
+    }
+
+    /// Another voter has passed this batch.
+    void notice(std::size_t voter, const BatchHeader& batch)
+    {
+        if (front_ && batch.baseOffset >= gapFrom_ && batch.lastOffset < front_->baseOffset) {
+            othersInGap_[voter] += batch.size;
+        }
+    }
+
+    void confirm()
+    {
+        for (; judged_ < stretches_.size(); ++judged_) {
+            stretches_[judged_].agreesLater = true;
+        }
+        if (!stretches_.empty() && !stretches_.back().contradicted && !stretches_.back().takesTheirPlace) {
+            stretches_.pop_back();
+            judged_ = stretches_.size();
+        }
+        advance();
+    }
+
+    /// `against`: the other replicas' batches at these offsets. `alone`: they all end before it.
+    void doubt(std::span<const BatchHeader* const> against, bool alone, Offset cleanedTo)
+    {
+        const BatchHeader batch = *front_;
+        Unconfirmed& stretch = stretchFor(batch);
+        for (const BatchHeader* const other : against) {
+            const std::int32_t epoch = other->partitionLeaderEpoch;
+            stretch.contradicted = true;
+            stretch.byTwo |= std::ranges::any_of(
+                against, [&](const BatchHeader* each) { return each != other && isSameBatch(*each, *other); });
+            stretch.sameEpoch |= epoch >= 0 && epoch == batch.partitionLeaderEpoch;
+            stretch.byCheckpoint |=
+                epoch != batch.partitionLeaderEpoch && checkpoint_.epochAt(batch.baseOffset) == epoch;
+        }
+        stretch.takesTheirPlace |= alone && batch.baseOffset >= checkpointedEnd_ && gapFrom_ >= cleanedTo &&
+                                   std::ranges::max(othersInGap_) > gapBytes_;
+        const std::uint64_t fileBytes = log_.size();
+        advance();
+        const bool sameFile = front_ && segment_ == stretch.bytes.segment;
+        stretch.beforeCorruption = sameFile ? gapBytes_ > 0 : batch.end() < fileBytes;
+    }
+
+private:
+    Unconfirmed& stretchFor(const BatchHeader& batch)
+    {
+        const auto pos = static_cast<std::uint64_t>(batch.pos.value);
+        const auto goesOn = [&](const Unconfirmed& last) {
+            return last.bytes.segment == *segment_ && last.bytes.end == pos && last.offsets.to == batch.baseOffset;
+        };
+        if (stretches_.empty() || !goesOn(stretches_.back())) {
+            if (!stretches_.empty() && !stretches_.back().contradicted && !stretches_.back().takesTheirPlace) {
+                stretches_.pop_back();
+            }
+            judged_ = std::min(judged_, stretches_.size());
+            stretches_.push_back({{*segment_, pos}, {batch.baseOffset}, gapBytes_ > 0});
+        }
+        stretches_.back().bytes.end = batch.end();
+        stretches_.back().offsets.to = batch.nextOffset();
+        return stretches_.back();
+    }
+
+    void advance()
+    {
+        if (front_) {
+            previous_ = std::exchange(front_, std::nullopt);
+        }
+        const std::vector<BatchRun>& runs = files_->runs;
+        std::uint64_t pos = previous_ ? previous_->end() : 0;
+        gapBytes_ = 0;
+        if (previous_ && pos >= runs[run_].pos + runs[run_].bytes) {
+            ++run_;
+        }
+        if (run_ == runs.size()) {
+            return;
+        }
+        if (segment_ != runs[run_].segment) {
+            segment_ = runs[run_].segment;
+            const Result<FileContent> log = openFile(files_->files, files_->files.segment(*segment_)->log.name);
+            log_ = log ? log.value() : FileContent();
+            pages_ = PagesBehind(log_);
+            pos = 0;
+        }
+        gapBytes_ = std::max(pos, runs[run_].pos) - pos;
+        gapFrom_ = std::max(*segment_, previous_ ? previous_->nextOffset() : Offset{});
+        std::ranges::fill(othersInGap_, 0);
+        pages_.reached(pos);
+        front_ = wholeBatchAt(log_, pos + gapBytes_);
+        failed_ = failed_ || !front_;
+    }
+
+    std::size_t replica_;
+    const ReplicaFiles* files_;
+    ReplicaState checkpoint_; // only its epochs
+    Offset checkpointedEnd_;
+    std::size_t run_ = 0;
+    std::optional<Offset> segment_;
+    FileContent log_;
+    PagesBehind pages_{{}};
+    std::optional<BatchHeader> previous_;
+    std::optional<BatchHeader> front_;
+    // What lies before the front in its segment: from which offset, in how many bytes, and in how many on each voter.
+    Offset gapFrom_;
+    std::uint64_t gapBytes_ = 0;
+    std::vector<std::uint64_t> othersInGap_;
+    std::vector<Unconfirmed> stretches_;
+    std::size_t judged_ = 0; // those before it are followed by a confirmed batch
+    bool failed_ = false;
+};
+
+/// False if the files could not be read to their end.
+bool holdVote(std::vector<Voter>& voters, Offset cleanedTo, const RunContext& context)
+{
+    std::vector<const BatchHeader*> against;
+    while (!context.stopRequested() && std::ranges::none_of(voters, &Voter::failed)) {
+        Voter& next = *std::ranges::min_element(voters, {}, [](const Voter& each) {
+            return std::pair(!each.front(), each.front() ? each.front()->baseOffset : Offset{});
+        });
+        if (!next.front()) {
+            return true;
+        }
+        const BatchHeader& batch = *next.front();
+        bool confirmed = false;
+        bool alone = true;
+        against.clear();
+        for (Voter& other : voters) {
+            if (&other == &next) {
+                continue;
+            }
+            other.notice(static_cast<std::size_t>(&next - voters.data()), batch);
+            alone = alone && !other.front();
+            if (const BatchHeader* const theirs = other.counterpartOf(batch)) {
+                confirmed = confirmed || isSameBatch(batch, *theirs);
+                against.push_back(theirs);
+            }
+        }
+        confirmed ? next.confirm() : next.doubt(against, alone && against.empty(), cleanedTo);
+    }
+    return false;
+}
+
+} // namespace
+
+std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, const RunContext& context)
+{
+    std::vector<Voter> voters;
+    Offset cleanedTo;
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        if (!surveyed.comparison.needs[i].otherTopic && !surveyed.files[i].runs.empty()) {
+            voters.emplace_back(i, surveyed.files[i], surveyed.files.size());
+            cleanedTo = std::max(cleanedTo, surveyed.partition.replicas[i].cleanedTo);
+        }
+    }
+    std::vector<std::size_t> changed;
+    if (voters.size() < 2 || !holdVote(voters, cleanedTo, context)) {
+        return changed;
+    }
+    for (const Voter& voter : voters) {
+        std::vector<OffsetSpan> doubted; // on the other replicas, whose word then counts no more than this one's
+        for (const Voter& other : voters) {
+            for (const Unconfirmed& each : other.stretches()) {
+                if (&other != &voter && (each.isOutvoted() || each.isSuspect())) {
+                    doubted.push_back(each.offsets);
+                }
+            }
+        }
+        const OffsetSet elsewhere(std::move(doubted));
+        std::vector<SegmentSpan>& foreign = surveyed.files[voter.replica()].foreign;
+        const std::size_t known = foreign.size();
+        for (const Unconfirmed& each : voter.stretches()) {
+            const OffsetSet own({each.offsets});
+            if (each.isOutvoted() || (each.isSuspect() && own - elsewhere == own)) {
+                foreign.push_back(each.bytes);
+            }
+        }
+        if (foreign.size() > known) {
+            std::ranges::sort(foreign);
+            changed.push_back(voter.replica());
+        }
+    }
+    return changed;
+}
+
+} // namespace core

@@ -1,0 +1,13 @@
+#pragma once
+// Finds valid batches that do not belong to their log, such as a misdirected page or a segment of another partition.
+// One leader writes each offset once per epoch, so where replicas differ within an epoch, one of them is wrong.
+
+#include "core/health/replicas/replica_survey.h"
+
+namespace core {
+
+/// Reads the batch headers of all replicas side by side, and adds to ReplicaFiles::foreign. Returns the replicas to
+/// which it added; they must be surveyed again.
+std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, const RunContext& context);
+
+} // namespace core

@@ -1,0 +1,662 @@
+#include "core/repair/case_repair.h"
+
+#include <algorithm>
+
+#include "core/change/plan_after.h"
+#include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/io/read_failures.h"
+#include "core/repair/plan_changes.h"
+#include "core/repair/plan_guard.h"
+#include "core/repair/repair_verbs.h"
+
+namespace core {
+
+namespace {
+
+/// Each round but the last changes a log, which takes at most: restore, bits, restore, loss, restore, derived files.
+constexpr int kMostRounds = 8;
+
+constexpr Traits kOfDerivedFiles =
+    Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
+
+/// An assessment names a finding as in its input: "broker-1/orders-0".
+void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject)
+{
+    for (Finding& finding : findings) {
+        const std::string& prefix = subject.logDirs()[finding.logDir].path;
+        for (std::string* const path : {finding.dir.empty() ? &finding.file : &finding.dir, &finding.lineOf}) {
+            if (!prefix.empty() && (*path + '/').starts_with(prefix + '/')) {
+                path->erase(0, prefix.size() + 1);
+            }
+        }
+    }
+}
+
+bool isAboutEveryPartition(const Finding& ofRoot)
+{
+    return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
+}
+
+bool needsRemoving(const Finding& finding)
+{
+    return isProblem(finding) && finding.repair.verb == RepairVerb::Salvage;
+}
+
+std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
+{
+    const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
+    return static_cast<std::size_t>(std::ranges::find(replicas, logDir, &ReplicaState::place) - replicas.begin());
+}
+
+SurveyedPartition* surveyAmong(std::vector<SurveyedPartition>& surveys, std::size_t logDir, const std::string& dir)
+{
+    const auto found = std::ranges::find_if(surveys, [&](const SurveyedPartition& each) {
+        return each.partition.name == dir && replicaIn(each, logDir) < each.comparison.needs.size();
+    });
+    return found == surveys.end() ? nullptr : &*found;
+}
+
+void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& wanted, bool mayRemove,
+                 const std::function<void(const Error&)>& unmet)
+{
+    bool any = wanted.ids.empty();
+    for (const std::string& id : wanted.ids) {
+        std::optional<Text> why;
+        bool repaired = false;
+        for (const Finding& finding : findings) {
+            if (finding.id == id) {
+                const bool elsewhere = finding.repair.verb == RepairVerb::Restore ||
+                                       (needsRemoving(finding) && (mayRemove || finding.has(Trait::LostMarker)));
+                const std::optional<Text> refusal = elsewhere ? std::nullopt : whyNotRepaired(finding, wanted);
+                why = why ? why : refusal;
+                repaired = repaired || !refusal;
+                any = true;
+            }
+        }
+        if (why && !repaired) {
+            unmet(makeError(Errc::Refused, CORE_TEXT("core", "%1: %2"), {arg::name(id), arg::text(*why)}));
+        }
+    }
+    if (!any) {
+        unmet(makeError(Errc::Refused, CORE_TEXT("core", "none of the requested findings is present")));
+    }
+}
+
+} // namespace
+
+CaseRepair::CaseRepair(const Case& subject, std::vector<Finding> findings, std::vector<SurveyedPartition> surveys,
+                       Scope scope, const RunContext& context, const RepairEvents& events)
+    : subject_(subject)
+    , scope_(scope)
+    , context_(context)
+    , events_(events)
+    , now_(subject)
+    , findings_(std::move(findings))
+    , surveys_(std::move(surveys))
+{
+    useNamesOfLogDirs(findings_, subject);
+    if (scope == Scope::OneDirectory) {
+        workOf(subject.indexOf());
+    }
+}
+
+Status CaseRepair::apply(const RepairRequest& request)
+{
+    request_ = request;
+    tried_.clear();
+    mayForceRecovery_.clear();
+    changedLogs_ = false;
+    if (events_.unmet) {
+        reportUnmet(findings_, findingRequest(), request.acceptLoss, events_.unmet);
+    }
+    for (int round = 0; round < kMostRounds; ++round) {
+        const Result<Changed> changed = nextRound();
+        if (!changed || changed.value().empty()) {
+            if (!changed) {
+                return changed.error();
+            }
+            break;
+        }
+        if (Status assessed = assessAgain(changed.value()); !assessed) {
+            return assessed;
+        }
+    }
+    for (const std::size_t logDir : mayForceRecovery_) {
+        if (Status safe = guardNextStartup(workOf(logDir), subject_.brokerOf(logDir).settings,
+                                           request.lossless || changedLogs_, context_);
+            !safe) {
+            return safe;
+        }
+    }
+    explainWhatStays();
+    return context_.stopRequested() ? Status(Error{Errc::Cancelled, "planning was cancelled"}) : Done{};
+}
+
+Result<CaseRepair::Changed> CaseRepair::nextRound()
+{
+    surveyLoneReplicas();
+    for (const Way way : {Way::Lossless, Way::Findings, Way::Lossy}) {
+        way_ = way;
+        Result<Changed> changed = way == Way::Findings ? repairFindings() : restoreReplicas(way);
+        if (!changed || !changed.value().empty()) {
+            changedLogs_ = changedLogs_ || way != Way::Findings;
+            return changed;
+        }
+    }
+    Result<Changed> salvaged = salvage();
+    changedLogs_ = changedLogs_ || (salvaged && !salvaged.value().empty());
+    return salvaged;
+}
+
+std::optional<Error> CaseRepair::refusal(const std::string& dir) const
+{
+    const auto found =
+        std::ranges::find_if(refusals_, [&dir](const auto& each) { return dir.empty() || each.first.second == dir; });
+    return found == refusals_.end() ? std::nullopt : std::optional(found->second);
+}
+
+bool CaseRepair::isAsked(std::size_t logDir, const std::string& dir) const
+{
+    const CaseLogDir& at = subject_.logDirs()[logDir];
+    return dir.empty()
+               ? !at.views.empty() && request_.partitions.empty()
+               : at.viewOf(dir) != nullptr && (request_.partitions.empty() || request_.partitions.contains(dir));
+}
+
+bool CaseRepair::isFirstTry(const Replica& replica, Way way)
+{
+    return tried_.emplace(replica, way).second;
+}
+
+LogDirWork& CaseRepair::workOf(std::size_t logDir)
+{
+    const CaseLogDir& at = subject_.logDirs()[logDir];
+    const bool single = scope_ == Scope::OneDirectory && at.onlyDirs() && at.onlyDirs()->size() == 1;
+    return work_.try_emplace(logDir, at.directory, !single).first->second;
+}
+
+Settings CaseRepair::settingsOf(const Replica& replica) const
+{
+    const std::optional<PartitionDirName> name = parsePartitionDirName(replica.second);
+    const Broker& broker = now_.brokerOf(replica.first);
+    return name ? broker.settingsOf(name->topic) : broker.settings;
+}
+
+SurveyedPartition* CaseRepair::surveyOf(const Replica& replica)
+{
+    return surveyAmong(surveys_, replica.first, replica.second);
+}
+
+/// Its own repairs would then destroy what proves the damage, such as an index or a checkpoint beyond the log end.
+bool CaseRepair::awaitsRestore(const Replica& replica)
+{
+    const SurveyedPartition* const surveyed = surveyOf(replica);
+    return surveyed != nullptr && surveyed->files.size() > 1 &&
+           needsRestoring(surveyed->partition, surveyed->comparison, replicaIn(*surveyed, replica.first));
+}
+
+bool CaseRepair::mayLoseAny(const Finding& finding) const
+{
+    if (request_.lossless || !(request_.ids.empty() || request_.ids.contains(finding.id))) {
+        return false;
+    }
+    return request_.acceptLoss ||
+           (request_.asksFirst && unseenReplicasOf(subject_, finding).value_or(std::vector<std::int32_t>()).empty());
+}
+
+/// A broker that is not here may have what these replicas lack, so giving that up must be asked for by name.
+AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
+{
+    const PartitionReplicas& partition = surveyed.partition;
+    const bool allRead = !partition.assignment || partition.isComplete();
+    if (request_.lossless) {
+        return AllowedLoss::None;
+    }
+    if (request_.acceptLoss || (request_.asksFirst && allRead)) {
+        return AllowedLoss::Any;
+    }
+    return surveyed.files.size() > 1 && (allRead || !request_.ids.empty()) ? AllowedLoss::CorruptBytes
+                                                                           : AllowedLoss::None;
+}
+
+/// The assessment only compares partitions of which it has several replicas.
+void CaseRepair::surveyLoneReplicas()
+{
+    std::set<Replica> wanted;
+    for (const Finding& finding : findings_) {
+        const bool named = request_.ids.empty() || request_.ids.contains(finding.id);
+        const bool lostItsEnd = request_.acceptLoss && isProblem(finding) &&
+                                finding.has(Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd);
+        if (named && !finding.partition().empty() && finding.partition() != kClusterMetadataDir &&
+            isAsked(finding.logDir, finding.partition()) && !subject_.brokerOf(finding.logDir).running &&
+            (lostItsEnd || (needsRemoving(finding) && (finding.has(Trait::LostMarker) || mayLoseAny(finding))))) {
+            wanted.emplace(finding.logDir, finding.partition());
+        }
+    }
+    for (const auto& [logDir, dir] : wanted) {
+        if (surveyOf({logDir, dir}) == nullptr) {
+            const Case around = now_.viewing({{logDir, std::vector{dir}}});
+            surveys_.push_back(surveyWithPeers(around, logDir, dir, context_.withoutProgress()));
+        }
+    }
+}
+
+Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
+{
+    Changed changed;
+    for (SurveyedPartition& surveyed : surveys_) {
+        const AllowedLoss allowed = way == Way::Lossy ? allowedLoss(surveyed) : AllowedLoss::None;
+        const bool alone = surveyed.files.size() == 1;
+        if ((way == Way::Lossy && allowed == AllowedLoss::None) ||
+            !(alone || request_.ids.empty() || restoresFromReplicas(request_))) {
+            continue;
+        }
+        // A marker that other files prove needs no other replica either.
+        surveyed.partition.noOtherCopies = allowed == AllowedLoss::Any || alone;
+        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+            const Replica replica{surveyed.partition.replicas[i].place, surveyed.partition.name};
+            if (!isAsked(replica.first, replica.second) ||
+                !needsRestoring(surveyed.partition, surveyed.comparison, i) || !isFirstTry(replica, way)) {
+                continue;
+            }
+            const Result<bool> restored = restore(surveyed, i, allowed);
+            if (!restored) {
+                return restored.error();
+            }
+            if (restored.value()) {
+                changed.insert(replica);
+            }
+        }
+        surveyed.partition.noOtherCopies = false;
+    }
+    return changed;
+}
+
+Result<bool> CaseRepair::restore(SurveyedPartition& surveyed, std::size_t replica, AllowedLoss allowed)
+{
+    const Replica at{surveyed.partition.replicas[replica].place, surveyed.partition.name};
+    const PartitionDir& files = surveyed.files[replica].files;
+    RestoreRequest request{surveyed, replica, settingsOf(at), allowed};
+    for (const Finding& finding : findings_) {
+        if (finding.logDir == at.first && finding.partition() == at.second && isProblem(finding) &&
+            !files.segments.empty() && finding.has(kOfDerivedFiles)) {
+            request.suspect.insert(finding.segment.value_or(files.segments.back().base));
+        }
+    }
+    LogDirWork& work = workOf(at.first);
+    Result<RepairOutcome> outcome = surveyed.partition.replicas[replica].running
+                                        ? makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
+                                                    {arg::path(surveyed.files[replica].shown)})
+                                        : restoreReplica(work.stage(), request, context_);
+    if (!outcome) {
+        if (outcome.error().code != Errc::Refused) {
+            return outcome.error();
+        }
+        if (surveyed.files.size() > 1 || allowed != AllowedLoss::None) {
+            work.leaveOut(at.second, outcome.error());
+            refusals_.insert_or_assign(at, outcome.error());
+        }
+        return false;
+    }
+    refusals_.erase(at);
+    if (events_.restored) {
+        events_.restored(surveyed, replica);
+    }
+    return work.add(at.second, std::move(outcome).value());
+}
+
+FindingRepairRequest CaseRepair::findingRequest() const
+{
+    // Only a request for one directory, or for findings by name, makes repairs that are not automatic.
+    const bool takesAll =
+        !changedLogs_ && !request_.acceptLoss && (scope_ == Scope::OneDirectory || !request_.ids.empty());
+    return {.ids = request_.ids,
+            .lossless = request_.lossless || !takesAll,
+            .topicId = request_.topicId.empty() ? std::nullopt : std::optional(request_.topicId),
+            .restoreBits = request_.restoreBits,
+            .downgrade = request_.downgrade};
+}
+
+Result<CaseRepair::Changed> CaseRepair::repairFindings()
+{
+    const bool onlyProblems = changedLogs_ || request_.acceptLoss;
+    // The topic IDs are right then, and advice to replace them would contradict the fix of the metadata log.
+    const bool keepsTopicIds =
+        request_.topicId.empty() && request_.ids.empty() &&
+        std::ranges::any_of(findings_, [](const Finding& finding) { return finding.has(Trait::ConcernsBroker); });
+    std::map<std::size_t, std::map<std::string, std::vector<Finding>>> all;
+    std::set<std::size_t> troubled;
+    if (scope_ == Scope::OneDirectory) {
+        troubled.insert(subject_.indexOf());
+    }
+    for (const Finding& finding : findings_) {
+        const bool named = request_.ids.contains(finding.id);
+        const bool inView = !subject_.logDirs()[finding.logDir].views.empty();
+        if ((!named && (onlyProblems ? !isProblem(finding) : finding.harmless)) || !inView ||
+            !(isAsked(finding.logDir, finding.partition()) || (finding.dir.empty() && request_.partitions.empty())) ||
+            (keepsTopicIds && finding.has(Trait::ForeignTopicId)) || finding.repair.verb == RepairVerb::Restore) {
+            continue;
+        }
+        all[finding.logDir][finding.partition()].push_back(finding);
+        if ((request_.ids.empty() ? isProblem(finding) : named) && !subject_.brokerOf(finding.logDir).running) {
+            troubled.insert(finding.logDir);
+        }
+    }
+    Changed changed;
+    for (const std::size_t logDir : troubled) {
+        if (const Status done = repairFindingsOf(logDir, all[logDir], changed); !done) {
+            return done.error();
+        }
+    }
+    return changed;
+}
+
+Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir,
+                                    Changed& changed)
+{
+    const std::vector<Finding> ofRoot = byDir[""];
+    if (std::ranges::any_of(ofRoot, isAboutEveryPartition)) {
+        const Result<LogDirListing> listing = listLogDir(*now_.logDirs()[logDir].directory);
+        if (!listing) {
+            return listing.error();
+        }
+        for (const std::string& dir : listing.value().partitionDirs) {
+            std::ranges::copy_if(ofRoot, std::back_inserter(byDir[dir]), isAboutEveryPartition);
+        }
+    }
+    for (auto& [dir, findings] : byDir) {
+        const Replica replica{logDir, dir};
+        if ((!dir.empty() && !isAsked(logDir, dir)) || !isFirstTry(replica, Way::Findings)) {
+            continue;
+        }
+        if (awaitsRestore(replica)) {
+            std::erase_if(findings, [this](const Finding& each) {
+                return !(request_.restoreBits && each.has(Trait::WrongCrc)) && !request_.ids.contains(each.id);
+            });
+        }
+        FindingRepairRequest wanted = findingRequest();
+        wanted.settings = settingsOf(replica);
+        sortFindings(findings);
+        LogDirWork& work = workOf(logDir);
+        Result<RepairOutcome> outcome = core::repairFindings(work.stage(), dir, findings, wanted, context_);
+        if (outcome && wanted.lossless && !outcome.value().transactions.empty()) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                             {arg::text(outcome.value().transactions.front().consequence)});
+        }
+        if (!outcome && outcome.error().code != Errc::Refused) {
+            return outcome.error();
+        }
+        if (!outcome) {
+            work.leaveOut(dir, outcome.error());
+            refusals_.insert_or_assign(replica, outcome.error());
+        } else if (work.add(dir, std::move(outcome).value(), true)) {
+            changed.insert(replica);
+            mayForceRecovery_.insert(logDir);
+        }
+    }
+    return Done{};
+}
+
+/// For what a restore cannot remove, such as a batch with a valid CRC that does not decode.
+Result<CaseRepair::Changed> CaseRepair::salvage()
+{
+    Changed changed;
+    for (const Finding& finding : findings_) {
+        const Replica replica{finding.logDir, finding.partition()};
+        if (!needsRemoving(finding) || !mayLoseAny(finding) || replica.second.empty() ||
+            !isAsked(replica.first, replica.second) || subject_.brokerOf(finding.logDir).running ||
+            awaitsRestore(replica) ||
+            !tried_.emplace(Replica{replica.first, '/' + replica.second}, Way::Lossy).second) {
+            continue;
+        }
+        const SurveyedPartition* const surveyed = surveyOf(replica);
+        LogDirWork& work = workOf(replica.first);
+        Result<RepairOutcome> outcome =
+            salvageLog(work.stage(), replica.second,
+                       {.settings = settingsOf(replica),
+                        .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses()},
+                       context_);
+        if (!outcome && outcome.error().code != Errc::Refused) {
+            return outcome.error();
+        }
+        if (!outcome) {
+            work.leaveOut(replica.second, outcome.error());
+            refusals_.insert_or_assign(replica, outcome.error());
+        } else if (work.add(replica.second, std::move(outcome).value())) {
+            refusals_.erase(replica);
+            changed.insert(replica);
+            mayForceRecovery_.insert(replica.first);
+        }
+    }
+    return changed;
+}
+
+Status CaseRepair::assessAgain(const Changed& changed)
+{
+    std::vector<RepairPlan> plans;
+    std::map<std::size_t, std::shared_ptr<const Directory>> directories;
+    std::map<std::size_t, std::optional<std::vector<std::string>>> view;
+    AssessOptions options = AssessOptions::atDepth(request_.depth);
+    bool metadataChanged = false;
+    for (const auto& [logDir, work] : work_) {
+        Result<RepairPlan> plan = work.plan("repair", {}, context_);
+        const auto after = plan ? directoryAfter(plan.value(), subject_.logDirs()[logDir].directory) : plan.error();
+        if (!after) {
+            return after.error();
+        }
+        if (!plan.value().steps.empty()) {
+            directories[logDir] = after.value();
+            metadataChanged = metadataChanged || after.value()->isChanged(kClusterMetadataDir);
+            plans.push_back(std::move(plan).value());
+        }
+    }
+    Case after = subject_.afterChanges(directories, metadataChanged, context_);
+    after.assumeChanges(subject_, plans);
+    for (const auto& [logDir, dir] : changed) {
+        std::optional<std::vector<std::string>>& dirs = view.try_emplace(logDir, std::in_place).first->second;
+        const auto entry = after.logDirs()[logDir].directory->find(dir);
+        if (dir.empty() || dir == kClusterMetadataDir) { // these change the answer for every partition
+            dirs.reset();
+        } else if (dirs && entry && entry.value()) {
+            dirs->push_back(dir);
+        }
+        options.followed.insert(dir);
+    }
+    Assessment result = assess(after.viewing(view), options, context_.withoutProgress());
+    if (result.isCancelled()) {
+        return *result.error;
+    }
+    useNamesOfLogDirs(result.findings, after);
+    for (const Replica& replica : changed) {
+        if (Status safe = guard(replica, after, result); !safe) {
+            return safe;
+        }
+    }
+    const auto isFresh = [&](const Finding& finding) {
+        const auto seen = view.find(finding.logDir);
+        return (seen != view.end() && !seen->second) || changed.contains({finding.logDir, finding.partition()}) ||
+               (finding.has(Trait::Replicas) && !finding.dir.empty() && options.followed.contains(finding.dir));
+    };
+    std::erase_if(findings_, isFresh);
+    std::ranges::copy_if(result.findings, std::back_inserter(findings_), isFresh);
+    std::erase_if(surveys_,
+                  [&](const SurveyedPartition& each) { return options.followed.contains(each.partition.name); });
+    for (SurveyedPartition& surveyed : result.replicas) {
+        if (options.followed.contains(surveyed.partition.name)) {
+            surveys_.push_back(std::move(surveyed));
+        }
+    }
+    // One replica's repair can make that of another possible. A finding's own repair is tried again only on a new log.
+    std::erase_if(tried_, [&](const auto& each) {
+        return options.followed.contains(each.first.second) && (each.second != Way::Findings || way_ != Way::Findings);
+    });
+    now_ = std::move(after);
+    return Done{};
+}
+
+Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& result)
+{
+    const std::size_t logDir = replica.first;
+    const std::string& dir = replica.second;
+    if (way_ == Way::Findings && !findingRequest().lossless) {
+        return Done{}; // these repairs say in their own words what they cost, such as a directory that is moved out
+    }
+    const auto stopsBroker = [logDir](const Finding& each) {
+        return each.logDir == logDir && isProblem(each) && each.effect <= BrokerEffect::DirOffline;
+    };
+    if (const auto failure = std::ranges::find_if(result.findings, stopsBroker);
+        failure != result.findings.end() && std::ranges::none_of(findings_, stopsBroker)) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
+                         {arg::clause(failure->sentence)});
+    }
+    const SurveyedPartition* const before = way_ == Way::Findings ? nullptr : surveyOf(replica);
+    if (before == nullptr) {
+        return Done{};
+    }
+    if (surveyAmong(result.replicas, logDir, dir) == nullptr) {
+        result.replicas.push_back(
+            surveyWithPeers(after.viewing({{logDir, std::vector{dir}}}), logDir, dir, context_.withoutProgress()));
+    }
+    const SurveyedPartition* const now = surveyAmong(result.replicas, logDir, dir);
+    if (now == nullptr) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
+                         {arg::path(dir)});
+    }
+    // What one replica gives up is no loss while another has it.
+    const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
+    std::vector<LostRange> announced;
+    for (auto& each : work_) {
+        std::erase_if(each.second.lost(), [&](const LostRange& range) {
+            return range.dir == dir && range.records == 0 && range.from < range.to &&
+                   (OffsetSet({{range.from, range.to}}) - intact).empty() && now->files.size() > 1 &&
+                   range.from >= now->partition.replicas.front().cleanedTo;
+        });
+        std::ranges::copy(each.second.lost(), std::back_inserter(announced));
+    }
+    const OffsetSet lost = unannouncedLoss(*before, *now, announced);
+    return lost.empty() ? Status(Done{}) : worseThanAnnounced(dir, lost);
+}
+
+void CaseRepair::explainWhatStays()
+{
+    std::set<Replica> explained;
+    for (const Finding& finding : findings_) {
+        const Replica replica{finding.logDir, finding.partition()};
+        if (!isProblem(finding) || !asksForRepair(finding) || !isAsked(replica.first, replica.second) ||
+            !request_.ids.empty()) {
+            continue;
+        }
+        const auto unseen = needsRemoving(finding) || provesMissingRecords(finding)
+                                ? unseenReplicasOf(subject_, finding)
+                                : std::nullopt;
+        if (unseen && !unseen->empty() && explained.insert(replica).second) {
+            workOf(replica.first)
+                .omit(replica.second,
+                      {{},
+                       replica.second,
+                       sentence(CORE_TEXT("core", "The missing records may be intact on %1. Add that log dir to the "
+                                                  "paths, or a copy of the partition with --replica."),
+                                {arg::text(nodesPhrase(*unseen))})});
+        } else if (scope_ == Scope::Case && !workOf(replica.first).hasOmissions(replica.second) &&
+                   explained.insert(replica).second) {
+            const Text why = subject_.brokerOf(replica.first).running
+                                 ? sentence(CORE_TEXT("core", "The broker is running."))
+                                 : finding.repair.how;
+            workOf(replica.first)
+                .omit(replica.second,
+                      {finding.segment, replica.second,
+                       sentence(CORE_TEXT("core", "%1: %2"), {arg::words(finding.id), arg::text(why)})});
+        }
+    }
+}
+
+std::optional<Error> unreadReplicas(const Case& subject, const Assessment& assessment)
+{
+    const auto unread = std::ranges::find(subject.unread(), Unread::Kind::Data, &Unread::kind);
+    if (unread == subject.unread().end() && (!assessment.error || subject.brokers().size() == 1)) {
+        return std::nullopt;
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "%1. A repair depends on all replicas, so run it as a user who can read them"),
+                     {arg::error(unread != subject.unread().end() ? unread->why : *assessment.error)});
+}
+
+Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& request, const RunContext& context,
+                                   const RepairEvents& events)
+{
+    AssessOptions options = AssessOptions::atDepth(request.depth);
+    options.sorted = false;
+    bool readAny = false;
+    AssessEvents progress;
+    progress.partition = [&](const PartitionChecked& one) {
+        readAny = true;
+        if (events.partitionRead) {
+            events.partitionRead(one.files);
+        }
+        return true;
+    };
+    progress.failed = [&events](const std::string&, const Error& error) {
+        if (error.code != Errc::Cancelled && events.unread) {
+            events.unread(error);
+        }
+    };
+    const ReadFailures failures;
+    Assessment result = assess(subject, options, context, progress);
+    if (result.error && (result.isCancelled() || !readAny)) {
+        return *result.error;
+    }
+    for (const CaseLogDir& logDir : subject.logDirs()) { // the findings are incomplete, and the disk may be failing
+        if (const auto unread = failures.affecting(logDir.directory->displayPath("")); !unread.empty()) {
+            return unread.front().error;
+        }
+    }
+    if (std::optional<Error> refusal = unreadReplicas(subject, result)) {
+        return std::move(*refusal);
+    }
+    return result;
+}
+
+Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const RepairRequest& request,
+                                               const RunContext& context, const RepairEvents& events,
+                                               const Assessment* found)
+{
+    Result<Assessment> assessed =
+        found != nullptr ? Result<Assessment>(*found) : assessForRepair(subject, request, context, events);
+    if (!assessed) {
+        return assessed.error();
+    }
+    if (std::optional<Error> refusal = unreadReplicas(subject, assessed.value())) {
+        return std::move(*refusal);
+    }
+    CaseRepair repair(subject, std::move(assessed.value().findings), std::move(assessed.value().replicas),
+                      CaseRepair::Scope::Case, context, events);
+    if (const Status done = repair.apply(request); !done) {
+        return done.error();
+    }
+    std::vector<RepairPlan> plans;
+    const std::string command = commandLineOf(request, subject.paths());
+    for (const auto& each : repair.work()) {
+        Result<RepairPlan> plan = each.second.plan("repair", command, context);
+        if (!plan) {
+            return plan.error();
+        }
+        if (!plan.value().steps.empty() || !plan.value().omissions.empty()) {
+            plans.push_back(std::move(plan).value());
+        }
+    }
+    if (repair.refusal() && std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); })) {
+        return *repair.refusal();
+    }
+    undoTogether(plans);
+    return plans;
+}
+
+bool restoresFromReplicas(const RepairRequest& request)
+{
+    return std::ranges::any_of(request.ids,
+                               [](const std::string& id) { return FindingSet{Trait::Replicas}.contains(id); });
+}
+
+} // namespace core

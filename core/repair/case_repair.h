@@ -1,0 +1,100 @@
+#pragma once
+// The one `repair`, rehearsed on overlays. It works in rounds, and assesses what it has changed after each:
+//   1. Replicas are restored from each other, where that loses nothing. Other findings can result from that damage.
+//   2. Each finding gets its own repair.
+//   3. Only then, and only if the request allows it, corrupt bytes and diverged records are given up.
+// A round whose result is worse than it announces fails the whole request. `check` rehearses its steps with this class,
+// so a printed command plans what was rehearsed.
+
+#include "core/health/assessment.h"
+#include "core/repair/log_dir_work.h"
+#include "core/repair/plan_repair.h"
+#include "core/repair/repair_findings.h"
+#include "core/repair/restore.h"
+
+namespace core {
+
+class CaseRepair {
+public:
+    enum class Scope : std::uint8_t {
+        Case,        // a request that names no finding repairs the restorable and the lossless ones
+        OneDirectory // it repairs all that have a repair, and the plan says why the others stay
+    };
+
+    /// `subject`, `context` and `events` must outlive this object. `findings` and `surveys` are of its assessment.
+    CaseRepair(const Case& subject, std::vector<Finding> findings, std::vector<SurveyedPartition> surveys, Scope scope,
+               const RunContext& context, const RepairEvents& events);
+
+    /// Adds to the earlier requests. After an error, this object must not be used any more.
+    Status apply(const RepairRequest& request);
+
+    /// The findings after the requests so far, with the names that they have in their log dirs.
+    const std::vector<Finding>& findings() const { return findings_; }
+    /// The first reason why a restore was left out, in this partition or in any.
+    std::optional<Error> refusal(const std::string& dir = {}) const;
+    /// By log dir.
+    const std::map<std::size_t, LogDirWork>& work() const { return work_; }
+
+private:
+    using Replica = std::pair<std::size_t, std::string>; // log dir and partition dir; an empty one is the root
+    using Changed = std::set<Replica>;
+    enum class Way : std::uint8_t { Lossless, Findings, Lossy };
+
+    bool isAsked(std::size_t logDir, const std::string& dir) const;
+    bool isFirstTry(const Replica& replica, Way way);
+    LogDirWork& workOf(std::size_t logDir);
+    Settings settingsOf(const Replica& replica) const;
+    SurveyedPartition* surveyOf(const Replica& replica);
+    bool awaitsRestore(const Replica& replica);
+
+    bool mayLoseAny(const Finding& finding) const;
+    AllowedLoss allowedLoss(const SurveyedPartition& surveyed) const;
+    void surveyLoneReplicas();
+    Result<Changed> restoreReplicas(Way way);
+    Result<bool> restore(SurveyedPartition& surveyed, std::size_t replica, AllowedLoss allowed);
+    FindingRepairRequest findingRequest() const;
+    Result<Changed> repairFindings();
+    Status repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir, Changed& changed);
+    Result<Changed> salvage();
+    Result<Changed> nextRound();
+
+    Status assessAgain(const Changed& changed);
+    Status guard(const Replica& replica, const Case& after, Assessment& result);
+    void explainWhatStays();
+
+    const Case& subject_;
+    Scope scope_;
+    const RunContext& context_;
+    const RepairEvents& events_;
+    Case now_; // with the overlays
+    std::vector<Finding> findings_;
+    std::vector<SurveyedPartition> surveys_;
+    std::map<std::size_t, LogDirWork> work_;
+    std::map<Replica, Error> refusals_;
+
+    // Of the request in hand.
+    RepairRequest request_;
+    std::set<std::pair<Replica, Way>> tried_; // since the partition's logs last changed
+    Way way_ = Way::Lossless;                 // of the last round
+    bool changedLogs_ = false;
+    std::set<std::size_t> mayForceRecovery_; // log dirs
+};
+
+/// Assesses the case for a repair. Errors: Cancelled; Io if nothing could be read; Refused if a part of several brokers
+/// was not, because the repair of the others depends on it.
+Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& request, const RunContext& context,
+                                   const RepairEvents& events);
+/// Why the replicas of the case must not be repaired; nothing if they may.
+std::optional<Error> unreadReplicas(const Case& subject, const Assessment& assessment);
+
+/// One plan for each log dir in view that needs a change; together they are one change, with one undo. A running broker
+/// only serves as a donor. `found`: an assessment of the case with the request's options, if the caller has one.
+/// Errors: Refused if the brokers are not on disk, or if what needs restoring cannot be; Io, Cancelled.
+Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const RepairRequest& request,
+                                               const RunContext& context, const RepairEvents& events = {},
+                                               const Assessment* found = nullptr);
+
+/// It names a finding that only other replicas can repair.
+bool restoresFromReplicas(const RepairRequest& request);
+
+} // namespace core

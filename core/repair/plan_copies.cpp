@@ -1,0 +1,245 @@
+#include "core/repair/plan_copies.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_contents.h"
+#include "core/repair/plan_guard.h"
+#include "core/repair/restore.h"
+#include "core/segment/open_input.h"
+#include "core/segment/scrubbed.h"
+
+namespace core {
+
+namespace {
+
+/// The partition dirs in a path of --replica. Of a single file, only its segment counts.
+Result<std::vector<ReplicaFiles>> copiesAt(const std::string& path, const RunContext& context)
+{
+    const Result<Opened> opened = openInput(path, context);
+    if (!opened || (opened.value().archive != nullptr && opened.value().archive->damage)) {
+        return opened ? *opened.value().archive->damage : opened.error();
+    }
+    const Opened& input = opened.value();
+    std::vector<ReplicaFiles> copies;
+    for (const LogDirSet::Member& member : logDirsIn(input.directory)) {
+        const auto root = readRoot(*member.directory);
+        const Result<LogDirListing> listing = !root ? root.error()
+                                              : input.what == Opened::What::LogDir
+                                                  ? listLogDir(*member.directory)
+                                                  : LogDirListing{{input.partitionDir}, {}};
+        if (!listing) {
+            return listing.error();
+        }
+        for (const std::string& dir : listing.value().partitionDirs) {
+            Result<PartitionDir> files = glancePartition(member.directory, dir, root.value());
+            if (!files) {
+                return files.error();
+            }
+            std::erase_if(files.value().segments,
+                          [&](const Segment& each) { return !input.file.empty() && each.log.name != input.file; });
+            if (!files.value().segments.empty()) {
+                const bool inside = input.what == Opened::What::LogDir;
+                copies.push_back(
+                    {std::move(files).value(), inside ? joinPath(joinPath(path, member.path), dir) : path});
+            }
+        }
+    }
+    if (copies.empty()) {
+        return makeError(Errc::Io, CORE_TEXT("core", "%1 contains no segment"), {arg::path(path)});
+    }
+    return copies;
+}
+
+/// The first of `files` is the replica to restore.
+Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool absent, const Broker& broker,
+                                       const RepairRequest& request, const RunContext& context)
+{
+    const Settings settings = broker.settingsOf(files.front().files);
+    const SurveyOptions options = surveyOptionsFor(files, settings);
+    if (options.compacted) { // of equal donors the first is taken, and a missing segment leaves no hole there
+        std::ranges::stable_sort(files.begin() + 1, files.end(), std::greater(),
+                                 [](const ReplicaFiles& each) { return each.files.logBytes(); });
+    }
+    SurveyedPartition surveyed{{files.front().files.dir}};
+    for (ReplicaFiles& each : files) {
+        const bool isAbsent = absent && &each == files.data();
+        std::optional<ReplicaState> state =
+            isAbsent ? ReplicaState{.absent = true} : surveyReplica(each, options, context);
+        if (!state) {
+            return context.stopRequested()
+                       ? Error{Errc::Cancelled, "stopped"}
+                       : makeError(Errc::Refused,
+                                   CORE_TEXT("core", "%1 cannot be compared; seglens check says what is wrong with it"),
+                                   {arg::path(each.shown)});
+        }
+        state->node.reset(); // whoever names a copy wants all that it has, whether this replica can be elected or not
+        surveyed.partition.replicas.push_back(std::move(*state));
+    }
+    // The topic ID that counts is that of the replica to restore, unless a copy has the one in the metadata. No copies
+    // prove that every replica was read.
+    const std::optional<Assignment> known =
+        broker.cluster ? assignmentOf(*broker.cluster, surveyed.partition.name, settings) : std::nullopt;
+    const std::string& ownId = surveyed.partition.replicas.front().topicId;
+    const bool outdatedId =
+        known && std::ranges::count(surveyed.partition.replicas, known->topicId, &ReplicaState::topicId) > 0;
+    surveyed.partition.assignment =
+        Assignment{.state = {.replicas = {-1}, .isr = {}, .directories = {}},
+                   .topicId = known && (ownId.empty() || outdatedId) ? known->topicId : ownId};
+    surveyed.partition.noOtherCopies = request.acceptLoss;
+    const std::vector<ReplicaState>& states = surveyed.partition.replicas;
+    const auto first = std::ranges::min_element(states.begin() + 1, states.end(), {}, &ReplicaState::start);
+    const bool hasEpochs = first != states.end() && !first->epochs.empty();
+    // As leader, it would make the other replicas delete what they have before its start.
+    if (files.front().runs.empty() && hasEpochs && first->epochs.front().startOffset < first->start &&
+        !surveyed.partition.noOtherCopies) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "an empty replica needs a copy of the whole partition, and this one lacks "
+                                           "the offsets before %1. If no replica has them, add "
+                                           "--accept-loss"),
+                         {arg::offset(first->start.value)});
+    }
+    // Retention also removes the leader epochs of what it deletes. So this copy starts where its partition does.
+    const bool expired = hasEpochs && states.front().end < first->start &&
+                         first->epochs.front().startOffset >= first->start &&
+                         files[static_cast<std::size_t>(first - states.begin())].files.leaderEpochs;
+    surveyed.partition.partialCopies = !expired;
+    surveyed.files = std::move(files);
+    compareContents(surveyed, options, context);
+    return surveyed;
+}
+
+/// A log dir that was just formatted has no checkpoints that list its partitions, and perhaps no metadata either.
+bool mayBelongInNewLogDir(const std::string& dir, const RootState& root, const Broker& broker)
+{
+    const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+    if (!root.highWatermarks.entries.empty() || !name || name->state != PartitionDirState::Live) {
+        return false;
+    }
+    if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
+        return true;
+    }
+    const std::optional<Assignment> assignment = assignmentOf(*broker.cluster, dir, broker.settings);
+    return assignment && assignment->state.hasReplica(broker.nodeId.value_or(-1));
+}
+
+Error nothingToRestore(const SurveyedPartition& surveyed)
+{
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
+    const TextArg copy = arg::path(surveyed.files.back().shown);
+    if (needs.empty() || needs.back().otherTopic) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {copy});
+    }
+    if (const std::optional<Offset> conflict = firstEpochConflict(replicas.front(), replicas.back())) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 has another leader epoch from offset %2 on, so its records "
+                                           "there are not the missing ones"),
+                         {copy, arg::offset(conflict->value)});
+    }
+    if (needs.front().lost.empty()) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has nothing that is missing here"), {copy});
+    }
+    const OffsetSpan lost = needs.front().lost.front();
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "%1 does not have offsets %2 to %3 intact either. If no other replica has them, "
+                                       "add --accept-loss"),
+                     {copy, arg::offset(lost.from.value), arg::offset(lost.to.value - 1)});
+}
+
+} // namespace
+
+Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& target, const RepairRequest& request,
+                                  const RunContext& context)
+{
+    const RunContext quiet = context.withoutProgress();
+    const std::size_t logDir = subject.indexOf(target.logDir.get());
+    const Broker& broker = subject.brokerOf(logDir);
+    const auto root = readRoot(*target.logDir);
+    const Result<LogDirListing> listing = root ? listLogDir(*target.logDir) : root.error();
+    if (!listing) {
+        return listing.error();
+    }
+    const std::vector<std::string>& present = target.dirs.empty() ? listing.value().partitionDirs : target.dirs;
+    std::map<std::string, std::vector<ReplicaFiles>> copies;
+    for (const std::string& path : request.replicas) {
+        Result<std::vector<ReplicaFiles>> found = copiesAt(path, quiet);
+        if (!found) {
+            return found.error();
+        }
+        for (ReplicaFiles& copy : found.value()) { // the copy of a single partition may have any name
+            const bool single = target.dirs.size() == 1 && found.value().size() == 1;
+            copies[single ? target.dirs.front() : copy.files.dir].push_back(std::move(copy));
+        }
+    }
+    auto expected = absentReplicas(subject, broker, broker.cluster.get()).logDirs;
+    if (broker.kraft && copies.size() == 1) { // among other partitions, it may belong in a metadata.log.dir
+        expected.emplace(kClusterMetadataDir, logDir);
+        if (const std::string& dir = copies.begin()->first; mayBelongInNewLogDir(dir, *root.value(), broker)) {
+            expected.emplace(dir, logDir);
+        }
+    }
+    const AllowedLoss allowed = request.lossless     ? AllowedLoss::None
+                                : request.acceptLoss ? AllowedLoss::Any
+                                                     : AllowedLoss::CorruptBytes;
+    LogDirWork work(target.logDir, false);
+    std::vector<std::string> replaced; // whole, so that their own offsets say nothing about the result
+    std::optional<Error> refusal;
+    std::optional<Error> nothing;
+    for (auto& [dir, files] : copies) {
+        const bool absent = std::ranges::count(present, dir) == 0;
+        if (absent && (!target.dirs.empty() || !expected.contains(dir) || expected.at(dir) != logDir)) {
+            continue;
+        }
+        Result<PartitionDir> own = absent ? absentPartition(target.logDir, dir, root.value())
+                                          : glancePartition(target.logDir, dir, root.value());
+        if (!own) {
+            return own.error();
+        }
+        for (const ReplicaFiles& copy : files) {
+            if (bringsFiller(copy.files, own.value())) {
+                return scrubbedSource(copy.shown);
+            }
+        }
+        files.insert(files.begin(), {std::move(own).value(), target.logDir->displayPath(dir)});
+        const Result<SurveyedPartition> surveyed = surveyCopies(std::move(files), absent, broker, request, quiet);
+        if (!surveyed) {
+            return surveyed.error();
+        }
+        const SurveyedPartition& one = surveyed.value();
+        if (one.comparison.needs.empty() || !needsRestoring(one.partition, one.comparison, 0)) {
+            nothing = nothing.value_or(nothingToRestore(one));
+            continue;
+        }
+        Result<RepairOutcome> outcome =
+            restoreReplica(work.stage(), {one, 0, broker.settingsOf(one.files.front().files), allowed}, context);
+        if (outcome) {
+            work.add(dir, std::move(outcome).value());
+            const ReplicaNeeds& needs = one.comparison.needs.front();
+            if (needs.otherTopic || needs.outdated || !one.files.front().foreign.empty() ||
+                one.partition.replicas.front().cleanedTo > Offset{}) {
+                replaced.push_back(dir);
+            }
+        } else if (outcome.error().code == Errc::Refused) {
+            refusal = refusal.value_or(outcome.error());
+            work.leaveOut(dir, outcome.error());
+        } else {
+            return outcome.error();
+        }
+    }
+    const std::string path = target.logDir->displayPath(target.dirs.size() == 1 ? target.dirs.front() : "");
+    Result<RepairPlan> plan = work.plan("repair", commandLineOf(request, path), context);
+    if (!plan) {
+        return plan.error();
+    }
+    if (plan.value().steps.empty()) {
+        return refusal.value_or(nothing.value_or(
+            makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)})));
+    }
+    if (const Status safe = guardLogs(subject, logDir, plan.value(), context, replaced); !safe) {
+        return safe.error();
+    }
+    return RequestedPlan{std::move(plan).value(), work.made().after};
+}
+
+} // namespace core

@@ -1,0 +1,438 @@
+// Follows the printed steps on the log dirs of real clusters. What each replica must hold afterwards are the bytes that
+// the brokers wrote, and the offsets are those of tests/data/README.md.
+
+#include <QTest>
+
+#include <filesystem>
+#include <fmt/format.h>
+
+#include "core/advice/advise.h"
+#include "core/case/open_case.h"
+#include "core/io/lock.h"
+#include "tests/cli/case_steps.h"
+#include "tests/support/change_bench.h"
+#include "tests/support/paths.h"
+#include "tests/support/repair_bench.h"
+
+using test::CliRun;
+using test::Json;
+using test::mentions;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kPaths = "kafka-1 kafka-2 kafka-3";
+
+std::string replicaOf(int node, const std::string& partition, const std::string& cluster = {})
+{
+    return fmt::format("{}/kafka-{}/{}", cluster.empty() ? "." : test::fixture("clusters/" + cluster), node, partition);
+}
+
+std::string logOf(const std::string& replica, int base)
+{
+    return fmt::format("{}/{:020}.log", replica, base);
+}
+
+/// All batches of a replica in order, whatever its segment boundaries are.
+std::string logBytes(const std::string& replica)
+{
+    std::set<fs::path> logs;
+    for (const auto& entry : fs::directory_iterator(replica)) {
+        if (entry.path().extension() == ".log") {
+            logs.insert(entry.path());
+        }
+    }
+    std::string all;
+    for (const fs::path& log : logs) {
+        all += test::asText(test::readFile(log));
+    }
+    return all;
+}
+
+std::string healthyBytes(int node, const std::string& partition)
+{
+    return logBytes(replicaOf(node, partition, "healthy-base"));
+}
+
+void overwrite(const std::string& file, std::size_t pos, std::string_view bytes)
+{
+    std::string content(test::asText(test::readFile(file)));
+    test::writeFile(file, test::ofText(content.replace(pos, bytes.size(), bytes)));
+}
+
+void replaceInFile(const std::string& file, const std::string& from, const std::string& to)
+{
+    std::string content(test::asText(test::readFile(file)));
+    test::writeFile(file, test::ofText(content.replace(content.find(from), from.size(), to)));
+}
+
+/// The working directory holds these partitions of a cluster's nodes, with their root files and metadata logs.
+class ClusterBench : public test::StepBench {
+public:
+    ClusterBench(const std::string& cluster, const std::set<std::string>& partitions)
+    {
+        for (const auto& node : fs::directory_iterator(test::fixture("clusters/" + cluster))) {
+            const fs::path copy = node.path().filename();
+            fs::create_directory(copy);
+            for (const auto& entry : node.is_directory() ? fs::directory_iterator(node) : fs::directory_iterator()) {
+                const std::string name = entry.path().filename();
+                if (!entry.is_directory()) {
+                    fs::copy(entry.path(), copy / name);
+                } else if (name == "__cluster_metadata-0" || partitions.contains(name)) {
+                    test::copyTree(entry.path(), copy / name);
+                }
+            }
+        }
+    }
+
+    static std::string screen(const std::string& paths = kPaths)
+    {
+        return QString::fromStdString(run("check " + paths).out).simplified().toStdString();
+    }
+
+    static Json steps(const std::string& paths = kPaths) { return run("check --json " + paths).json().at("steps"); }
+
+    /// Runs the repairs as printed, and then the check. Returns the first that fails, with its output.
+    static std::string followAll(const std::string& paths = kPaths)
+    {
+        Json own = Json::array();
+        for (const Json& step : steps(paths)) {
+            if (step.at("kind") == "repair" || step.at("kind") == "check") {
+                own.push_back(step);
+            }
+        }
+        return own.empty() ? "no steps" : follow({{"steps", own}});
+    }
+};
+
+} // namespace
+
+#define VERIFY_SAYS(text, part) QVERIFY2(mentions(text, part), std::string(text).c_str())
+
+class TestRehearsedSteps : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theStepsRestoreWhatTheBrokersWrote_data()
+    {
+        QTest::addColumn<QString>("partition");
+        QTest::addColumn<int>("node");
+        QTest::addColumn<QString>("said");
+        const auto add = [](const char* cluster, const char* partition, int node, const char* said) {
+            QTest::newRow(cluster) << QString::fromLatin1(partition) << node << QString::fromLatin1(said);
+        };
+        add("compacted-from-snapshot", "comp-0", 3, "20 keys (the first is \"u0\" at offset 0)");
+        add("tombstone-batch-corrupt", "comp-2", 3, "Replace the whole replica");
+        add("foreign-page-same-offsets", "zs-0", 1, "3300 to 3639 on broker 1. They are intact on brokers 2 and 3");
+        add("old-topic-dir-electable", "again-0", 3, "can discard 300 acknowledged records of again-0");
+        add("partition-from-old-backup", "orders-0", 1, "2020 to 8199 on broker 1. They are intact on brokers 2 and 3");
+        add("power-loss", "short1-0", 1,
+            "(inferred) Starting the cluster now can discard 20 records of short1-0 that may");
+        add("elected-idle", "idle-0", 2, "can discard 100 acknowledged records of idle-0");
+    }
+    void theStepsRestoreWhatTheBrokersWrote()
+    {
+        QFETCH(QString, partition);
+        QFETCH(int, node);
+        QFETCH(QString, said);
+        const std::string dir = partition.toStdString();
+        const ClusterBench bench(QTest::currentDataTag(), {dir});
+        const std::string donor = replicaOf(node == 2 ? 1 : 2, dir);
+        const std::string intact = logBytes(donor);
+        const test::Tree before = test::deepTreeOf(fmt::format("kafka-{}", node));
+        const std::string screen = bench.screen();
+        VERIFY_SAYS(screen, said.toStdString());
+        VERIFY_SAYS(screen, "Nothing is lost, and it can be undone: seglens repair kafka-1 kafka-2 kafka-3 --lossless");
+        QCOMPARE(bench.followAll(), "");
+        QVERIFY(logBytes(replicaOf(node, dir)) == intact && logBytes(donor) == intact);
+        QCOMPARE(bench.run(fmt::format("undo kafka-{} --yes", node)).exitCode, 0);
+        QCOMPARE(test::differences(before, test::deepTreeOf(fmt::format("kafka-{}", node))), "");
+    }
+
+    void lostMarkersAreWrittenAgain()
+    {
+        const ClusterBench bench("marker-lost", {"tx-1", "tx-2"});
+        VERIFY_SAYS(bench.screen(), "Write the lost transaction marker again. Nothing is lost");
+        QCOMPARE(bench.followAll(), "");
+        for (const char* const dir : {"tx-1", "tx-2"}) {
+            const auto committed = [](const std::string& replica) {
+                std::vector<Json> offsets;
+                for (const Json& row : test::runCli({"records", replica, "--read-committed", "--json"})
+                                           .json()
+                                           .at("rows")
+                                           .get<std::vector<Json>>()) {
+                    offsets.push_back(row.at("offset"));
+                }
+                return offsets;
+            };
+            for (int node = 1; node <= 3; ++node) {
+                QVERIFY(committed(replicaOf(node, dir)) == committed(replicaOf(node, dir, "healthy-base")));
+                QCOMPARE(logBytes(replicaOf(node, dir)).size(), healthyBytes(node, dir).size());
+            }
+        }
+    }
+
+    void eachLossIsNamedWithItsPartition()
+    {
+        const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
+        const Json steps = bench.steps();
+        QCOMPARE(steps.size(), 4U);
+        QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
+        QCOMPARE(steps[2].at("loses"), "the records at offsets 300 to 319 of rf2-2.");
+        const std::string corrupt = logBytes(replicaOf(1, "rf2-2"));
+        QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
+        QVERIFY(logBytes(replicaOf(1, "rf2-2")) == corrupt);
+        QVERIFY(logBytes(replicaOf(3, "plain-0")) == healthyBytes(3, "plain-0"));
+        QCOMPARE(bench.follow({{"steps", {steps[2], steps[3]}}}), "");
+        QVERIFY(logBytes(replicaOf(1, "rf2-2")) == logBytes(replicaOf(3, "rf2-2")));
+    }
+
+    void agreeingReplicasOutvoteForeignBatches_data()
+    {
+        QTest::addColumn<int>("segment");
+        QTest::addColumn<QString>("source");
+        QTest::addColumn<int>("sourceSegment");
+        QTest::addColumn<int>("page"); // -1: the whole file
+        const auto add = [](const char* name, int segment, const char* source, int sourceSegment, int page) {
+            QTest::newRow(name) << segment << QString::fromLatin1(source) << sourceSegment << page;
+        };
+        add("same offsets and epoch", 2640, "zs-1", 2640, 2);
+        add("lower offsets", 2640, "zs-1", 0, 2);
+        add("higher offsets", 0, "zs-1", 2640, 2);
+        add("the whole segment", 2640, "zs-1", 2640, -1);
+        add("a segment with other offsets", 0, "zs-2", 2640, -1);
+        add("the active segment", 5280, "zs-2", 5280, -1);
+        add("another topic", 0, "plain-0", 140, 1);
+    }
+    void agreeingReplicasOutvoteForeignBatches()
+    {
+        QFETCH(int, segment);
+        QFETCH(QString, source);
+        QFETCH(int, sourceSegment);
+        QFETCH(int, page);
+        const ClusterBench bench("healthy-base", {"zs-0"});
+        const std::string foreign(
+            test::asText(test::readFile(logOf(replicaOf(3, source.toStdString(), "healthy-base"), sourceSegment))));
+        const std::string log = logOf(replicaOf(3, "zs-0"), segment);
+        const auto pos = static_cast<std::size_t>(page) * 4096;
+        page < 0 ? test::writeFile(log, test::ofText(foreign)) : overwrite(log, pos, foreign.substr(pos, 4096));
+        QVERIFY2(!mentions(bench.screen(), "What is lost"), bench.screen().c_str());
+        QCOMPARE(bench.followAll(), "");
+        for (int node = 1; node <= 3; ++node) {
+            QVERIFY(logBytes(replicaOf(node, "zs-0")) == healthyBytes(node, "zs-0"));
+        }
+    }
+
+    void foreignBatchesBeyondTheEndAreNotSpread()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0"});
+        const std::string foreign(test::asText(test::readFile(logOf(replicaOf(3, "zs-0", "healthy-base"), 2640))));
+        const std::string log = logOf(replicaOf(3, "plain-0"), 840);
+        overwrite(log, 8192, foreign.substr(8192, fs::file_size(log) - 8192));
+        QCOMPARE(bench.followAll(), "");
+        for (int node = 1; node <= 3; ++node) {
+            QVERIFY(logBytes(replicaOf(node, "plain-0")) == healthyBytes(node, "plain-0"));
+        }
+    }
+
+    /// The snapshot's first 400 offsets, followed by what a follower fetches from the cleaned leader.
+    static void catchUpFromSnapshot()
+    {
+        const std::string replica = replicaOf(3, "comp-0");
+        const std::string cleaned = logBytes(replicaOf(2, "comp-0"));
+        test::writeFile(logOf(replica, 400), test::ofText(cleaned.substr(25305))); // the batch at offset 420
+        test::StepBench::run("rebuild " + replica + " --only index,timeindex,snapshot --yes");
+    }
+
+    void aReplicaThatCaughtUpWithDeletedKeysIsReplaced()
+    {
+        const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
+        catchUpFromSnapshot();
+        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 return while broker 3 is the leader");
+        QCOMPARE(bench.followAll(), "");
+        for (int node = 1; node <= 3; ++node) {
+            QVERIFY(logBytes(replicaOf(node, "comp-0")) == healthyBytes(2, "comp-0"));
+        }
+    }
+
+    void oneReplicaAgainstAnotherDecidesNoKey()
+    {
+        const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
+        catchUpFromSnapshot();
+        const std::string screen = bench.screen("kafka-2 kafka-3");
+        VERIFY_SAYS(screen, "20 keys (the first is \"u0\"");
+        QVERIFY2(!mentions(screen, "seglens repair"), screen.c_str());
+        bench.run("repair kafka-2 kafka-3 --yes");
+        QVERIFY(logBytes(replicaOf(2, "comp-0")) == healthyBytes(2, "comp-0"));
+        QVERIFY(!mentions(bench.run("report kafka-2 kafka-3 --output -").out, "\"u0\""));
+    }
+
+    void aWholeBrokerFromASnapshotIsReplaced()
+    {
+        const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
+        for (const char* const file :
+             {"kafka-3/recovery-point-offset-checkpoint", "kafka-3/replication-offset-checkpoint"}) {
+            replaceInFile(file, "comp 0 1220", "comp 0 400");
+        }
+        QCOMPARE(bench.followAll(), "");
+        QVERIFY(logBytes(replicaOf(3, "comp-0")) == healthyBytes(2, "comp-0"));
+    }
+
+    void anOldTopicOutsideTheIsrIsANote()
+    {
+        const ClusterBench bench("old-topic-dir-electable", {"again-0"});
+        fs::remove_all(replicaOf(2, "again-0"));
+        fs::rename(replicaOf(3, "again-0"), replicaOf(2, "again-0"));
+        test::copyTree(replicaOf(3, "again-0", "healthy-base"), replicaOf(3, "again-0"));
+        replaceInFile("kafka-3/recovery-point-offset-checkpoint", "again 0 400", "again 0 300");
+        replaceInFile("kafka-2/recovery-point-offset-checkpoint", "again 0 300", "again 0 400");
+        const CliRun run = bench.run(std::string("check --verbose ") + kPaths);
+        QVERIFY2(run.exitCode == 0 && mentions(run.out, "has the ID of an earlier topic"), run.out.c_str());
+    }
+
+    /// Broker 1 was elected again after broker 2 had written offsets 100 to 149.
+    void theReplicaElectedLastWins()
+    {
+        const ClusterBench bench("elected-idle", {"back-0"});
+        test::writeFile(replicaOf(1, "back-0") + "/leader-epoch-checkpoint", test::ofText("0\n2\n0 0\n4 200\n"));
+        const std::string screen = bench.screen();
+        VERIFY_SAYS(screen, "seglens records kafka-2/back-0 --from 100");
+        QVERIFY2(!mentions(screen, "records kafka-1"), screen.c_str());
+    }
+
+    void allLogDirsOfABrokerMustBeClean()
+    {
+        const ClusterBench bench("old-topic-dir-electable", {"again-0"});
+        fs::create_directory("disk-b");
+        fs::copy("kafka-3/meta.properties", "disk-b");
+        replaceInFile("disk-b/meta.properties", "directory.id=", "directory.id=AAAAAAAAAAAAAAAAAAAAZA\n#");
+        test::writeFile("disk-b/recovery-point-offset-checkpoint", test::ofText("0\n1\nother 0 0\n"));
+        const std::string paths = std::string(kPaths) + " disk-b";
+        fs::copy("kafka-3/.kafka_cleanshutdown", "disk-b");
+        VERIFY_SAYS(bench.screen(paths), "broker 3 can be elected");
+        // Without a clean member of the ELR, only the last known leader can be elected. That is broker 3 as well.
+        const auto cleanShutdown = [&] {
+            return bench.run("check --jsonl kafka-3 disk-b")
+                .jsonLines()
+                .back()
+                .at("logDirs")
+                .at(0)
+                .at("cleanShutdown")
+                .get<int>();
+        };
+        QCOMPARE(cleanShutdown(), 336);
+        fs::remove("disk-b/.kafka_cleanshutdown");
+        QCOMPARE(cleanShutdown(), -1);
+    }
+
+    void runningBrokersAreTakenOneAtATime()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0", "plain-2"});
+        overwrite(logOf(replicaOf(2, "plain-0"), 140), 1000, "corrupt");
+        overwrite(logOf(replicaOf(3, "plain-2"), 280), 1000, "corrupt");
+        const auto one = core::HeldLock::take("kafka-1/.lock", true);
+        const auto three = core::HeldLock::take("kafka-3/.lock", true);
+        Json steps;
+        {
+            const auto two = core::HeldLock::take("kafka-2/.lock", true);
+            steps = bench.steps();
+        }
+        std::string kinds;
+        for (const Json& step : steps) {
+            kinds += step.at("needsCluster") == true ? "" : step.at("kind").get<std::string>() + ' ';
+        }
+        QVERIFY2(mentions(kinds, "stop repair start stop repair ") && kinds.ends_with("check "), steps.dump(1).c_str());
+        const auto stop =
+            std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
+        VERIFY_SAYS(stop[0].value("text", ""), "Stop broker 2. Until it is back");
+        VERIFY_SAYS(stop[1].value("text", ""), "not rehearsed, because the broker is running");
+        VERIFY_SAYS(stop[2].value("command", ""), "--under-replicated-partitions");
+        QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
+        QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));
+        QVERIFY(logBytes(replicaOf(3, "plain-2")) != healthyBytes(3, "plain-2"));
+    }
+
+    void manyPartitionsGetOneTableAndOneCommand()
+    {
+        const std::set<std::string> partitions{"plain-0", "plain-1", "plain-2", "plain-3", "plain-4", "plain-5"};
+        const ClusterBench bench("healthy-base", partitions);
+        for (const std::string& dir : partitions) {
+            overwrite(logOf(replicaOf(2, dir), 140), 1000, "corrupt");
+        }
+        const QString screen = QString::fromStdString(bench.screen());
+        QCOMPARE(screen.count(u"seglens repair"), 1);
+        for (const std::string& dir : partitions) {
+            QVERIFY2(screen.contains(QString::fromStdString("kafka-2/" + dir)), qPrintable(screen));
+        }
+        QCOMPARE(bench.followAll(), "");
+    }
+
+    void theCommandsKeepEvidenceAndOptions_data()
+    {
+        QTest::addColumn<QString>("evidence");
+        for (const char* const evidence : {"logs", "logs/broker-1/server.log", "logs.tar.gz"}) {
+            QTest::newRow(evidence) << QString::fromLatin1(evidence);
+        }
+    }
+    void theCommandsKeepEvidenceAndOptions()
+    {
+        QFETCH(QString, evidence);
+        const test::StepBench bench;
+        for (const auto& entry : fs::directory_iterator(test::sourceDir() + "/resources/demo-cluster")) {
+            if (entry.is_directory()) {
+                test::copyTree(entry.path(), entry.path().filename());
+            }
+        }
+        QCOMPARE(std::system("tar -czf logs.tar.gz logs"), 0);
+        const std::string paths = fmt::format("{} {}", kPaths, evidence.toStdString());
+        const Json steps = ClusterBench::steps(paths + " --depth walk --now 1798300000000");
+        QCOMPARE(steps[1].at("command"), "seglens repair " + paths + " --lossless --depth walk");
+        QCOMPARE(steps[2].at("command"), "seglens check " + paths + " --depth walk --now 1798300000000");
+        VERIFY_SAYS(steps[2].value("text", ""), "then start the brokers");
+        QVERIFY(steps[3].at("needsCluster") == true);
+        QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
+        QVERIFY(logBytes(replicaOf(1, "orders-0")) == logBytes(replicaOf(3, "orders-0")));
+    }
+
+    void theOnlyReplicaLosesABatchOnlyWhenAsked()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::littleLog("clean"), "data");
+        const std::string whole = logBytes("data/log-0");
+        overwrite(logOf("data/log-0", 20), 380, "corrupt"); // offset 23, one of ten batches of 100 bytes
+        const test::Tree before = test::deepTreeOf("data");
+        QCOMPARE(bench.run("repair data --yes").exitCode, 0);
+        QCOMPARE(bench.run("repair data --yes --lossless").exitCode, 0);
+        const CliRun declined = test::runCli({"repair", "data"}, {"n"}, true);
+        VERIFY_SAYS(declined.err, "Give up what the plan lists as lost");
+        QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
+
+        VERIFY_SAYS(ClusterBench::screen("data"),
+                    "What is lost: the records at offset 23 of log-0. seglens repair data --accept-loss");
+        QCOMPARE(ClusterBench::followAll("data"), "");
+        QVERIFY(logBytes("data/log-0") == std::string(whole).erase(whole.find(whole.substr(300, 100)), 100));
+        QCOMPARE(bench.run("undo data --yes").exitCode, 0);
+        QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
+    }
+
+    void aMissingBrokerIsNamed()
+    {
+        const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});
+        VERIFY_SAYS(bench.run("repair kafka-1 --dry-run").out, "may be intact on brokers 2 and 3");
+    }
+
+    void beyondTheLimitNothingIsClaimed()
+    {
+        const ClusterBench bench("partition-from-old-backup", {"orders-0"});
+        const core::Case subject = core::openCase({"kafka-1", "kafka-2", "kafka-3"}, {}, {});
+        const core::Step step = core::assessAndAdvise(subject, {.rehearsalLimitBytes = 1 << 20}, {}).steps.at(1);
+        const std::string text = core::english(step.text);
+        QVERIFY2(!step.rehearsed && !mentions(text, "Nothing is lost") && mentions(text, "the limit is 1048576"),
+                 text.c_str());
+        QVERIFY(step.command.ends_with("--lossless"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRehearsedSteps)
+#include "tst_rehearsed_steps.moc"

@@ -1,0 +1,82 @@
+// The arithmetic of outcomes, and that a plan which loses more than it announces is refused.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "core/health/replicas/partition_outcome.h"
+#include "core/repair/plan_guard.h"
+#include "core/repair/plan_repair.h"
+#include "tests/support/fixtures.h"
+
+namespace {
+
+core::OffsetSet setOf(std::initializer_list<std::pair<std::int64_t, std::int64_t>> spans)
+{
+    std::vector<core::OffsetSpan> all;
+    for (const auto& [from, to] : spans) {
+        all.push_back({{from}, {to}});
+    }
+    return core::OffsetSet(std::move(all));
+}
+
+core::ReplicaState replicaTo(std::int32_t node, std::int64_t end)
+{
+    return {.node = node,
+            .end = {end},
+            .highWatermark = core::Offset{std::min<std::int64_t>(end, 80)},
+            .epochs = {{0, {0}}}};
+}
+
+} // namespace
+
+class TestPlanGuard : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void setsAreRanges()
+    {
+        const core::OffsetSet set = setOf({{20, 30}, {0, 5}, {5, 10}, {7, 7}});
+        QVERIFY(set == setOf({{0, 10}, {20, 30}}));
+        QCOMPARE(set.size(), 20);
+        QVERIFY(set - setOf({{2, 3}, {8, 25}}) == setOf({{0, 2}, {3, 8}, {25, 30}}));
+        QVERIFY((set | setOf({{10, 20}})) == setOf({{0, 30}}));
+        QVERIFY(set.from({9}).below({21}) == setOf({{9, 10}, {20, 21}}));
+    }
+
+    void onlyAReplicaThatCanLeadDiscards()
+    {
+        core::PartitionReplicas partition{"orders-0", {replicaTo(1, 100), replicaTo(2, 60), replicaTo(3, 30)}};
+        partition.assignment = {.state = {.replicas = {1, 2, 3}, .isr = {1, 2}, .directories = {}}};
+        for (core::ReplicaState& replica : partition.replicas) {
+            replica.holes = {{{{10}, {20}}, 100}};
+        }
+        const core::PartitionOutcome outcome = outcomeOf(partition, compareReplicas(partition));
+        QVERIFY(outcome.lost() == setOf({{10, 20}}));
+        QVERIFY(outcome.discardable() == setOf({{60, 100}}));
+        QCOMPARE(outcome.acknowledged.value, 80);
+
+        partition.assignment->uncleanElection = true;
+        QVERIFY(lossBetween(outcome, outcomeOf(partition, compareReplicas(partition))) == setOf({{30, 60}}));
+    }
+
+    void aPlanMustAnnounceWhatItLoses()
+    {
+        const QTemporaryDir temporary;
+        const std::string path = temporary.path().toStdString() + "/logs";
+        test::copyTree(test::fixture("little-log/steps") + "/clean", path);
+        const core::Case subject = core::caseOf(core::diskDirectory(path, true));
+        core::RepairPlan plan = core::planRepair(subject, {subject.logDirs().front().directory, {"log-0"}},
+                                                 {.verb = core::RepairRequest::Verb::Truncate, .to = {25}}, {})
+                                    .value()
+                                    .plan;
+        QVERIFY(core::guardLogs(subject, 0, plan, {}));
+        plan.lost.front().from = {27};
+        const core::Status guarded = core::guardLogs(subject, 0, plan, {});
+        QVERIFY(!guarded && guarded.error().code == core::Errc::Refused);
+        QVERIFY2(guarded.error().detail.find("offsets 25 to 26 of log-0") != std::string::npos,
+                 guarded.error().detail.c_str());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestPlanGuard)
+#include "tst_plan_guard.moc"
