@@ -1,19 +1,13 @@
 #include "core/insight/index_density.h"
 
 #include <algorithm>
-#include <functional>
 #include <limits>
-
-#include "core/format/batch.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::size_t kMostBackwards = 1000;
-constexpr std::size_t kMostSparse = 20;
 constexpr std::size_t kMostSamples = std::size_t{1} << 22; // for the percentiles, however long the file is
-constexpr std::uint64_t kFarAbove = 16;                    // intervals
 constexpr std::size_t kAskEntries = std::size_t{1} << 16;  // between two questions whether to stop
 
 const Error kStopped{Errc::Cancelled, "reading the index was cancelled"};
@@ -78,9 +72,8 @@ private:
 // Gathers the stretches between entries as they come by, in rising order.
 class Stretches {
 public:
-    Stretches(std::uint64_t interval, std::size_t entries)
-        : farAbove_(std::max<std::uint64_t>(1, interval) * kFarAbove)
-        , sampleEvery_(entries / kMostSamples + 1)
+    explicit Stretches(std::size_t entries)
+        : sampleEvery_(entries / kMostSamples + 1)
     {
     }
 
@@ -91,44 +84,16 @@ public:
         if (endsAtEntry && seen_++ % sampleEvery_ == 0) {
             samples_.push_back(bytes);
         }
-        const bool far = bytes > farAbove_;
-        const bool alike = far && run_.bytes > 0 && bytes / 2 <= runStretch_ && runStretch_ / 2 <= bytes;
-        if (!alike) {
-            endRun();
-        }
-        if (far) {
-            if (run_.bytes == 0) {
-                run_.from = from;
-                runStretch_ = bytes;
-            } else {
-                ++run_.entries;
-            }
-            run_.bytes += bytes;
-        }
     }
 
     void finish(IndexDensity& density)
     {
-        endRun();
         density.largestSpacing = static_cast<std::int64_t>(largest_);
         density.medianSpacing = percentile(50);
         density.p95Spacing = percentile(95);
-        density.sparse = std::move(sparse_);
     }
 
 private:
-    void endRun()
-    {
-        if (run_.bytes > 0) {
-            sparse_.push_back(run_);
-            std::ranges::stable_sort(sparse_, std::greater<>(), &SparseStretch::bytes);
-            if (sparse_.size() > kMostSparse) {
-                sparse_.pop_back();
-            }
-        }
-        run_ = {};
-    }
-
     // Nearest rank.
     std::int64_t percentile(std::size_t percent)
     {
@@ -141,14 +106,10 @@ private:
         return static_cast<std::int64_t>(*at);
     }
 
-    std::uint64_t farAbove_;
     std::size_t sampleEvery_;
     std::size_t seen_ = 0;
     std::uint64_t largest_ = 0;
     std::vector<std::uint64_t> samples_;
-    std::vector<SparseStretch> sparse_;
-    SparseStretch run_;
-    std::uint64_t runStretch_ = 0; // length of the first of the run
 };
 
 Result<FileContent> openIndex(const PartitionDir& partition, const std::optional<DirEntry>& entry)
@@ -187,28 +148,22 @@ Status readOffsetIndex(const FileContent& file, const Segment& segment, const Se
     const auto logEnd = static_cast<std::int64_t>(std::min<std::uint64_t>(segment.log.size, INT64_MAX));
     Columns spacing(0, std::max<std::int64_t>(logEnd - 1, 0), columns);
     Columns offsets(0, std::max<std::int64_t>(logEnd - 1, 0), columns);
-    Stretches stretches(static_cast<std::uint64_t>(std::max(settings.indexIntervalBytes, 0)), entries);
+    Stretches stretches(entries);
     std::int64_t stretchStart = 0;
     const auto endStretch = [&](std::int64_t end, bool atEntry) {
         spacing.add(stretchStart, end - 1, end - stretchStart);
         stretches.add(static_cast<std::uint64_t>(stretchStart), static_cast<std::uint64_t>(end), atEntry);
         stretchStart = end;
     };
-    OffsetEntry previous{segment.base, -1, 0};
     for (std::size_t slot = 0; slot < entries; ++slot) {
         if (slot % kAskEntries == 0 && context.stopRequested()) {
             return kStopped;
         }
         const OffsetEntry entry = index.at(slot);
-        const bool rises = entry.position > previous.position && (slot == 0 || entry.offset > previous.offset);
-        if (!rises && density.backwards.size() < kMostBackwards) {
-            density.backwards.push_back(slot);
-        }
         offsets.add(entry.position, entry.offset.value);
         if (entry.position > stretchStart && entry.position < logEnd) {
             endStretch(entry.position, true);
         }
-        previous = entry;
     }
     if (stretchStart < logEnd) {
         endStretch(logEnd, false);
@@ -229,39 +184,15 @@ Status readTimeIndex(const FileContent& file, const Segment& segment, const Sett
         return Done{};
     }
     Columns steps(segment.base.value, std::max(index.at(entries - 1).offset, segment.base).value, columns);
-    TimeEntry previous;
     for (std::size_t slot = 0; slot < entries; ++slot) {
         if (slot % kAskEntries == 0 && context.stopRequested()) {
             return kStopped;
         }
         const TimeEntry entry = index.at(slot);
-        const bool rises = slot == 0 || (entry.timestamp > previous.timestamp && entry.offset >= previous.offset);
-        if (!rises && density.timeBackwards.size() < kMostBackwards) {
-            density.timeBackwards.push_back(slot);
-        }
         steps.add(entry.offset.value, entry.timestamp.value);
-        previous = entry;
     }
     density.timeSteps = steps.filled();
     return Done{};
-}
-
-// A batch longer than the interval has no entry inside it, however the index was written.
-void markBigBatches(const PartitionDir& partition, const Segment& segment, IndexDensity& density)
-{
-    if (density.sparse.empty()) {
-        return;
-    }
-    const Result<FileContent> log = openFile(partition, segment.log.name);
-    if (!log) {
-        return;
-    }
-    for (SparseStretch& stretch : density.sparse) {
-        if (stretch.entries == 0 && frameAt(log.value().bytes(), stretch.from).state == Frame::State::Whole) {
-            const std::optional<BatchHeader> header = readBatchHeader(log.value().bytes(), stretch.from);
-            stretch.oneBigBatch = header && header->end() >= stretch.from + stretch.bytes;
-        }
-    }
 }
 
 } // namespace
@@ -286,20 +217,7 @@ Result<IndexDensity> indexDensity(const PartitionDir& partition, const Segment& 
     if (!read) {
         return read.error();
     }
-    markBigBatches(partition, segment, density);
     return density;
-}
-
-std::vector<MinMax> reduceMinMax(const std::vector<std::pair<std::int64_t, std::int64_t>>& points, std::size_t columns)
-{
-    if (points.empty()) {
-        return {};
-    }
-    Columns reduced(points.front().first, points.back().first, columns);
-    for (const auto& [x, y] : points) {
-        reduced.add(x, y);
-    }
-    return reduced.filled();
 }
 
 } // namespace core

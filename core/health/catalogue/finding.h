@@ -70,6 +70,12 @@ struct FindingPlace {
     friend bool operator==(const FindingPlace&, const FindingPlace&) = default;
 };
 
+/// Neighbouring entries of an index file.
+struct EntryRun {
+    std::uint64_t first = 0; // slot
+    std::uint64_t count = 0;
+};
+
 struct Evidence {
     Text label; // "Stored CRC"
     TextArg value;
@@ -96,6 +102,7 @@ struct Finding {
     std::string lineOf = {};          // of a root file: the partition dir that its line is about
     std::vector<FindingPlace> places; // may be empty: the file as a whole
     std::uint64_t count = 1;
+    std::vector<EntryRun> moreEntries = {}; // of an index: those after `places`, up to kMostEntryRuns runs
     Text sentence;
     TextArgs evidence; // by key; labelledEvidence() adds the labels
     Text cause;        // likely cause
@@ -128,5 +135,6 @@ struct Finding {
 std::vector<Evidence> labelledEvidence(const Finding& finding);
 
 inline constexpr std::size_t kMostPlaces = 100;
+inline constexpr std::size_t kMostEntryRuns = 4096;
 
 } // namespace core

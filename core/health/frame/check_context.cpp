@@ -357,8 +357,20 @@ void CheckContext::keepError(const Error& error)
     }
 }
 
+void PlaceList::addEntry(const FindingPlace& place)
+{
+    const std::uint64_t slot = place.filePos / place.length;
+    if (!moreEntries.empty() && moreEntries.back().first + moreEntries.back().count == slot) {
+        ++moreEntries.back().count;
+    } else if (first.size() == kMostPlaces && moreEntries.size() < kMostEntryRuns) {
+        moreEntries.push_back({slot, 1});
+    }
+    add(place);
+}
+
 void addPlaces(Finding& finding, PlaceList places)
 {
+    finding.moreEntries = std::move(places.moreEntries);
     finding.count = std::max<std::uint64_t>(1, places.count);
     finding.places = std::move(places.first);
 }

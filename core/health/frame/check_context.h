@@ -35,7 +35,10 @@ struct PlaceList {
             first.push_back(place);
         }
     }
+    /// An entry of an index. Those after the first places are kept as runs, so that each can be shown as wrong.
+    void addEntry(const FindingPlace& place);
     bool empty() const { return count == 0; }
+    std::vector<EntryRun> moreEntries = {};
 };
 
 /// As CheckContext::usesKraft(), for a log dir.

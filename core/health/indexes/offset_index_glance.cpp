@@ -50,7 +50,7 @@ void reportOrder(CheckContext& context, const Segment& segment, const OffsetInde
                 odd.before = before;
                 odd.after = after;
             }
-            odd.places.add(entryPlace(slot.slot, slot.entry, kOffsetEntryBytes));
+            odd.places.addEntry(entryPlace(slot.slot, slot.entry, kOffsetEntryBytes));
         });
     while (entries.next()) {
     }
@@ -244,7 +244,7 @@ PlaceList placesBeyondLog(const OffsetIndexView& view, const OffsetIndexFaults& 
     for (std::size_t slot = 0; slot < faults.entries(); ++slot) {
         const bool wrongLast = slot + 1 == faults.entries() && (faults.lastBelowBase() || faults.lastNotAboveBase());
         if (const OffsetEntry entry = view.at(slot); !wrongLast && faults.isBeyondLog(entry)) {
-            places.add(entryPlace(slot, entry, kOffsetEntryBytes));
+            places.addEntry(entryPlace(slot, entry, kOffsetEntryBytes));
         }
     }
     return places;

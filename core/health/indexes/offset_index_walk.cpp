@@ -28,7 +28,7 @@ struct EntryFault {
             slot = which;
             other = value;
         }
-        places.add(entryPlace(which.slot, which.entry, kOffsetEntryBytes));
+        places.addEntry(entryPlace(which.slot, which.entry, kOffsetEntryBytes));
     }
 };
 
@@ -311,11 +311,10 @@ void OffsetIndexCheck::reportEntries(const WalkSummary& summary)
 {
     PlaceList beyond = placesBeyondLog(at_.view, *at_.faults);
     for (const FindingPlace& place : at_.beyondLog.places.first) {
-        if (beyond.first.size() < kMostPlaces) {
-            beyond.first.push_back(place);
-        }
+        beyond.addEntry(place);
     }
-    beyond.count += at_.beyondLog.places.count;
+    beyond.count += at_.beyondLog.places.count - at_.beyondLog.places.first.size();
+    std::ranges::copy(at_.beyondLog.places.moreEntries, std::back_inserter(beyond.moreEntries));
     std::ranges::sort(beyond.first, {}, &FindingPlace::filePos);
     reportBeyondLog(context_, *at_.segment, std::move(beyond), summary.bytes);
 

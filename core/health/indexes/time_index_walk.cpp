@@ -26,7 +26,7 @@ struct FaultList {
             slot = which;
             expected = value;
         }
-        places.add(entryPlace(which.slot, which.entry, kTimeEntryBytes));
+        places.addEntry(entryPlace(which.slot, which.entry, kTimeEntryBytes));
     }
 };
 
@@ -320,6 +320,9 @@ void TimeIndexCheck::addLastFault()
     --list->places.count;
     if (!list->places.first.empty() && list->places.first.back().filePos == at) {
         list->places.first.pop_back();
+    } else if (auto& runs = list->places.moreEntries;
+               !runs.empty() && runs.back().first + runs.back().count == at_.count) {
+        --runs.back().count;
     }
 }
 

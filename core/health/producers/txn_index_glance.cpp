@@ -162,7 +162,7 @@ void TxnEntryList::add(const IndexSlot<TxnEntry>& slot)
     if (places.empty()) {
         first = slot;
     }
-    places.add({slot.slot * kTxnEntryBytes, kTxnEntryBytes, slot.entry.lastOffset});
+    places.addEntry({slot.slot * kTxnEntryBytes, kTxnEntryBytes, slot.entry.lastOffset});
 }
 
 void reportBelowBase(CheckContext& context, const Segment& segment, TxnEntryList list, bool logDamaged)

@@ -7,7 +7,10 @@
 #include <sstream>
 
 #include "core/insight/index_density.h"
+#include "core/report/indexes/batch_locator.h"
+#include "core/report/indexes/index_picture.h"
 #include "tests/support/cases/dumped_logs.h"
+#include "tests/support/checked.h"
 #include "tests/support/damage.h"
 #include "tests/support/walked.h"
 
@@ -56,6 +59,14 @@ test::PartitionBuilder manyBatches()
     return builder;
 }
 
+IndexHealth healthOf(const PartitionDir& partition)
+{
+    std::vector<SegmentGlance> glances(partition.segments.size());
+    std::ranges::transform(partition.segments, glances.begin(),
+                           [&](const Segment& each) { return glanceSegment(partition, each); });
+    return indexHealth(partition, glances, glanceLogEnd(partition), test::checked(partition).findings);
+}
+
 } // namespace
 
 class TestInsightIndexDensity : public QObject {
@@ -64,16 +75,16 @@ class TestInsightIndexDensity : public QObject {
 private Q_SLOTS:
     void fixturesAreAsDense();
     void theFirstAndLastStretchCount();
-    void aBigBatchIsLegal();
     void aGapWithoutEntryIsSparse();
-    void fetchesInARowAreOneStretch();
-    void backwardStepsAreListed();
     void zeroTailsAreNoEntries();
     void fullnessFollowsTheSpacing();
     void aMissingIndexIsOneStretch();
     void anUnreadableIndexIsAnError();
-    void columnsKeepEveryExtreme();
     void hostileEntriesDoNoHarm();
+    void aProfileKeepsTheLargestGapAtAnyResolution();
+    void everyWrongEntryIsNamed();
+    void aCopiedIndexNamesItsSegment();
+    void batchesAreFoundWithoutTheIndex();
 };
 
 void TestInsightIndexDensity::fixturesAreAsDense()
@@ -112,12 +123,10 @@ void TestInsightIndexDensity::fixturesAreAsDense()
             QCOMPARE(density.medianSpacing, spacings[(spacings.size() + 1) / 2 - 1]);
             QCOMPARE(density.p95Spacing, spacings[(spacings.size() * 95 + 99) / 100 - 1]);
         }
-        QVERIFY2(density.backwards.empty(), log.dump.c_str());
         if (std::filesystem::exists(stem + "timeindex.txt")) {
             const auto times = dumpedEntries(stem + "timeindex.txt", "timestamp:");
             const bool noTimes = times.size() == 1 && density.timeFill.entries == 0;
             QCOMPARE(density.timeFill.entries, noTimes ? 0 : times.size());
-            QVERIFY2(density.timeBackwards.empty(), log.dump.c_str());
         }
         entries += dumped.size();
     }
@@ -142,25 +151,6 @@ void TestInsightIndexDensity::theFirstAndLastStretchCount()
              index.at(4).position - index.at(3).position);
 }
 
-void TestInsightIndexDensity::aBigBatchIsLegal()
-{
-    test::PartitionBuilder builder;
-    test::SegmentBuilder& segment = builder.segment();
-    for (int i = 0; i < 30; ++i) {
-        segment.records(2, 300);
-    }
-    segment.records(1, 200'000);
-    for (int i = 0; i < 30; ++i) {
-        segment.records(2, 300);
-    }
-    const test::PlacedBatch big = segment.batches()[30];
-    const IndexDensity density = densityOf(test::glanced(builder));
-    QCOMPARE(density.sparse.size(), std::size_t{1});
-    QVERIFY(density.sparse[0].from <= big.pos && density.sparse[0].bytes >= big.size);
-    QCOMPARE(density.sparse[0].oneBigBatch, density.sparse[0].from == big.pos);
-    QCOMPARE(density.sparse[0].entries, std::size_t{0});
-}
-
 void TestInsightIndexDensity::aGapWithoutEntryIsSparse()
 {
     const test::PartitionBuilder builder = manyBatches();
@@ -171,45 +161,7 @@ void TestInsightIndexDensity::aGapWithoutEntryIsSparse()
     const std::int32_t to = whole.at(40).position;
     test::removeRange(index, 10 * 8, 30 * 8);
     const IndexDensity density = densityOf(test::glanced(files, builder.dir()));
-    QCOMPARE(density.sparse, (std::vector<SparseStretch>{
-                                 {static_cast<std::uint64_t>(from), static_cast<std::uint64_t>(to - from), false, 0}}));
     QCOMPARE(density.largestSpacing, to - from);
-}
-
-void TestInsightIndexDensity::fetchesInARowAreOneStretch()
-{
-    test::PartitionBuilder builder;
-    test::SegmentBuilder& segment = builder.segment();
-    for (int fetch = 0; fetch < 6; ++fetch) {
-        segment.append([](test::SegmentBuilder& s) {
-            for (int i = 0; i < 300; ++i) {
-                s.records(1, 300);
-            }
-        });
-    }
-    test::IndexOptions options;
-    options.rule = test::IndexRule::PerAppend;
-    builder.indexOptions(options);
-    const IndexDensity density = densityOf(test::glanced(builder));
-    QCOMPARE(density.offsetFill.entries, std::size_t{5});
-    QCOMPARE(density.sparse.size(), std::size_t{1});
-    QCOMPARE(density.sparse[0].bytes, segment.log().size());
-    QCOMPARE(density.sparse[0].entries, std::size_t{5});
-    QVERIFY(!density.sparse[0].oneBigBatch);
-}
-
-void TestInsightIndexDensity::backwardStepsAreListed()
-{
-    const test::PartitionBuilder builder = manyBatches();
-    test::FileMap files = builder.files();
-    test::ByteVector& index = files.at(builder.path(0, ".index"));
-    test::patch32(index, 20 * 8, 3);     // an offset that falls
-    test::patch32(index, 30 * 8 + 4, 9); // a position that falls
-    test::ByteVector& times = files.at(builder.path(0, ".timeindex"));
-    test::patch64(times, 10 * 12, 5); // a time that falls
-    const IndexDensity density = densityOf(test::glanced(files, builder.dir()));
-    QCOMPARE(density.backwards, (std::vector<std::size_t>{20, 30}));
-    QCOMPARE(density.timeBackwards, (std::vector<std::size_t>{10}));
 }
 
 void TestInsightIndexDensity::zeroTailsAreNoEntries()
@@ -225,7 +177,6 @@ void TestInsightIndexDensity::zeroTailsAreNoEntries()
     QCOMPARE(density.offsetFill.slots, std::size_t{8192});
     QCOMPARE(density.timeFill.slots, std::size_t{5461});
     QCOMPARE(density.spacing, trimmed.spacing);
-    QVERIFY(density.backwards.empty() && density.timeBackwards.empty());
 }
 
 void TestInsightIndexDensity::fullnessFollowsTheSpacing()
@@ -247,7 +198,7 @@ void TestInsightIndexDensity::aMissingIndexIsOneStretch()
     files.erase(builder.path(0, ".timeindex"));
     const PartitionDir partition = test::glanced(files, builder.dir());
     const IndexDensity density = densityOf(partition);
-    QCOMPARE(density.sparse, (std::vector<SparseStretch>{{0, partition.logBytes(), false, 0}}));
+    QCOMPARE(density.largestSpacing, static_cast<std::int64_t>(partition.logBytes()));
     QVERIFY(!density.offsetFill.fullAtLogBytes && density.timeSteps.empty());
     QCOMPARE(density.medianSpacing, 0);
 }
@@ -262,29 +213,6 @@ void TestInsightIndexDensity::anUnreadableIndexIsAnError()
     const Result<IndexDensity> density = indexDensity(partition, partition.segments[0], {}, 100, test::withThreads(1));
     QVERIFY(!density);
     QCOMPARE(density.error().code, Errc::Io);
-}
-
-void TestInsightIndexDensity::columnsKeepEveryExtreme()
-{
-    std::vector<std::pair<std::int64_t, std::int64_t>> points;
-    for (std::int64_t i = 0; i < 10'000; ++i) {
-        points.emplace_back(i * 3 + 5, i == 7'777 ? 1'000'000 : (i * 7919) % 1000);
-    }
-    for (const std::size_t columns : {1UL, 2UL, 7UL, 100UL, 9'999UL, 100'000UL}) {
-        const std::vector<MinMax> reduced = reduceMinMax(points, columns);
-        QVERIFY(reduced.size() <= columns);
-        QVERIFY(std::ranges::is_sorted(reduced, {}, &MinMax::x));
-        QCOMPARE(std::ranges::max(reduced, {}, &MinMax::max).max, 1'000'000);
-        QCOMPARE(std::ranges::min(reduced, {}, &MinMax::min).min, 0);
-        for (const auto& [x, y] : points) { // each point lies in the band of its column
-            const auto after = std::ranges::upper_bound(reduced, x, {}, &MinMax::x);
-            QVERIFY(after != reduced.begin() && (after - 1)->min <= y && y <= (after - 1)->max);
-        }
-    }
-    QVERIFY(reduceMinMax({}, 10).empty());
-    QVERIFY(reduceMinMax(points, 0).empty());
-    const auto extremes = reduceMinMax({{INT64_MIN, 1}, {0, 2}, {INT64_MAX, 3}}, 4);
-    QCOMPARE(extremes.size(), std::size_t{3});
 }
 
 void TestInsightIndexDensity::hostileEntriesDoNoHarm()
@@ -302,8 +230,98 @@ void TestInsightIndexDensity::hostileEntriesDoNoHarm()
     files.at(builder.path(0, ".index")) = test::garbage(80'000);
     files.at(builder.path(0, ".timeindex")) = test::garbage(120'001);
     const IndexDensity density = densityOf(test::glanced(files, builder.dir()));
-    QCOMPARE(density.backwards.size(), std::size_t{1000});
-    QVERIFY(density.timeBackwards.size() <= 1000 && density.timeSteps.size() <= 100);
+    QVERIFY(density.timeSteps.size() <= 100);
+}
+
+void TestInsightIndexDensity::aProfileKeepsTheLargestGapAtAnyResolution()
+{
+    const test::PartitionBuilder builder = manyBatches();
+    test::FileMap files = builder.files();
+    test::ByteVector& index = files.at(builder.path(0, ".index"));
+    const OffsetEntry from = OffsetIndexView(index, {0}).at(9);
+    const OffsetEntry to = OffsetIndexView(index, {0}).at(12);
+    test::removeRange(index, 10 * kOffsetEntryBytes, 2 * kOffsetEntryBytes);
+    test::patch32(index, 30 * kOffsetEntryBytes, 990); // out of order, so it must not hide the entries after it
+    const PartitionDir partition = test::glanced(files, builder.dir());
+    const IndexHealth health = healthOf(partition);
+    for (const std::size_t buckets : {1UL, 3UL, 20UL, 5000UL}) {
+        const IndexProfile profile =
+            indexProfile(partition, partition.segments[0], {1000}, {0}, {1000}, buckets, {}).value();
+        QVERIFY(profile.gaps.size() <= 2 * buckets + 1);
+        const IndexSpan largest = std::ranges::max(profile.gaps, {}, &IndexSpan::bytes);
+        QCOMPARE(largest.bytes, to.position - from.position);
+        QVERIFY(largest.from <= from.offset.value && largest.to >= to.offset.value);
+        for (const double width : {1.0, 30.0, 3000.0}) {
+            const IndexPicture picture = indexPicture(health, [&](std::size_t) { return &profile; }, 4096,
+                                                      {0, 1000, 0, width, [width](std::int64_t offset) {
+                                                           return static_cast<double>(offset) * width / 1000;
+                                                       }});
+            QCOMPARE(std::ranges::max(picture.bars, {}, &IndexPicture::Bar::bytes).bytes, largest.bytes);
+            QVERIFY(std::ranges::count(picture.bars, IndexPicture::Bar::Kind::Wrong, &IndexPicture::Bar::kind) > 0);
+            QCOMPARE(picture.pins.size(), std::size_t{1});
+        }
+    }
+}
+
+void TestInsightIndexDensity::everyWrongEntryIsNamed()
+{
+    constexpr std::size_t kNamed = 2 * (kMostPlaces + kMostEntryRuns); // every second entry is wrong
+    test::PartitionBuilder builder;
+    builder.indexOptions({.interval = 0});
+    test::SegmentBuilder& segment = builder.segment();
+    for (std::size_t i = 0; i < kNamed + 50; ++i) {
+        segment.records(1);
+    }
+    test::FileMap files = builder.files();
+    test::ByteVector& index = files.at(builder.path(0, ".index"));
+    for (std::size_t slot = 0; slot < kNamed + 20; slot += 2) {
+        test::patch32(index, slot * kOffsetEntryBytes + 4, OffsetIndexView(index, {0}).at(slot).position + 1);
+    }
+    const IndexFileHealth file = healthOf(test::glanced(files, builder.dir())).segments[0].of(IndexFile::OffsetIndex);
+    QCOMPARE(file.wrong, kNamed / 2 + 10);
+    QCOMPARE(file.listedUpTo, kNamed - 1);
+    for (std::size_t slot = 0; slot < kNamed; ++slot) {
+        QCOMPARE(file.anyWrong(slot, slot + 1), slot % 2 == 0);
+    }
+    QCOMPARE(file.nextProblem(500, 1), 502U);
+    QCOMPARE(file.nextProblem(500, -1), 498U);
+}
+
+void TestInsightIndexDensity::aCopiedIndexNamesItsSegment()
+{
+    test::PartitionBuilder builder = manyBatches();
+    test::SegmentBuilder& second = builder.segment();
+    for (int i = 0; i < 500; ++i) {
+        second.records(2, 307);
+    }
+    test::FileMap files = builder.files();
+    files.at(builder.path(1000, ".index")) = files.at(builder.path(0, ".index"));
+    const PartitionDir partition = test::glanced(files, builder.dir());
+    IndexHealth health = healthOf(partition);
+    nameCopiedIndexes(health, partition);
+    QCOMPARE(english(health.segments[1].of(IndexFile::OffsetIndex).detail), "belongs to segment 0");
+}
+
+void TestInsightIndexDensity::batchesAreFoundWithoutTheIndex()
+{
+    test::SegmentBuilder segment;
+    for (int i = 0; i < 300; ++i) {
+        segment.records(3, i == 100 ? 70'000 : 100).gap(i % 7 == 0 ? 2 : 0);
+    }
+    const std::vector<test::PlacedBatch>& batches = segment.batches();
+    test::ByteVector log = segment.log();
+    test::zeroRange(log, batches[200].pos, batches[230].pos - batches[200].pos);
+    const BatchLocator locator(FileContent::ofMemory(log), {});
+    for (std::size_t i = 0; i < batches.size(); ++i) {
+        const bool lost = i >= 200 && i < 230;
+        for (const std::size_t position : {batches[i].pos, batches[i].end() - 1}) {
+            const std::optional<BatchHeader> found = locator.containing(static_cast<std::int64_t>(position));
+            QCOMPARE(found ? found->baseOffset.value : -1, lost ? -1 : batches[i].baseOffset);
+        }
+        QCOMPARE(locator.reaching({batches[i].lastOffset})->baseOffset.value, batches[lost ? 230 : i].baseOffset);
+    }
+    QVERIFY(!locator.containing(-1) && !locator.containing(std::ssize(log)) &&
+            !locator.reaching({segment.nextOffset()}));
 }
 
 QTEST_APPLESS_MAIN(TestInsightIndexDensity)

@@ -1,0 +1,335 @@
+#include "core/report/indexes/index_entries.h"
+
+#include <algorithm>
+
+#include "core/format/record.h"
+#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/index_briefs.h"
+#include "core/health/incident_text.h"
+#include "core/report/indexes/batch_locator.h"
+#include "core/segment/lookup.h"
+
+namespace core {
+
+namespace {
+
+TextArg offsetsOf(Offset first, Offset last)
+{
+    return first == last ? arg::offset(first.value)
+                         : arg::text(sentence(CORE_TEXT("core", "%1 to %2"),
+                                              {arg::offset(first.value), arg::offset(last.value)}));
+}
+
+TextArg offsetsOf(const BatchHeader& batch)
+{
+    return offsetsOf(batch.baseOffset, batch.lastOffset);
+}
+
+class EntryReader {
+public:
+    EntryReader(const SegmentIndexHealth& health, IndexFile file, FileContent index, FileContent log,
+                const RunContext& context)
+        : segment_(health)
+        , file_(file)
+        , index_(std::move(index))
+        , locator_(std::move(log), context)
+    {
+    }
+
+    std::size_t slots() const { return index_.size() / entryBytesOf(file_); }
+    std::size_t entries() const { return std::min(slots(), segment_.of(file_).entries); }
+    const BatchLocator& locator() const { return locator_; }
+
+    Offset offsetAt(std::size_t slot) const
+    {
+        return file_ == IndexFile::OffsetIndex ? at<OffsetEntry>(slot).offset
+               : file_ == IndexFile::TimeIndex ? at<TimeEntry>(slot).offset
+                                               : at<TxnEntry>(slot).lastOffset;
+    }
+
+    IndexRow row(std::size_t slot) const
+    {
+        IndexRow row{slot, {}, offsetAt(slot)};
+        const IndexFault* const fault = segment_.of(file_).faultOf(slot);
+        const Finding* const wrong = fault != nullptr && fault->isWrong() ? &fault->finding : nullptr;
+        if (file_ == IndexFile::OffsetIndex) {
+            readOffset(row, wrong != nullptr);
+        } else if (file_ == IndexFile::TimeIndex) {
+            readTime(row, wrong != nullptr);
+        } else {
+            readTxn(row, wrong);
+        }
+        if (fault != nullptr && fault->kind == IndexFault::Kind::Entries && row.should.empty()) {
+            row.should = indexBrief(fault->finding);
+        } else if (fault == nullptr && slot >= segment_.of(file_).listedUpTo) {
+            row.should = sentence(CORE_TEXT("core", "may be wrong too"));
+            row.effect = sentence(CORE_TEXT("core", "This index has too many wrong entries to name each."));
+        }
+        if (wrong != nullptr && row.effect.empty()) {
+            row.effect = isFirst(*wrong, slot) ? wrong->sentence : sentence("%1.", {arg::text(findingTitle(*wrong))});
+        }
+        return row;
+    }
+
+private:
+    template <class Entry>
+    Entry at(std::size_t slot) const
+    {
+        return IndexView<Entry>(index_, segment_.base).at(slot);
+    }
+
+    /// A finding has the numbers of its first entry only.
+    bool isFirst(const Finding& finding, std::size_t slot) const
+    {
+        return !finding.places.empty() && finding.places.front().filePos == slot * entryBytesOf(file_);
+    }
+
+    std::optional<BatchHeader> batchWith(Offset offset) const
+    {
+        const std::optional<BatchHeader> batch = offset < segment_.base ? std::nullopt : locator_.reaching(offset);
+        return batch && (batch->baseOffset <= offset || batch->isLegacy()) ? batch : std::nullopt;
+    }
+
+    void readOffset(IndexRow& row, bool wrong) const
+    {
+        const std::int64_t position = at<OffsetEntry>(row.slot).position;
+        const auto logBytes = static_cast<std::int64_t>(locator_.log().size());
+        const bool isLast = row.slot + 1 >= entries();
+        const std::int64_t gap = (isLast ? logBytes : at<OffsetEntry>(row.slot + 1).position) - position;
+        const Offset next = isLast ? segment_.end : offsetAt(row.slot + 1);
+        const TextArg served = offsetsOf(row.offset, next > row.offset ? next + -1 : row.offset);
+        row.values = {arg::offset(row.offset.value), arg::byte(position), arg::count(gap)};
+        row.position = position;
+        row.batch = locator_.containing(position);
+        const std::int64_t inside = row.batch ? position - row.batch->pos.value : 0;
+        if (!row.batch) {
+            row.has = sentence(position < 0 || position >= logBytes ? CORE_TEXT("core", "nothing: outside the file")
+                                                                    : CORE_TEXT("core", "no valid batch"));
+            row.effect = sentence(
+                CORE_TEXT("core", "A fetch of offsets %1 starts where there is no batch and can fail."), {served});
+        } else if (inside > 0) {
+            row.has = sentence(CORE_TEXT("core", "byte %1 of batch %2"), {arg::count(inside), offsetsOf(*row.batch)});
+            row.effect = sentence(
+                CORE_TEXT("core", "A fetch of offsets %1 starts %2 bytes inside a batch and can fail or skip records."),
+                {served, arg::count(inside)});
+        } else {
+            row.has = sentence(CORE_TEXT("core", "start of batch %1"), {offsetsOf(*row.batch)});
+        }
+        const std::optional<BatchHeader> right = wrong ? batchWith(row.offset) : std::nullopt;
+        if (right && right->pos.value != position) {
+            row.right = right;
+            row.should = sentence(CORE_TEXT("core", "should be position %1"), {arg::byte(right->pos.value)});
+        }
+        if (row.effect.empty() && row.right && row.right->pos.value < position && row.batch->baseOffset > row.offset) {
+            row.effect =
+                sentence(CORE_TEXT("core", "A fetch of offsets %1 can skip to offset %2 without an error."),
+                         {offsetsOf(row.offset, row.batch->baseOffset + -1), arg::offset(row.batch->baseOffset.value)});
+        } else if (row.effect.empty() && !wrong) {
+            row.effect =
+                gap > 0 ? sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2 and scans up to %3."),
+                                   {served, arg::byte(position), arg::size(gap)})
+                        : sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2."),
+                                   {served, arg::byte(position)});
+        }
+    }
+
+    void readTime(IndexRow& row, bool wrong) const
+    {
+        const std::int64_t time = at<TimeEntry>(row.slot).timestamp.value;
+        row.values = {arg::time(time), arg::offset(row.offset.value)};
+        row.batch = batchWith(row.offset);
+        const std::int64_t logged = row.batch ? row.batch->maxTimestamp.value : time;
+        row.has = !row.batch ? sentence(CORE_TEXT("core", "no batch with this offset"))
+                  : logged == time
+                      ? sentence(CORE_TEXT("core", "batch %1, with this timestamp"), {offsetsOf(*row.batch)})
+                      : sentence(CORE_TEXT("core", "batch %1"), {offsetsOf(*row.batch)});
+        if (logged != time) {
+            row.should = sentence(CORE_TEXT("core", "should be %1"), {arg::time(logged)});
+        }
+        if (!wrong) {
+            row.effect = sentence(CORE_TEXT("core", "A lookup from %1 on starts at offset %2."),
+                                  {arg::time(time), arg::offset(row.offset.value)});
+        } else if (time >= 0 && time < logged) {
+            row.effect =
+                sentence(CORE_TEXT("core", "A lookup of the %1 after %2 starts at offset %3 and can skip records."),
+                         {arg::duration(logged - time), arg::time(time), arg::offset(row.offset.value)});
+        }
+    }
+
+    void readTxn(IndexRow& row, const Finding* wrong) const
+    {
+        const auto entry = at<TxnEntry>(row.slot);
+        row.values = {arg::number(entry.producerId), arg::offset(entry.firstOffset.value),
+                      arg::offset(row.offset.value), arg::offset(entry.lastStableOffset.value)};
+        row.batch = batchWith(row.offset);
+        if (!row.batch) {
+            row.has = sentence(CORE_TEXT("core", "no batch with this offset"));
+        } else if (const std::optional<std::int16_t> type =
+                       batchRow(locator_.log().bytes(), *row.batch, true).control) {
+            row.has = sentence(CORE_TEXT("core", "%1 marker of producer %2"),
+                               {arg::words(std::string(controlTypeName(*type))), arg::number(row.batch->producerId)});
+        } else {
+            row.has = sentence(CORE_TEXT("core", "batch %1, without a marker"), {offsetsOf(*row.batch)});
+        }
+        if (wrong == nullptr) {
+            row.effect =
+                sentence(CORE_TEXT("core", "read_committed consumers skip the records of producer %1 at offsets %2."),
+                         {arg::number(entry.producerId), offsetsOf(entry.firstOffset, entry.lastOffset)});
+        } else if (const auto first = factOf(*wrong, "expectedFirstOffset"); first && isFirst(*wrong, row.slot)) {
+            row.should = sentence(CORE_TEXT("core", "should start at %1"), {*first});
+        } else if (const auto stable = factOf(*wrong, "expectedLastStableOffset");
+                   stable && isFirst(*wrong, row.slot)) {
+            row.should = sentence(CORE_TEXT("core", "last stable offset should be %1"), {*stable});
+        }
+    }
+
+    const SegmentIndexHealth& segment_;
+    IndexFile file_;
+    FileContent index_;
+    BatchLocator locator_;
+};
+
+Result<EntryReader> openEntries(const PartitionDir& partition, const SegmentIndexHealth& health, IndexFile file,
+                                const RunContext& context)
+{
+    const auto open = [&](bool exists, const char* suffix) {
+        return exists ? openFile(partition, segmentFileName(health.base, suffix)) : FileContent();
+    };
+    const Segment* const segment = partition.segment(health.base);
+    const Result<FileContent> index = open(health.of(file).exists, suffixOf(file));
+    const Result<FileContent> log = segment != nullptr ? openFile(partition, segment->log.name) : FileContent();
+    if (!index || !log) {
+        return index ? log.error() : index.error();
+    }
+    return EntryReader(health, file, index.value(), log.value(), context);
+}
+
+/// Lists each batch once, in the order in which it was asked for.
+class SceneBatches {
+public:
+    SceneBatches(std::vector<BatchHeader>& batches, const BatchLocator& locator)
+        : batches_(batches)
+        , locator_(locator)
+    {
+    }
+
+    bool add(const std::optional<BatchHeader>& batch)
+    {
+        const bool isNew = batch && std::ranges::count(batches_, batch->pos, &BatchHeader::pos) == 0;
+        if (isNew) {
+            batches_.push_back(*batch);
+        }
+        return isNew;
+    }
+
+    /// Adds up to `count` batches that follow the listed ones, and start before `until`.
+    void grow(std::size_t count, FilePos until)
+    {
+        const std::size_t most = batches_.size() + count;
+        for (std::size_t i = 0; i < batches_.size() && batches_.size() < most; ++i) {
+            if (const std::optional<BatchHeader> next = locator_.after(batches_[i]); next && next->pos < until) {
+                add(next);
+            }
+        }
+    }
+
+    FilePos last() const
+    {
+        return batches_.empty() ? FilePos{} : std::ranges::max(batches_, {}, &BatchHeader::pos).pos;
+    }
+
+private:
+    std::vector<BatchHeader>& batches_;
+    const BatchLocator& locator_;
+};
+
+} // namespace
+
+std::vector<const char*> indexColumns(IndexFile file)
+{
+    if (file == IndexFile::TxnIndex) {
+        return {CORE_TEXT("core", "Producer"), CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Last offset"),
+                CORE_TEXT("core", "Last stable offset")};
+    }
+    if (file == IndexFile::TimeIndex) {
+        return {CORE_TEXT("core", "Timestamp"), CORE_TEXT("core", "Offset")};
+    }
+    return {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Position"), CORE_TEXT("core", "Gap")};
+}
+
+Result<std::vector<IndexRow>> readIndexRows(const PartitionDir& partition, const SegmentIndexHealth& health,
+                                            IndexFile file, std::size_t first, std::size_t count,
+                                            const RunContext& context)
+{
+    const Result<EntryReader> reader = openEntries(partition, health, file, context);
+    if (!reader) {
+        return reader.error();
+    }
+    std::vector<IndexRow> rows;
+    rows.reserve(count);
+    for (std::size_t slot = first; slot < std::min(first + count, reader.value().entries()); ++slot) {
+        rows.push_back(reader.value().row(slot));
+    }
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "reading the index was cancelled"};
+    }
+    return rows;
+}
+
+const IndexRow* IndexScene::focused() const
+{
+    const auto found = std::ranges::find(rows, slot, &IndexRow::slot);
+    return found == rows.end() ? nullptr : &*found;
+}
+
+Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIndexHealth& health,
+                                  const IndexFocus& focus, const RunContext& context)
+{
+    constexpr std::size_t kNeighbours = 4; // on each side
+    const Result<EntryReader> opened = openEntries(partition, health, focus.file, context);
+    if (!opened) {
+        return opened.error();
+    }
+    const EntryReader& reader = opened.value();
+    IndexScene scene{focus.file, focus.slot < reader.slots() ? focus.slot : std::nullopt};
+    scene.logBytes = reader.locator().log().size();
+    if (!focus.slot && focus.offset) {
+        scene.slot = brokerLowerBound(reader.entries(), entryBytesOf(focus.file), focus.offset->value,
+                                      [&](std::size_t slot) { return reader.offsetAt(slot).value; });
+    }
+    const std::size_t middle = scene.slot.value_or(0);
+    const std::size_t first = middle - std::min(middle, kNeighbours);
+    for (std::size_t slot = first; slot <= middle + kNeighbours; ++slot) {
+        if (slot < reader.entries() || slot == scene.slot) { // a broker can take trailing zeros for an entry
+            scene.rows.push_back(reader.row(slot));
+        }
+    }
+    SceneBatches batches(scene.batches, reader.locator());
+    const auto addTargets = [&](std::size_t distance) {
+        for (const IndexRow& row : scene.rows) {
+            if (row.slot + distance == middle || row.slot == middle + distance) {
+                batches.add(row.batch);
+                batches.add(row.right);
+            }
+        }
+    };
+    if (!scene.slot) {
+        batches.add(reader.locator().containing(0));
+    }
+    addTargets(0);
+    for (const BatchHeader& batch : focus.batches) {
+        batches.add(batch);
+    }
+    batches.add(focus.offset ? reader.locator().reaching(*focus.offset) : std::nullopt);
+    for (std::size_t distance = 1; distance <= kNeighbours; ++distance) {
+        addTargets(distance);
+        batches.grow(distance == 1 ? 4 : 6, batches.last());
+    }
+    batches.grow(12, FilePos{INT64_MAX});
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "reading the index was cancelled"};
+    }
+    return scene;
+}
+
+} // namespace core

@@ -1,0 +1,276 @@
+#include "core/report/indexes/index_picture.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace core {
+
+namespace {
+
+using PictureBar = IndexPicture::Bar;
+
+constexpr double kNarrowestBox = 5;
+constexpr double kLinearBelow = 100; // pixels of a segment; asking the axis for each of its gaps would cost too much
+
+/// Columns of equal width that keep the largest gap and the worst kind, so that neither vanishes at any zoom.
+class BarColumns {
+public:
+    explicit BarColumns(const IndexAxis& axis)
+        : left_(axis.left)
+        , pitch_(axis.pitch)
+        , columns_(static_cast<std::size_t>(std::max(1.0, std::ceil((axis.right - axis.left) / axis.pitch))))
+    {
+    }
+
+    void add(const PictureBar& bar)
+    {
+        ++added_;
+        const std::size_t first = std::min(columnAt(bar.left), columns_.size() - 1);
+        for (std::size_t at = first, end = std::max(columnAt(bar.right), first + 1); at < end; ++at) {
+            Column& column = columns_[at];
+            const bool leads =
+                column.source == 0 || std::pair(bar.kind == PictureBar::Kind::Wrong, bar.bytes) >
+                                          std::pair(column.bar.kind == PictureBar::Kind::Wrong, column.bar.bytes);
+            const std::int64_t bytes = std::max(column.bar.bytes, bar.bytes);
+            if (leads) {
+                column = {bar, added_};
+            }
+            column.bar.bytes = bytes;
+        }
+    }
+
+    /// A gap that spans several columns is one bar.
+    std::vector<PictureBar> bars() const
+    {
+        std::vector<PictureBar> all;
+        for (std::size_t at = 0; at < columns_.size(); ++at) {
+            const Column& column = columns_[at];
+            if (column.source == 0) {
+                continue;
+            }
+            if (at == 0 || columns_[at - 1].source != column.source || all.back().bytes != column.bar.bytes) {
+                all.push_back(column.bar);
+                all.back().left = left_ + static_cast<double>(at) * pitch_;
+            }
+            all.back().right = left_ + static_cast<double>(at + 1) * pitch_ - pitch_ / 3;
+        }
+        return all;
+    }
+
+private:
+    struct Column {
+        PictureBar bar = {};
+        std::size_t source = 0; // 0: empty
+    };
+
+    std::size_t columnAt(double x) const
+    {
+        return static_cast<std::size_t>(
+            std::clamp((x - left_) / pitch_ + 0.5, 0.0, static_cast<double>(columns_.size())));
+    }
+
+    double left_;
+    double pitch_;
+    std::vector<Column> columns_;
+    std::size_t added_ = 0;
+};
+
+class PictureMaker {
+public:
+    PictureMaker(const IndexAxis& axis, std::int64_t interval)
+        : axis_(axis)
+        , interval_(interval)
+        , bars_(axis)
+        , times_(axis)
+    {
+    }
+
+    void add(const SegmentIndexHealth& segment, std::size_t row, const IndexProfile* profile)
+    {
+        segment_ = &segment;
+        row_ = row;
+        from_ = std::max(segment.base.value, axis_.from);
+        to_ = std::max(from_, std::min(segment.end.value, axis_.to));
+        left_ = std::clamp(axis_.pixelOf(from_), axis_.left, axis_.right);
+        right_ = std::clamp(axis_.pixelOf(to_), left_, axis_.right);
+        if (from_ == segment.base.value && right_ - left_ > axis_.labelWidth / 4) {
+            picture_.borders.push_back(left_);
+        }
+        spots_ = {};
+        labelled_ = false;
+        const IndexFileHealth& offsets = segment.of(IndexFile::OffsetIndex);
+        const auto average = static_cast<std::int64_t>(segment.logBytes / (offsets.entries + 1));
+        if (profile != nullptr) {
+            addSpans(*profile);
+        } else if (segment.logBytes > 0 && offsets.entries == 0) {
+            addGap({from_, to_, average});
+        } else if (segment.logBytes > 0) {
+            bars_.add({left_, right_, average, PictureBar::Kind::Estimated, from_});
+        }
+        for (const IndexFile file : kIndexFiles) {
+            addPin(file);
+        }
+    }
+
+    IndexPicture finish(std::int64_t largest)
+    {
+        picture_.bars = bars_.bars();
+        picture_.times = times_.bars();
+        std::ranges::stable_sort(picture_.pins, {}, &IndexPicture::Pin::severity);
+        constexpr std::int64_t kLeastRange = 1024;
+        while (picture_.floor * 16 <= std::max<std::int64_t>(interval_, 64)) {
+            picture_.floor *= 4;
+        }
+        picture_.ceiling = picture_.floor * kLeastRange;
+        while (picture_.ceiling < largest && picture_.ceiling < INT64_MAX / 4) {
+            picture_.ceiling *= 4;
+        }
+        return std::move(picture_);
+    }
+
+private:
+    double xOf(std::int64_t offset) const
+    {
+        if (offset <= from_ || offset >= to_) {
+            return offset <= from_ ? left_ : right_;
+        }
+        const double part = static_cast<double>(offset - from_) / static_cast<double>(to_ - from_);
+        return right_ - left_ < kLinearBelow ? left_ + part * (right_ - left_) : axis_.pixelOf(offset);
+    }
+
+    PictureBar barOf(const IndexSpan& span, IndexFile file)
+    {
+        PictureBar bar{xOf(span.from), xOf(span.to), span.bytes, PictureBar::Kind::Read, std::max(span.from, from_)};
+        if (segment_->of(file).anyWrong(span.firstSlot, span.endSlot)) {
+            bar.kind = PictureBar::Kind::Wrong;
+            spots_.at(static_cast<std::size_t>(file)).push_back((bar.left + bar.right) / 2);
+        }
+        return bar;
+    }
+
+    void addSpans(const IndexProfile& profile)
+    {
+        auto gap = std::ranges::upper_bound(profile.gaps, from_, {}, &IndexSpan::to);
+        for (; gap != profile.gaps.end() && gap->from < to_; ++gap) {
+            addGap(*gap);
+        }
+        for (const IndexSpan& time : profile.times) {
+            if (time.from >= from_ && time.from < to_) {
+                PictureBar tick = barOf(time, IndexFile::TimeIndex);
+                tick.right = tick.left;
+                times_.add(tick);
+            }
+        }
+    }
+
+    /// The problem that leaves this span without entries; null if the gap is legal.
+    const IndexFault* causeOf(const IndexSpan& span) const
+    {
+        constexpr std::int64_t kFarAbove = 16; // intervals
+        const IndexFileHealth& file = segment_->of(IndexFile::OffsetIndex);
+        for (const IndexFault& fault : file.faults) {
+            const std::size_t border = std::min(span.endSlot, file.entries - 1);
+            const bool borders = fault.kind == IndexFault::Kind::Gap && span.bytes > kFarAbove * interval_ &&
+                                 fault.firstFrom(span.firstSlot).value_or(SIZE_MAX) <= border;
+            if (fault.isProblem() && (file.entries == 0 || borders)) {
+                return &fault;
+            }
+        }
+        return nullptr;
+    }
+
+    void addGap(const IndexSpan& span)
+    {
+        const IndexFault* const cause = causeOf(span);
+        if (cause == nullptr) {
+            bars_.add(barOf(span, IndexFile::OffsetIndex));
+            return;
+        }
+        const IndexFileHealth& file = segment_->of(IndexFile::OffsetIndex);
+        const double left = std::min(xOf(span.from), axis_.right - kNarrowestBox);
+        const double right = std::max(xOf(span.to), left + kNarrowestBox);
+        const bool labels = cause == file.worst() && right - left >= axis_.labelWidth;
+        const Text label = !labels ? Text() : file.exists ? file.headline : sentence(CORE_TEXT("core", "No index"));
+        picture_.boxes.push_back({left, right, span.bytes, cause->finding.severity, label, row_});
+        labelled_ = labelled_ || labels;
+        spots_.front().push_back((left + right) / 2);
+    }
+
+    void addPin(IndexFile which)
+    {
+        const IndexFileHealth& file = segment_->of(which);
+        const IndexFault* const fault = file.worst();
+        if (fault == nullptr || fault->finding.harmless || (which == IndexFile::OffsetIndex && labelled_)) {
+            return;
+        }
+        std::vector<double> spots = spots_.at(static_cast<std::size_t>(which));
+        const Finding& finding = fault->finding;
+        const std::optional<Offset> first = finding.places.empty() ? std::nullopt : finding.places.front().offset;
+        const auto inSight = [this](std::optional<Offset> at) { return at && at->value >= from_ && at->value < to_; };
+        const bool exact = fault->isWrong() && file.wrong == 1 && inSight(first);
+        if (exact) {
+            spots = {xOf(first->value)};
+        } else if (spots.empty()) {
+            for (const FindingPlace& place : finding.places) {
+                if (inSight(place.offset)) {
+                    spots.push_back(xOf(place.offset->value));
+                }
+            }
+        }
+        const Offset at = first.value_or(Offset{-1});
+        const bool elsewhere = finding.count <= finding.places.size() && at >= segment_->base && at < segment_->end;
+        if (spots.empty() && elsewhere) {
+            return;
+        }
+        const bool spread = spots.empty() || (file.wrong > 1 && file.wrong == file.entries) ||
+                            (!fault->isWrong() && finding.count > finding.places.size());
+        picture_.pins.push_back({spread ? (left_ + right_) / 2 : spots[spots.size() / 2], which, finding.severity,
+                                 file.headline, row_, exact, spread ? right_ - left_ : 0});
+    }
+
+    const IndexAxis& axis_;
+    std::int64_t interval_;
+    BarColumns bars_;
+    BarColumns times_;
+    IndexPicture picture_;
+    // Of the segment at hand, as far as it is in sight:
+    const SegmentIndexHealth* segment_ = nullptr;
+    std::size_t row_ = 0;
+    std::int64_t from_ = 0;
+    std::int64_t to_ = 0;
+    double left_ = 0;
+    double right_ = 0;
+    std::array<std::vector<double>, kIndexFiles.size()> spots_; // where each file is at fault
+    bool labelled_ = false;
+};
+
+} // namespace
+
+double IndexPicture::heightOf(std::int64_t bytes) const
+{
+    const auto above = [this](std::int64_t value) {
+        return std::log2(static_cast<double>(std::max(value, floor)) / static_cast<double>(floor));
+    };
+    return std::clamp(above(bytes) / above(ceiling), 0.04, 1.0);
+}
+
+IndexPicture indexPicture(const IndexHealth& health, const std::function<const IndexProfile*(std::size_t)>& profileOf,
+                          std::int64_t interval, const IndexAxis& axis)
+{
+    PictureMaker maker(axis, interval);
+    std::int64_t largest = 0; // of the whole partition, so that the scale stays while zooming
+    for (std::size_t row = 0; row < health.segments.size() && axis.right > axis.left; ++row) {
+        const SegmentIndexHealth& segment = health.segments[row];
+        const IndexProfile* const profile = profileOf(row);
+        const auto average = static_cast<std::int64_t>(segment.logBytes / (segment.files.front().entries + 1));
+        largest = std::max({largest, average, profile == nullptr ? 0 : profile->largest});
+        const bool isPoint = segment.end == segment.base;
+        if (isPoint ? segment.base.value >= axis.from && segment.base.value <= axis.to
+                    : segment.end.value > axis.from && segment.base.value < axis.to) {
+            maker.add(segment, row, profile);
+        }
+    }
+    return maker.finish(largest);
+}
+
+} // namespace core
