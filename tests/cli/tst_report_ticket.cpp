@@ -11,7 +11,9 @@
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
+#include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/partition_builder.h"
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"
 
@@ -68,6 +70,35 @@ private Q_SLOTS:
                 QVERIFY2(page.find(words) != std::string::npos, words);
             }
         }
+    }
+
+    void evidenceShowsTheDamageAmongManySegments()
+    {
+        test::PartitionBuilder builder;
+        for (int segment = 0; segment < 60; ++segment) {
+            builder.segment().records(5, 1000).records(5, 1000);
+        }
+        test::FileMap files = builder.cleanMarker(false).recoveryPoint(0).files();
+        files.erase(builder.path(300, ".index"));
+        test::flipBit(files.at(builder.path(500, ".log")), 200);
+        test::patch32(files.at(builder.path(400, ".index")), 4, 77);
+        const QTemporaryDir source;
+        test::writeFiles(source.path().toStdString(), files);
+        const TicketCase damaged(source.path().toStdString());
+        const QString text = QString::fromStdString(damaged.report("r.md"));
+        const QString segments = text.section(QStringLiteral("File sizes in bytes"), 1);
+        const auto rowOf = [&segments](int base) { return segments.indexOf(QStringLiteral("\n| %1 |").arg(base)); };
+        QVERIFY(rowOf(500) > 0 && rowOf(500) < rowOf(300) && rowOf(300) < rowOf(0));
+        QVERIFY(text.contains(u"| Truncate | 00000000000000000500.log |"));
+        QCOMPARE(text.count(QStringLiteral("CRC mismatch in the batch at position 0")), 1);
+        QCOMPARE(text.count(QStringLiteral("so all later segments are deleted")), 1);
+        QVERIFY(text.contains(u"0  00 00 00 00 00 00 01 f4 ")); // the header of the batch with offset 500
+        QVERIFY(!text.contains(u"\n        64  "));             // and none of its records
+        QVERIFY(text.contains(u"0  00 00 00 09 00 00 00 4d\n            ^^ ^^ ^^ ^^ ^^ ^^ ^^ ^^\n"));
+        const QString chart = QString::fromStdString(damaged.report("r.html"))
+                                  .section(QStringLiteral("<title>Bytes a fetch must scan"), 1)
+                                  .section(QStringLiteral("</svg>"), 0, 0);
+        QVERIFY(chart.contains(u">1 wrong entry<") && chart.contains(u">Missing<"));
     }
 
     void pageOneTellsTheIncidentsOfCheck()

@@ -53,11 +53,15 @@ struct ReportOptions {
 struct ReportExcerpt {
     FilePos pos = {};
     std::vector<std::byte> bytes = {};
+    std::uint64_t markedFrom = 0; // the positions at fault, where they are known
+    std::uint64_t markedTo = 0;
 };
+
+struct ReportIndexes;
 
 struct ReportFinding {
     const Finding& finding;                    // in Report::assessment
-    std::optional<ReportExcerpt> excerpt = {}; // not of a log, unless payloads were asked for
+    std::optional<ReportExcerpt> excerpt = {}; // without payloads, a page has only batch headers and zeros of a log
 };
 
 /// Findings with one cause.
@@ -124,9 +128,10 @@ struct ReportPartition {
     std::shared_ptr<const StartPrediction> prediction = {}; // owns `start`
     std::shared_ptr<const ReportFiles> files = {};          // null unless `detailed`
     std::vector<ReportDensity> densities = {};
-    std::vector<GroupMark> groups = {}; // only for pages, and if `detailed`
-    bool detailed = false; // it gets a section of its own
-    bool complete = true;  // Coverage::isComplete()
+    std::shared_ptr<const ReportIndexes> indexes = {}; // only for pages; may be null
+    std::vector<GroupMark> groups = {};                // only for pages, and if `detailed`
+    bool detailed = false;                             // it gets a section of its own
+    bool complete = true;                              // Coverage::isComplete()
 };
 
 struct Report {

@@ -197,7 +197,8 @@ private:
     {
         std::string items;
         for (const ReportBlock& block : blocks_) {
-            if (block.kind == Kind::Heading && !block.id.empty()) {
+            const bool onFrontPage = !block.badge.empty() && !block.folded;
+            if (block.kind == Kind::Heading && !block.id.empty() && !onFrontPage) {
                 items += htmlAround("li", htmlElement("a href=\"#" + block.id + "\"", block.text));
             }
         }

@@ -3,12 +3,14 @@
 #include <span>
 #include <utility>
 
+#include "core/advice/advise.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/evidence/case_evidence.h"
 #include "core/input/frozen_dir.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/group_marks.h"
+#include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 
@@ -16,7 +18,6 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kExcerptBytes = 64;
 constexpr std::size_t kDetailedPartitions = 20;
 
 bool holdsPayloads(FileKind kind)
@@ -174,8 +175,10 @@ private:
         };
         // A report on a file covers its partition.
         const bool widens = opened_.what == Opened::What::File;
+        AssessOptions options = options_.check;
+        options.showsKeys = options_.payload != PayloadForm::Hidden;
         const auto result = std::make_shared<const Assessment>(
-            assess(widens ? case_.narrowedTo({opened_.partitionDir}) : case_, options_.check, context_, events));
+            assessAndAdvise(widens ? case_.narrowedTo({opened_.partitionDir}) : case_, options, context_, events));
         if (result->isCancelled()) {
             return *result->error;
         }
@@ -304,6 +307,9 @@ private:
             return;
         }
         partition.files = files.value();
+        if (options_.forPages && options_.length != ReportLength::Short) {
+            partition.indexes = readIndexes(report_, partition, input_);
+        }
         if (hasAppendix()) {
             partition.densities = densitiesOf(partition, settingsOf(report_, partition), context_);
         }
@@ -311,21 +317,21 @@ private:
 
     bool hasAppendix() const { return !options_.forPages || options_.length == ReportLength::Full; }
 
+    bool hidesBytesOf(const Finding& finding) const
+    {
+        return holdsPayloads(parseFileName(finding.file).kind) && options_.payload == PayloadForm::Hidden;
+    }
+
     bool hasExcerpt(const Finding& finding) const
     {
         return !finding.places.empty() && !finding.file.empty() &&
-               (!holdsPayloads(parseFileName(finding.file).kind) || options_.payload != PayloadForm::Hidden);
+               (!hidesBytesOf(finding) || (options_.forPages && isProblem(finding) && finding.file.ends_with(".log")));
     }
 
-    static std::optional<ReportExcerpt> excerptOf(const Result<FileContent>& content, const Finding& finding)
+    std::optional<ReportExcerpt> excerptOf(const Result<FileContent>& content, const Finding& finding) const
     {
-        const std::uint64_t from = finding.places.front().filePos;
-        if (!content || from >= content.value().bytes().size()) {
-            return std::nullopt;
-        }
-        const Bytes rest = content.value().bytes().subspan(static_cast<std::size_t>(from));
-        const Bytes shown = rest.first(std::min<std::size_t>(rest.size(), kExcerptBytes));
-        return ReportExcerpt{FilePos{static_cast<std::int64_t>(from)}, {shown.begin(), shown.end()}};
+        return content ? excerptAt(content.value().bytes(), finding, hidesBytesOf(finding), options_.forPages)
+                       : std::nullopt;
     }
 
     Status predict()

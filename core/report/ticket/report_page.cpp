@@ -7,6 +7,7 @@
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/startup_sheet.h"
 #include "core/report/ticket/report_damage.h"
+#include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 
@@ -34,6 +35,9 @@ public:
             addRepairs();
             addBookmarks();
             return std::move(blocks_);
+        }
+        for (const ReportBlock& block : blocks_) {
+            frontText_ += block.kind == Kind::Incident || block.kind == Kind::Verdict ? sentencesOf(block) : "";
         }
         heading(1, sentence(CORE_TEXT("core", "Evidence")));
         addIncidents();
@@ -192,6 +196,8 @@ private:
         table(std::move(used));
     }
 
+    bool isOnFrontPage(const Text& text) const { return frontText_.find(translated(text)) != std::string::npos; }
+
     void addIncidents()
     {
         std::size_t count = 0;
@@ -207,10 +213,15 @@ private:
                                .badge = translated(severityTitle(incident.severity)),
                                .id = incidentAnchor(count),
                                .folded = count >= FrontPage::kMaxIncidents});
-            add(Kind::Paragraph, cause.sentence);
+            if (!isOnFrontPage(cause.sentence)) {
+                add(Kind::Paragraph, cause.sentence);
+            }
             add(Kind::Aside).text = location(cause);
             std::vector<SheetFact> lines = {{sentence(CORE_TEXT("core", "Likely cause")), cause.cause},
                                             {sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker}};
+            if (count < FrontPage::kMaxIncidents && isOnFrontPage(cause.cause)) {
+                lines.erase(lines.begin());
+            }
             if (count++ >= FrontPage::kMaxIncidents) {
                 lines.push_back({sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how});
                 lines.push_back({sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses});
@@ -249,6 +260,10 @@ private:
         pairs(evidenceOf(incident.cause.finding));
         if (incident.cause.excerpt) {
             code(excerptText(*incident.cause.excerpt, report_.payload));
+        }
+        if (incident.cause.excerpt && report_.payload == PayloadForm::Hidden &&
+            incident.cause.excerpt->bytes.size() == kMinBatchBytesV2 && incident.cause.finding.file.ends_with(".log")) {
+            add(Kind::Aside, sentence(CORE_TEXT("core", "The header of the batch. Its records are not shown.")));
         }
         findingList(CORE_TEXT("core", "Related findings"), incident.related);
         findingList(CORE_TEXT("core", "Similar findings elsewhere"), incident.repeats);
@@ -322,7 +337,25 @@ private:
     void addActions(SheetTable actions, const char* title)
     {
         actions.title = title;
+        // Of too many, the routine ones go first, so that a truncation is never left out.
+        const std::size_t count = actions.rows.size();
+        auto routine =
+            static_cast<std::ptrdiff_t>(listed(count)) -
+            std::ranges::count_if(actions.rows, [](const SheetRow& each) { return each.tone != SheetTone::Plain; });
+        std::vector<SheetRow> rows;
+        for (SheetRow& each : actions.rows) {
+            if (rows.size() < listed(count) && (each.tone != SheetTone::Plain || routine-- > 0)) {
+                rows.push_back(std::move(each));
+            }
+        }
+        for (std::size_t i = rows.size(); i > 1; --i) {
+            if (cell::asText(rows[i - 1].cells.back()) == cell::asText(rows[i - 2].cells.back())) {
+                rows[i - 1].cells.back() = sentence(CORE_TEXT("core", "As above."));
+            }
+        }
+        actions.rows = std::move(rows);
         table(std::move(actions));
+        noteUnlisted(count);
     }
 
     void addPartitions(const std::string& onFrontPage)
@@ -354,7 +387,11 @@ private:
     {
         const PartitionInfo info{&partition.files->partition, partition.files->glances, partition.files->logEnd};
         pairs(partitionFacts(info));
-        table(segmentTable(info));
+        if (partition.indexes != nullptr) {
+            picture(indexChartSvg(*partition.indexes, language_));
+            table(indexTable(*partition.indexes));
+        }
+        table(damagedFirst(segmentTable(info), partition));
         if (partition.start != nullptr) {
             subsection(CORE_TEXT("core", "Next startup"));
             const Sheet sheet = startupAnswer(*partition.start);
@@ -397,6 +434,7 @@ private:
     bool short_;
     bool full_;
     std::vector<ReportBlock> blocks_;
+    std::string frontText_;
 };
 
 } // namespace

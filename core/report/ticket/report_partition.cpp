@@ -1,7 +1,9 @@
 // What a report does not keep of its partitions.
 
+#include "core/health/incident_text.h"
 #include "core/report/tables/info_rows.h"
 #include "core/report/ticket/report_parts.h"
+#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -33,6 +35,38 @@ Settings settingsOf(const Report& report, const ReportPartition& partition)
 Settings settingsOf(const Report& report)
 {
     return report.partitions.size() == 1 ? settingsOf(report, report.partitions.front()) : report.settings;
+}
+
+std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool hidesRecords, bool followsFlip)
+{
+    constexpr std::uint64_t kExcerptBytes = 64;
+    const FindingPlace& place = finding.places.front();
+    ReportExcerpt excerpt{.markedFrom = place.filePos,
+                          .markedTo = place.filePos + (place.length < kExcerptBytes ? place.length : 0)};
+    std::uint64_t from = place.filePos;
+    if (const std::optional<TextArg> flipped = factOf(finding, "flippedByte")) {
+        excerpt.markedFrom = static_cast<std::uint64_t>(flipped->number);
+        excerpt.markedTo = excerpt.markedFrom + 1;
+        from = followsFlip && !hidesRecords && excerpt.markedFrom >= from + kExcerptBytes
+                   ? excerpt.markedFrom / 16 * 16 - 16
+                   : from;
+    }
+    if (from >= file.size()) {
+        return std::nullopt;
+    }
+    Bytes shown = file.subspan(from, std::min(file.size() - from, kExcerptBytes));
+    if (hidesRecords && std::ranges::any_of(shown, [](std::byte each) { return each != std::byte{0}; })) {
+        // Anything else that is damaged may be the middle of a record.
+        const std::optional<BatchHeader> batch =
+            finding.has(Trait::WrongCrc | Trait::CorruptHeader) ? batchAt(file, from) : std::nullopt;
+        if (!batch || batch->size != place.length || batch->magic != 2 || shown.size() < kMinBatchBytesV2) {
+            return std::nullopt;
+        }
+        shown = shown.first(kMinBatchBytesV2);
+    }
+    excerpt.pos = FilePos{static_cast<std::int64_t>(from)};
+    excerpt.bytes.assign(shown.begin(), shown.end());
+    return excerpt;
 }
 
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,

@@ -39,6 +39,10 @@ Settings settingsOf(const Report& report);
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,
                                        const RunContext& context);
 
+/// The bytes at the finding's first place. With `hidesRecords`, only a batch header or zeros. `followsFlip`: those
+/// around a flipped bit instead, if they may be shown.
+std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool hidesRecords, bool followsFlip);
+
 void addRepairHistory(Report& report, const ReportInput& input);
 void addVersionOutcomes(Report& report, const ReportInput& input);
 void addFileChecksums(Report& report, const ReportInput& input);

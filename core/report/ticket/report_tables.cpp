@@ -164,6 +164,31 @@ SheetTable logDirTable(const Report& report)
     return table;
 }
 
+SheetTable damagedFirst(SheetTable segments, const ReportPartition& partition)
+{
+    const PartitionDir& files = partition.files->partition;
+    std::vector<SheetRow> rows;
+    const auto take = [&rows](SheetRow& row, const SheetCell& problem) {
+        if (!row.cells.empty()) {
+            row.cells.insert(row.cells.begin() + 1, problem);
+            rows.push_back(std::exchange(row, {}));
+        }
+    };
+    for (const ReportFinding& each : partition.findings) {
+        const Segment* const segment = each.finding.segment ? files.segment(*each.finding.segment) : nullptr;
+        if (segment != nullptr && isProblem(each.finding)) {
+            take(segments.rows.at(static_cast<std::size_t>(segment - files.segments.data())),
+                 findingTitle(each.finding));
+        }
+    }
+    if (!rows.empty()) {
+        std::ranges::for_each(segments.rows, [&take](SheetRow& row) { take(row, {}); });
+        segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
+        segments.rows = std::move(rows);
+    }
+    return segments;
+}
+
 SheetTable partitionTable(const Report& report)
 {
     std::set<std::string_view> detailed;

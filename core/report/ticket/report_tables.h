@@ -25,6 +25,8 @@ SheetTable versionTable(const ReportLogDir& logDir);
 SheetTable logDirTable(const Report& report);
 bool isEmptyAndHealthy(const ReportPartition& partition);
 /// The replicas of a partition are adjacent. Those with details come first, and empty ones are left out.
+/// `segments` has a row a segment. Those with a problem come first, the worst at the top, and a column names it.
+SheetTable damagedFirst(SheetTable segments, const ReportPartition& partition);
 SheetTable partitionTable(const Report& report);
 
 /// Escaped; nothing if meta.properties does not have it.

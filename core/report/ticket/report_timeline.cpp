@@ -7,24 +7,16 @@
 #include <map>
 #include <set>
 
-#include "core/report/text/severity_colours.h"
-#include "core/report/ticket/markup.h"
+#include "core/report/ticket/svg_parts.h"
 
 namespace core {
 
 namespace {
 
-constexpr double kPictureWidth = 780;
 constexpr double kRowsTop = 22;
 constexpr double kRowHeight = 26;
 constexpr double kRowPitch = 33;
 constexpr double kNarrowest = 5; // of a range, however few offsets it has
-
-constexpr ThemedColour kPaper = {0xFFFFFF, 0x14171C};
-constexpr ThemedColour kInk = {0x18202B, 0xE4E8EE};
-constexpr ThemedColour kQuietInk = coloursOf(Severity::Info).foreground;
-constexpr ThemedColour kIntact = {0xBBD3EE, 0x2F4C70};
-constexpr ThemedColour kGroupInk = {0x00695C, 0x5FD3BF};
 
 // In the order of Harm.
 constexpr auto kHarmLooks = std::to_array<HarmLook>({
@@ -36,50 +28,9 @@ constexpr auto kHarmLooks = std::to_array<HarmLook>({
     {Severity::Wrong, "/\\", CORE_TEXT("core", "corrupt"), CORE_TEXT("core", "%1 corrupt")},
 });
 
-struct Extent {
-    double left = 0;
-    double right = 0;
-};
-
-/// An estimate that holds for wide fonts too. A Han character has three bytes.
-double textWidth(std::string_view text, double size)
+std::string harmBox(Harm harm, Extent box, double top, double height)
 {
-    const auto ascii = std::ranges::count_if(text, [](unsigned char c) { return c < 0x80; });
-    return size * (0.6 * static_cast<double>(ascii) + static_cast<double>(std::ssize(text) - ascii) / 3);
-}
-
-std::string svgBox(Extent box, double top, double height, std::uint32_t fill, const std::string& outline = {})
-{
-    return fmt::format(R"(<rect x="{:.1f}" y="{}" width="{:.1f}" height="{}" rx="2" fill="#{:06X}"{}/>)", box.left, top,
-                       box.right - box.left, height, fill, outline);
-}
-
-/// The lines are cut off by hand, because not everything that draws SVG knows patterns or clipping.
-std::string hatchedBox(Harm harm, Extent box, double top, double height)
-{
-    const std::string_view hatch = harmLook(harm).hatch;
-    const SeverityColours colours = coloursOf(harmLook(harm).colours);
-    const double step = hatch.size() > 1 ? 5 : 7;
-    std::string path;
-    for (const char direction : hatch) {
-        for (int i = 1; direction == '-' && 4 * i < height; ++i) {
-            path += fmt::format("M{:.1f} {}H{:.1f}", box.left, top + 4 * i, box.right);
-        }
-        const double run = direction == '|' ? 0 : height;
-        for (int i = 1; direction != '-' && i * step < box.right - box.left + run; ++i) {
-            const double foot = box.left - run + i * step;
-            const double from = std::max(foot, box.left);
-            const double to = std::min(foot + run, box.right);
-            const auto y = [&](double risen) { return direction == '/' ? top + height - risen : top + risen; };
-            path += fmt::format("M{:.1f} {:.1f}L{:.1f} {:.1f}", from, y(from - foot), to,
-                                y(direction == '|' ? height : to - foot));
-        }
-    }
-    const std::string stroke = fmt::format(R"( stroke="#{:06X}")", colours.foreground.light);
-    return hatch.empty() ? svgBox(box, top, height, kPaper.light, stroke + R"( stroke-dasharray="3 2")")
-                         : svgBox(box, top, height, colours.background.light, stroke) +
-                               fmt::format(R"(<path d="{}" fill="none"{} stroke-opacity="{}"/>)", path, stroke,
-                                           hatch.size() > 1 ? 0.9 : 0.45);
+    return hatchedBox(harmLook(harm).hatch, harmLook(harm).colours, box, top, height);
 }
 
 class TimelineWriter {
@@ -111,10 +62,7 @@ public:
         top = writeGroups(groups, top);
         writeCaption(partition, top + 10);
         const Text title = sentence(CORE_TEXT("core", "Timeline of %1"), {arg::name(partition)});
-        return fmt::format(
-            R"(<svg class="timeline" xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 {} {}"><title>{}</title>)"
-            R"(<g font-family="Noto Sans CJK SC" font-size="11">{}</g></svg>)",
-            kPictureWidth, top + 16, htmlEscaped(language_.text(title)), out_);
+        return svgPicture(language_.text(title), top + 16, out_);
     }
 
 private:
@@ -162,20 +110,9 @@ private:
         return {left, std::max(range.endKnown ? x(range.to) : 0, left + (range.endKnown ? 1 : 2) * kNarrowest)};
     }
 
-    static bool reserve(std::vector<Extent>& taken, Extent wanted)
-    {
-        if (std::ranges::any_of(
-                taken, [&](Extent each) { return wanted.left < each.right + 3 && each.left < wanted.right + 3; })) {
-            return false;
-        }
-        taken.push_back(wanted);
-        return true;
-    }
-
     void text(double at, double baseline, const std::string& words, std::uint32_t colour, const char* attributes = "")
     {
-        out_ += fmt::format(R"(<text x="{:.1f}" y="{}" fill="#{:06X}"{}>{}</text>)", at, baseline, colour, attributes,
-                            htmlEscaped(words));
+        out_ += svgText(at, baseline, words, colour, attributes);
     }
 
     void line(double at, double top, double height, std::uint32_t colour)
@@ -197,7 +134,7 @@ private:
             }
         }
         for (const HarmedRange& range : row.ranges) {
-            out_ += hatchedBox(range.harm, extentOf(range), top, kRowHeight);
+            out_ += harmBox(range.harm, extentOf(range), top, kRowHeight);
         }
         std::vector<Extent> taken;
         for (auto range = row.ranges.rbegin(); range != row.ranges.rend(); ++range) {
@@ -269,7 +206,7 @@ private:
         for (const Harm harm : unlabelled_) {
             const std::string name = language_.text(sentence(harmLook(harm).name));
             at -= textWidth(name, 11) + 28;
-            out_ += hatchedBox(harm, {at, at + 16}, baseline - 10, 12);
+            out_ += harmBox(harm, {at, at + 16}, baseline - 10, 12);
             text(at + 21, baseline, name, kQuietInk.light);
         }
     }
@@ -324,12 +261,12 @@ std::string timelineSvg(const std::string& partition, std::span<const TimelineRo
 std::string swatchSvg(Harm harm)
 {
     return R"(<svg class="swatch" xmlns="http://www.w3.org/2000/svg" aria-hidden="true" viewBox="0 0 18 14">)" +
-           hatchedBox(harm, {1, 17}, 1, 12) + "</svg>";
+           harmBox(harm, {1, 17}, 1, 12) + "</svg>";
 }
 
 std::string darkPictureRules()
 {
-    std::vector<ThemedColour> colours = {kPaper, kInk, kQuietInk, kIntact, kGroupInk};
+    std::vector<ThemedColour> colours = {kPaper, kInk, kQuietInk, kIntact, kGroupInk, kChartBar};
     for (const Severity severity : {Severity::Loss, Severity::Wrong, Severity::Degraded}) {
         colours.insert(colours.end(), {coloursOf(severity).foreground, coloursOf(severity).background});
     }

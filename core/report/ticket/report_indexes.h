@@ -1,0 +1,22 @@
+#pragma once
+// The density chart of a partition in a report, with a table of the index files that have findings.
+
+#include "core/report/indexes/index_picture.h"
+#include "core/report/sheets/sheet.h"
+#include "core/report/ticket/report_parts.h"
+
+namespace core {
+
+struct ReportIndexes {
+    IndexHealth health;
+    IndexPicture picture = {};
+    std::int64_t interval = 0;
+};
+
+/// Null for a partition without records, and for one of several whose indexes have no problem.
+std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const ReportPartition& partition,
+                                                 const ReportInput& input);
+std::string indexChartSvg(const ReportIndexes& indexes, const ReportLanguage& language);
+SheetTable indexTable(const ReportIndexes& indexes);
+
+} // namespace core

@@ -1,0 +1,38 @@
+#pragma once
+// What the pictures of a report are made of. They use the light colours; darkPictureRules() replaces those.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/report/text/severity_colours.h"
+
+namespace core {
+
+inline constexpr double kPictureWidth = 780;
+
+inline constexpr ThemedColour kPaper = {0xFFFFFF, 0x14171C};
+inline constexpr ThemedColour kInk = {0x18202B, 0xE4E8EE};
+inline constexpr ThemedColour kQuietInk = coloursOf(Severity::Info).foreground;
+inline constexpr ThemedColour kIntact = {0xBBD3EE, 0x2F4C70};
+inline constexpr ThemedColour kGroupInk = {0x00695C, 0x5FD3BF};
+inline constexpr ThemedColour kChartBar = {0x719CD3, 0x5677A0};
+
+struct Extent {
+    double left = 0;
+    double right = 0;
+};
+
+/// Adds `wanted`, unless it comes too close to one of `taken`.
+bool reserve(std::vector<Extent>& taken, Extent wanted);
+/// An estimate that holds for wide fonts too. A Han character has three bytes.
+double textWidth(std::string_view text, double size);
+
+std::string svgText(double at, double baseline, const std::string& words, std::uint32_t colour,
+                    const char* attributes = "");
+std::string svgBox(Extent box, double top, double height, std::uint32_t fill, const std::string& outline = {});
+/// `hatch`: the directions of its lines; none: an empty, dashed box.
+std::string hatchedBox(std::string_view hatch, Severity severity, Extent box, double top, double height);
+std::string svgPicture(const std::string& title, double height, const std::string& shapes);
+
+} // namespace core
