@@ -41,6 +41,7 @@ struct Shape {
     bool manyProducers = false; // each batch has its own
     bool wholeOrders = false;   // records of about 400 bytes, with a header
     bool tiny = false;          // records of about a dozen bytes
+    std::uint64_t indexInterval = kIndexInterval;
 };
 
 class OutFile {
@@ -200,7 +201,7 @@ private:
             const std::int64_t timestamp = kFirstTimestamp + offset_;
             place(batch, offset_, timestamp, shape_);
             const std::int64_t last = offset_ + shape_.recordsPerBatch - 1;
-            if (sinceEntry > kIndexInterval) {
+            if (sinceEntry > shape_.indexInterval) {
                 const auto relative = static_cast<std::int32_t>(last - base.value);
                 appendEntry(offsetIndex,
                             core::OffsetEntry{core::Offset{last}, relative, static_cast<std::int32_t>(pos)});
@@ -280,6 +281,15 @@ Workload writeOrders(const std::string& root, std::uint64_t bytes)
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count, std::uint64_t bytesEach)
 {
     return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, bytesEach).writeSegments(count);
+}
+
+Workload writeLargeIndexes(const std::string& root, const std::string& name, std::uint64_t count,
+                           std::uint64_t bytesEach)
+{
+    const Shape shape{
+        .name = name.c_str(), .codec = core::CodecId::None, .recordsPerBatch = 1, .tiny = true, .indexInterval = 0};
+    const std::uint64_t batches = bytesEach / (core::kOffsetEntryBytes + core::kTimeEntryBytes) + 2;
+    return Writer(root, shape, batches * templates(shape).front().size()).writeSegments(count);
 }
 
 void writeProducers(const std::string& root, std::uint64_t producers)

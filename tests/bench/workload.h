@@ -43,6 +43,10 @@ Workload writeSmallRecords(const std::string& root, const std::string& name, std
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count,
                        std::uint64_t bytesEach = 64 << 10);
 
+/// Segments with `bytesEach` of index files: every batch has an entry, so the logs are less than four times as large.
+Workload writeLargeIndexes(const std::string& root, const std::string& name, std::uint64_t count,
+                           std::uint64_t bytesEach);
+
 /// A partition with about this many producer IDs.
 void writeProducers(const std::string& root, std::uint64_t producers);
 

@@ -14,7 +14,7 @@
 #include "app/cli/cli.h"
 #include "core/base/checksum.h"
 #include "core/format/java_text.h"
-#include "core/report/sheets/sheets.h"
+#include "core/report/sheets/lookup_replay.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/open.h"
 #include "tests/fuzz/fuzz.h"
@@ -114,7 +114,7 @@ void analyse(const fs::path& dir, bool atOffset)
         core::glancePartition(directory, opened.value().partitionDir, core::readRoot(*directory).value()).value());
     if (atOffset) {
         query.offset = core::Offset{5};
-        static_cast<void>(core::lookupSheet(query, true, {.threads = 1}));
+        static_cast<void>(core::replayLookup(query, true, {.threads = 1}));
     }
     for (const auto sheet : {core::retentionSheet, core::transactionsSheet, core::compactionSheet,
                              core::replayedTopicOf(*query.partition) ? core::stateSheet : core::statisticsSheet}) {

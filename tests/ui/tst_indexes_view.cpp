@@ -1,561 +1,597 @@
 #include <QAbstractItemModelTester>
-#include <QAbstractScrollArea>
-#include <QAccessible>
 #include <QClipboard>
-#include <QImage>
-#include <QLabel>
-#include <QMimeData>
+#include <QLineEdit>
 #include <QPushButton>
-#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
-#include <limits>
-
+#include "core/health/catalogue/check_row.h"
+#include "tests/support/checked.h"
+#include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
-#include "tests/support/walked.h"
+#include "tests/support/shown_window.h"
 #include "tests/ui/opened_partition.h"
-#include "ui/chart/chart_frame.h"
-#include "ui/chart/chart_plot.h"
-#include "ui/indexes/indexes_answer.h"
-#include "ui/indexes/indexes_charts.h"
-#include "ui/indexes/indexes_side.h"
+#include "ui/chart/density_plot.h"
+#include "ui/indexes/index_diagram.h"
+#include "ui/indexes/index_health_panel.h"
+#include "ui/indexes/indexes_table.h"
 #include "ui/indexes/indexes_view.h"
 #include "ui/look/answer_line.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
+#include "ui/window/screenshot.h"
 
 using namespace Qt::StringLiterals;
-using core::Finding;
-using core::Severity;
-using test::OpenedPartition;
-using test::PartitionBuilder;
-using ui::ChartData;
-using ui::ChartFrame;
-using ui::IndexContents;
-using ui::IndexEntriesModel;
-using ui::IndexesView;
-using ui::IndexTable;
-using ui::ValueRange;
+using core::IndexFile;
+using test::ByteVector;
+using test::FileMap;
+using test::patch32;
+using test::patch64;
+
+#define VERIFY_SAYS(text, part) QVERIFY2((text).contains(QStringLiteral(part)), qPrintable(text))
 
 namespace {
 
-constexpr int kBatches = 400;
+constexpr std::int64_t kSecond = 1209; // base offsets
+constexpr std::int64_t kThird = 2418;
+constexpr std::int64_t kLast = 3627;
+constexpr std::int64_t kFirstTime = 1'700'000'000'000;
 
-/// orders-0 of two segments; the first one has 400 batches of 3 records, a batch of 300 KiB after half of them.
-PartitionBuilder builder()
+/// Three segments of 400 batches with 3 records and then three aborted transactions, and a short active one. Every
+/// third batch has an entry: entry N of a segment has the relative offset 9 N + 11.
+test::PartitionBuilder orders()
 {
-    PartitionBuilder made;
-    test::SegmentBuilder& first = made.segment();
-    for (int batch = 0; batch < kBatches; ++batch) {
-        if (batch == kBatches / 2) {
-            first.records(1, 5000); // so that the large batch has an entry of its own
-            first.records(1, std::size_t{300} << 10);
-        } else {
-            first.records(3, 500);
+    test::PartitionBuilder made;
+    for (std::int64_t number = 0; number < 4; ++number) {
+        test::SegmentBuilder& segment = made.segment().timestamps(kFirstTime + number * 2'000'000, 1000);
+        for (int batch = 0; batch < (number < 3 ? 400 : 30); ++batch) {
+            segment.records(3, 500);
+        }
+        for (std::int64_t producer = 10 * number; number < 3 && producer < 10 * number + 3; ++producer) {
+            segment.producer(producer, 0, true).records(2).marker(0, producer, 0);
         }
     }
-    made.segment().records(3);
     return made;
 }
 
-core::RunContext context()
+std::string pathOf(std::int64_t base, const char* suffix)
 {
-    return test::withThreads(1);
+    return "orders-0/" + test::segmentName(base, suffix);
 }
 
-std::shared_ptr<const IndexContents> load(const core::PartitionDir& partition, std::size_t segment = 0)
+std::int64_t positionOf(const ByteVector& index, std::size_t slot)
 {
-    const auto loaded = IndexContents::load(partition, partition.segments[segment], {}, context());
-    return loaded ? loaded.value() : nullptr;
+    return core::OffsetIndexView(core::Bytes(index), {}).at(slot).position;
 }
 
-Finding finding(Severity severity, std::int64_t segment, const std::string& file, bool rebuilds)
-{
-    Finding made;
-    made.severity = severity;
-    made.segment = core::Offset{segment};
-    made.file = file;
-    if (rebuilds) {
-        made.repair.verb = core::RepairVerb::RebuildIndexes;
-        made.repair.automatic = true;
-    }
-    return made;
-}
-
-/// The page over files on disk, with the first segment selected.
-class Shown {
-public:
-    explicit Shown(const test::FileMap& files)
-        : opened(files, "orders-0")
-        , view(opened.context, nullptr)
-    {
-        opened.wait();
-        view.resize(1160, 600);
-        view.show();
-        select(0);
-    }
-    void select(std::int64_t segment)
-    {
-        ui::Selection place;
-        place.dir = u"orders-0"_s;
-        place.file = u"%1.log"_s.arg(segment, 20, 10, QLatin1Char('0'));
-        place.segment = core::Offset{segment};
-        opened.selection.select(place);
-        ready = QTest::qWaitFor([this] { return view.isLoaded(); });
-    }
-    const ui::Selection& selection() const { return opened.selection.current(); }
-
-    OpenedPartition opened;
-    IndexesView view;
-    bool ready = false;
+struct Damage {
+    const char* finding;
+    std::int64_t base;
+    const char* suffix;
+    std::function<void(ByteVector&)> change; // empty: the file is deleted
+    const char* indexBytes = "10485760";
 };
+
+std::vector<Damage> damages()
+{
+    const auto put32 = [](std::size_t at, std::int64_t value) {
+        return [=](ByteVector& file) { patch32(file, at, value); };
+    };
+    const auto put64 = [](std::size_t at, std::int64_t value) {
+        return [=](ByteVector& file) { patch64(file, at, value); };
+    };
+    const auto last32 = [](std::size_t back, std::int64_t value) {
+        return [=](ByteVector& file) { patch32(file, file.size() - back, value); };
+    };
+    const auto lastTime = [](std::int64_t value) {
+        return [=](ByteVector& file) { patch64(file, file.size() - 12, value); };
+    };
+    const auto add = [](std::size_t bytes) { return [=](ByteVector& file) { file.resize(file.size() + bytes); }; };
+    const auto keep = [](std::size_t bytes) { return [=](ByteVector& file) { file.resize(bytes); }; };
+    const std::int64_t time = kFirstTime + 2'000'000; // of the second segment
+    return {
+        {"idx-missing", kSecond, ".index", {}},
+        {"idx-orphan", 700, ".index", keep(8)},
+        {"idx-size-not-multiple", kSecond, ".index", add(3)},
+        {"idx-last-offset-below-base", kSecond, ".index", last32(8, -5)},
+        {"idx-last-offset-not-above-base", kSecond, ".index", last32(8, 0)},
+        {"idx-zero-tail-active", kLast, ".index", add(80)},
+        {"idx-zero-tail-inactive", kSecond, ".index", add(80)},
+        {"idx-all-zero", kSecond, ".index", [](ByteVector& file) { test::zeroRange(file, 0, file.size()); }},
+        {"idx-offsets-not-increasing", kSecond, ".index", put32(80, 5)},
+        {"idx-positions-not-increasing", kSecond, ".index", put32(84, 100)},
+        {"idx-position-beyond-log", kSecond, ".index", put32(84, 50'000'000)},
+        {"idx-position-not-batch-start", kSecond, ".index",
+         [](ByteVector& file) { patch32(file, 84, positionOf(file, 10) + 7); }},
+        {"idx-entry-skips-data", kSecond, ".index", put32(80, 97)},
+        {"idx-offset-mismatch", kSecond, ".index", put32(80, 100)},
+        {"idx-offset-beyond-segment", kSecond, ".index", last32(8, 5000)},
+        {"idx-too-sparse", kSecond, ".index", keep(80)},
+        {"idx-too-dense", kSecond, ".index",
+         [](ByteVector& file) { patch32(file, 0, 5), patch32(file, 4, positionOf(file, 0) / 3); }},
+        {"idx-empty-large-log", kSecond, ".index", keep(0)},
+        {"idx-unindexable", kSecond, ".index", add(0), "400"},
+        {"idx-active-larger-than-config", kLast, ".index", add(0), "48"},
+        {"idx-full-empty-segment", kLast + 90, ".log", keep(0)},
+        {"tidx-missing", kSecond, ".timeindex", {}},
+        {"tidx-empty-but-timestamps", kSecond, ".timeindex", keep(0)},
+        {"tidx-size-not-multiple", kSecond, ".timeindex", add(5)},
+        {"tidx-zero-tail-active", kLast, ".timeindex", add(120)},
+        {"tidx-zero-tail-inactive", kSecond, ".timeindex", add(120)},
+        {"tidx-last-ts-below-first", kSecond, ".timeindex", lastTime(5)},
+        {"tidx-ts-not-increasing", kSecond, ".timeindex", put64(120, time)},
+        {"tidx-offset-decreasing", kSecond, ".timeindex", put32(128, 2)},
+        {"tidx-offset-below-base", kSecond, ".timeindex", put32(128, -3)},
+        {"tidx-offset-not-in-log", kSecond, ".timeindex", last32(4, 5000)},
+        {"tidx-timestamp-mismatch", kSecond, ".timeindex", put64(120, time + 96'000)},
+        {"tidx-last-too-low", kSecond, ".timeindex", keep(120)},
+        {"tidx-last-too-high", kSecond, ".timeindex", lastTime(time + 900'000'000)},
+        {"xidx-size-not-multiple", kSecond, ".txnindex", add(5)},
+        {"xidx-bad-version", kSecond, ".txnindex", [](ByteVector& file) { test::patch16(file, 34, 7); }},
+        {"xidx-last-below-base", kSecond, ".txnindex", put64(18, 3)},
+        {"xidx-last-not-increasing", kSecond, ".txnindex",
+         [](ByteVector& file) { std::copy_n(file.begin(), 34, file.begin() + 68); }},
+        {"xidx-range-inverted", kSecond, ".txnindex", put64(10, kThird + 50)},
+        {"xidx-no-marker", kSecond, ".txnindex", put64(2, 999)},
+        {"xidx-missing-entry", kSecond, ".txnindex", keep(68)},
+        {"xidx-lso-wrong", kSecond, ".txnindex", put64(26, kThird + 50)},
+        {"xidx-beyond-log", kSecond, ".txnindex", put64(68 + 18, kThird + 50)},
+        {"xidx-empty-file", kLast, ".txnindex", keep(0)},
+    };
+}
+
+/// Entry 10 of the second segment points 7 bytes into its batch, all entries of the third point 1 byte into
+/// theirs, and the first segment's is cut off after 10 entries.
+FileMap damagedOrders()
+{
+    FileMap files = orders().files();
+    ByteVector& second = files.at(pathOf(kSecond, ".index"));
+    patch32(second, 84, positionOf(second, 10) + 7);
+    ByteVector& third = files.at(pathOf(kThird, ".index"));
+    for (std::size_t slot = 0; slot < third.size() / 8; ++slot) {
+        patch32(third, slot * 8 + 4, positionOf(third, slot) + 1);
+    }
+    files.at(pathOf(0, ".index")).resize(80);
+    return files;
+}
+
+struct Folder {
+    explicit Folder(const FileMap& files) { test::writeFiles(logDir, files); }
+
+    QTemporaryDir temporary;
+    std::string logDir = temporary.path().toStdString() + "/logs";
+};
+
+/// A window on the Indexes page.
+class Page : public test::ShownWindow {
+public:
+    explicit Page(const std::string& partition, const std::string& backups = {})
+        : ShownWindow(partition, backups)
+    {
+        settle();
+        press(window.get(), Qt::Key_3, Qt::ControlModifier);
+    }
+    explicit Page(const Folder& folder)
+        : Page(folder.logDir + "/orders-0", folder.logDir + "-backups")
+    {
+    }
+
+    void settle() const
+    {
+        for (int round = 0; round < 2; ++round) { // painting asks for the rows of the table
+            window->grab();
+            QTRY_VERIFY_WITH_TIMEOUT(isReady(), 60'000);
+        }
+    }
+    template <class T>
+    T* child(const char* name = nullptr) const
+    {
+        return workspace().view(u"indexes"_s)->findChild<T*>(QString::fromLatin1(name));
+    }
+    void press(QWidget* widget, Qt::Key key, Qt::KeyboardModifiers modifiers = {}) const
+    {
+        QTest::keyClick(widget, key, modifiers);
+        settle();
+    }
+    void click(QWidget* widget, const QPointF& point = {}) const
+    {
+        QTest::mouseClick(widget, Qt::LeftButton, {}, point.toPoint());
+        settle();
+    }
+    void click(const char* button) const { click(child<QAbstractButton>(button)); }
+    void lookUp(const QString& text) const
+    {
+        press(window.get(), Qt::Key_G, Qt::ControlModifier | Qt::ShiftModifier);
+        QTest::keyClicks(QApplication::focusWidget(), text);
+        press(QApplication::focusWidget(), Qt::Key_Return);
+    }
+
+    ui::DensityPlot* plot() const { return child<ui::DensityPlot>(); }
+    ui::IndexDiagram* diagram() const { return child<ui::IndexDiagram>(); }
+    ui::RowTable* entries() const { return child<ui::RowTable>("indexes.entries"); }
+    ui::RowTable* health() const { return child<ui::RowTable>("indexes.health"); }
+    QString effect() const { return child<ui::AnswerLine>()->sentence(); }
+    const ui::Selection& selected() const { return workspace().selection().current(); }
+    /// "segment file slot"
+    QString shown() const
+    {
+        const ui::IndexDiagram::Content& content = diagram()->content();
+        return u"%1 %2 %3"_s.arg(content.segment->base.value)
+            .arg(QLatin1String(core::suffixOf(content.scene.file)),
+                 content.scene.slot ? QString::number(*content.scene.slot) : u"-"_s);
+    }
+};
+
+QString lastCell(const QAbstractItemModel& model, int row)
+{
+    const QModelIndex cell = model.index(row, model.columnCount() - 1);
+    return cell.data().toString() + u'|' + cell.data(ui::RemarkDelegate::kRemarkRole).toString();
+}
+
+bool hasColour(const QImage& image, const QColor& colour)
+{
+    for (int y = 0; y < image.height(); ++y) {
+        for (int x = 0; x < image.width(); ++x) {
+            if (image.pixelColor(x, y) == colour) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
 
 } // namespace
 
 class TestIndexesView : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void contentsAreTheEntries();
-    void marksWhatIsOdd();
-    void findsTheRowOfAnOffset();
-    void reducesAnyPart();
-    void zeroTailIsNoEntry();
-    void hostileEntriesStayInCharts();
-    void modelIsSound();
-    void answerCountsFiles();
-    void answerWithoutFindings();
-    void realPartition();
-    void entryAndSelectionGoTogether();
-    void jumpsToOddEntries();
-    void switchesToTheTimeIndex();
-    void zoomReducesAgain();
-    void dragZooms();
-    void chartAsTable();
-    void chartByKeys();
-    void savesPictures();
-    void copiesPictureAndWords();
-    void missingIndexesOfferARebuild();
-    void planNamesTheFiles();
-    void emptyIndexSaysSo();
-    void chartsGrowWithTheView();
-};
+    void initTestCase() { QLocale::setDefault(QLocale::c()); }
+    void cleanupTestCase() { QLocale::setDefault(QLocale::system()); }
 
-void TestIndexesView::contentsAreTheEntries()
-{
-    const PartitionBuilder made = builder();
-    const core::PartitionDir partition = test::glanced(made);
-    const auto contents = load(partition);
-    QVERIFY(contents != nullptr);
-    // One entry for each batch that begins more than 4,096 bytes after the one before it.
-    const test::FileMap files = made.files();
-    const std::size_t entries = files.at(made.path(0, ".index")).size() / core::kOffsetEntryBytes;
-    QCOMPARE(contents->rows(IndexTable::Offset), entries);
-    QVERIFY(entries > 100);
-    std::int64_t sum = contents->offsetEntry(0).position;
-    for (std::size_t row = 0; row < entries; ++row) {
-        sum += contents->toNext(row);
-    }
-    QCOMPARE(static_cast<std::uint64_t>(sum), contents->logBytes()); // the stretches make up the log
-}
-
-void TestIndexesView::marksWhatIsOdd()
-{
-    PartitionBuilder made = builder();
-    test::FileMap files = made.files();
-    const auto whole = load(test::glanced(files, "orders-0"));
-    QCOMPARE(whole->odd(IndexTable::Offset).size(), 1U); // before the large batch
-    const std::size_t big = whole->odd(IndexTable::Offset).front();
-    QVERIFY(whole->toNext(big) > 300 * 1024);
-    QVERIFY(whole->odd(IndexTable::Time).empty());
-
-    test::ByteVector& index = files[made.path(0, ".index")];
-    index[10 * core::kOffsetEntryBytes + 4] = std::byte{0x40}; // entry 10 now points far behind the log
-    const auto damaged = load(test::glanced(files, "orders-0"));
-    QVERIFY(damaged->isOdd(IndexTable::Offset, 9)); // far from the next one
-    QVERIFY(damaged->isOdd(IndexTable::Offset, 10));
-    QVERIFY(!damaged->isOdd(IndexTable::Offset, 11));
-    QVERIFY(damaged->toNext(10) < 0);
-    QCOMPARE(damaged->oddLook(IndexTable::Offset, 10), ui::Look::Wrong);
-    QCOMPARE(whole->oddLook(IndexTable::Offset, big), ui::Look::Info); // one batch, however long
-}
-
-void TestIndexesView::findsTheRowOfAnOffset()
-{
-    const auto contents = load(test::glanced(builder()));
-    QVERIFY(!contents->rowOf(IndexTable::Offset, -1));
-    QCOMPARE(contents->rowOf(IndexTable::Offset, contents->offsetEntry(0).offset.value), std::optional<std::size_t>(0));
-    QCOMPARE(contents->rowOf(IndexTable::Offset, contents->offsetEntry(7).offset.value + 1),
-             std::optional<std::size_t>(7));
-    QCOMPARE(contents->rowOf(IndexTable::Offset, INT64_MAX), std::optional(contents->rows(IndexTable::Offset) - 1));
-}
-
-void TestIndexesView::reducesAnyPart()
-{
-    const auto contents = load(test::glanced(builder()));
-    const auto all = contents->spacing({});
-    QVERIFY(!all.empty() && all.size() <= IndexContents::kColumns);
-    QCOMPARE(ui::valueRange(all).to, contents->density().largestSpacing); // a spike never vanishes
-    const std::int64_t end = contents->offsetEntry(20).position;
-    const auto part = contents->spacing(ValueRange{0, end});
-    QVERIFY(part.back().x <= end);
-    QVERIFY(ui::valueRange(part).to < 16 * 4096); // the large batch lies elsewhere
-    // A long stretch is there in every column that it crosses.
-    const std::int64_t big = contents->offsetEntry(contents->odd(IndexTable::Offset).front()).position;
-    const auto inside = contents->spacing(ValueRange{big - 20'000, big + 200'000});
-    QVERIFY(inside.size() > 900);
-    for (const core::MinMax& column : inside) {
-        QVERIFY(column.x <= big || column.min > 300 * 1024);
-    }
-    const auto offsets = contents->points(IndexTable::Offset, ValueRange{0, end});
-    QCOMPARE(offsets.size(), 21U); // entries 0 to 20, a column each
-    QCOMPARE(offsets.back().max, contents->offsetEntry(20).offset.value);
-    QVERIFY(contents->points(IndexTable::Time, ValueRange{0, 10}).size() <= 10);
-}
-
-void TestIndexesView::zeroTailIsNoEntry()
-{
-    PartitionBuilder made = builder();
-    test::IndexOptions options;
-    options.offsetIndexBytes = 8000;
-    options.timeIndexBytes = 12000;
-    made.indexOptions(options);
-    const auto contents = load(test::glanced(made), 1); // the active segment
-    QCOMPARE(contents->rows(IndexTable::Offset), 0U);
-    QCOMPARE(contents->zeroTail(IndexTable::Offset), 1000U);
-    QVERIFY(spacingChart(*contents, {}).points.empty());
-}
-
-void TestIndexesView::hostileEntriesStayInCharts()
-{
-    PartitionBuilder made = builder();
-    test::FileMap files = made.files();
-    for (const char* suffix : {".index", ".timeindex"}) { // every byte of each file takes every kind of extreme
-        for (const std::byte value : {std::byte{0xff}, std::byte{0x80}, std::byte{0x7f}}) {
-            test::FileMap bad = files;
-            test::ByteVector& bytes = bad[made.path(0, suffix)];
-            for (std::size_t at = 0; at < bytes.size(); at += 3) {
-                bytes[at] = value;
-            }
-            const auto contents = load(test::glanced(bad, "orders-0"));
-            QVERIFY(contents != nullptr);
-            for (const auto& range : {std::optional<ValueRange>(), std::optional(ValueRange{0, 5000})}) {
-                for (const ChartData& chart :
-                     {spacingChart(*contents, range), entriesChart(*contents, range, 3),
-                      timesChart(*contents, range, INT64_MAX, 3), timesChart(*contents, range, INT64_MIN, 3)}) {
-                    ChartFrame frame(nullptr);
-                    frame.resize(500, 260);
-                    frame.setData(chart, u"none"_s);
-                    frame.grab();
-                    QVERIFY(frame.data().line().size() <= 1000 + 2);
-                }
-            }
+    void everyIndexFindingHasADamage()
+    {
+        const std::vector<Damage> all = damages();
+        const core::FindingSet ofIndexes{core::Trait::OffsetIndex | core::Trait::TimeIndex | core::Trait::TxnIndex};
+        for (const core::CheckInfo& check : core::allChecks()) {
+            QVERIFY2(!ofIndexes.contains(check.id) ||
+                         std::ranges::count(all, std::string_view(check.id), &Damage::finding) == 1,
+                     check.id);
         }
     }
-}
 
-void TestIndexesView::modelIsSound()
-{
-    IndexEntriesModel model;
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-    const auto contents = load(test::glanced(builder()));
-    model.setContents(contents, IndexTable::Offset, 1200);
-    QCOMPARE(model.rowCount(), static_cast<int>(contents->rows(IndexTable::Offset)));
-    QCOMPARE(model.index(3, IndexEntriesModel::kNumber).data().toString(), u"3"_s);
-    const int odd = static_cast<int>(contents->odd(IndexTable::Offset).front());
-    QVERIFY(model.index(odd, IndexEntriesModel::kToNext).data(Qt::AccessibleTextRole).toString().endsWith(u"unusual"));
-    QCOMPARE(model.nextOdd(-1), odd);
-    QCOMPARE(model.nextOdd(odd), odd); // around again
-    model.setContents(contents, IndexTable::Time, 1200);
-    QCOMPARE(model.nextOdd(-1), -1);
-    QCOMPARE(model.headerData(IndexEntriesModel::kFirst, Qt::Horizontal, Qt::DisplayRole).toString(), u"Time"_s);
-    model.setContents(nullptr, IndexTable::Offset, 0);
-    QCOMPARE(model.rowCount(), 0);
-}
-
-void TestIndexesView::answerCountsFiles()
-{
-    core::PartitionDir partition;
-    partition.segments.resize(6);
-    const std::vector<Finding> findings = {
-        finding(Severity::Wrong, 10, "10.timeindex", true), finding(Severity::Degraded, 10, "10.timeindex", true),
-        finding(Severity::Degraded, 20, "20.index", true), finding(Severity::Loss, 30, "30.log", false)};
-    const ui::IndexAnswer answer = ui::indexAnswer(partition, findings, false);
-    QCOMPARE(
-        answer.sentence,
-        u"Corrupt: 1 of 6 time indexes. Missing or too sparse: 1 of 6 offset indexes. Rebuilding from the log fixes this without data loss."_s);
-    QCOMPARE(answer.look, std::optional(ui::Look::Wrong));
-    QCOMPARE(answer.filesToRebuild, 2);
-    QCOMPARE(answer.request.segments, (std::set<core::Offset>{{10}, {20}}));
-    QCOMPARE(answer.request.kinds.size(), 2U);
-
-    const std::vector<Finding> some = {finding(Severity::Wrong, 10, "10.timeindex", true),
-                                       finding(Severity::Wrong, 10, "10.timeindex", false),
-                                       finding(Severity::Wrong, 20, "20.timeindex", true)};
-    const ui::IndexAnswer part = ui::indexAnswer(partition, some, false);
-    QCOMPARE(part.filesToRebuild, 1); // of the first file not everything is put right
-    QCOMPARE(part.request.kinds, (std::set<core::IndexKind>{core::IndexKind::TimeIndex}));
-    QVERIFY(part.sentence.endsWith(u"part of this without data loss."_s));
-}
-
-void TestIndexesView::answerWithoutFindings()
-{
-    core::PartitionDir partition;
-    partition.segments.resize(3);
-    Finding normal = finding(Severity::Info, 10, "10.index", false);
-    normal.harmless = true;
-    QCOMPARE(ui::indexAnswer(partition, {}, true).look, std::nullopt);
-    const ui::IndexAnswer answer = ui::indexAnswer(partition, std::vector{normal}, false);
-    QCOMPARE(answer.look, std::optional(ui::Look::Ok));
-    QCOMPARE(answer.filesToRebuild, 0);
-}
-
-void TestIndexesView::realPartition()
-{
-    const QString path = QString::fromStdString(test::fixture("partitions/killed-10mib-index")) + u"/data/clicks-0"_s;
-    OpenedPartition opened(path);
-    IndexesView view(opened.context, nullptr);
-    view.resize(1160, 600);
-    view.show();
-    QVERIFY(opened.wait());
-    QTRY_VERIFY(view.isLoaded() && view.contents() != nullptr);
-    QCOMPARE(view.segment(), std::optional(core::Offset{4741})); // the active one
-    const core::IndexFill& fill = view.contents()->density().offsetFill;
-    QCOMPARE(fill.slots, 1'310'720U); // 10 MiB of 8 bytes
-    QCOMPARE(view.contents()->rows(IndexTable::Offset), fill.entries);
-    QVERIFY(std::ranges::any_of(view.side()->findChildren<QLabel*>(), [](const QLabel* label) {
-        return label->isVisible() && label->text() == u"Trailing zeros";
-    }));
-}
-
-void TestIndexesView::entryAndSelectionGoTogether()
-{
-    Shown shown(builder().files());
-    const auto contents = shown.view.contents();
-    QVERIFY(contents != nullptr);
-    ui::RowTable* const table = shown.view.side()->entries();
-    table->setFocus();
-    QTest::keyClick(table, Qt::Key_Down);
-    QTest::keyClick(table, Qt::Key_Down);
-    const int row = table->currentIndex().row();
-    QVERIFY(row > 0);
-    QCOMPARE(shown.selection().file, u"00000000000000000000.index"_s);
-    QCOMPARE(shown.selection().pos, static_cast<std::uint64_t>(row) * 8);
-    QCOMPARE(shown.selection().length, 8U);
-    QCOMPARE(shown.selection().offset, std::optional(contents->offsetEntry(static_cast<std::size_t>(row)).offset));
-    // From elsewhere: a byte of the index file.
-    ui::Selection place = shown.selection();
-    place.pos = 17 * 8 + 4;
-    place.length = 4;
-    shown.opened.selection.select(place);
-    QCOMPARE(table->currentIndex().row(), 17);
-    QCOMPARE(shown.view.entries()->data().mark->x, contents->offsetEntry(17).position);
-    // An offset of the log: the entry from which a reader starts.
-    place.file = u"00000000000000000000.log"_s;
-    place.offset = contents->offsetEntry(30).offset + 1;
-    shown.opened.selection.select(place);
-    QCOMPARE(table->currentIndex().row(), 30);
-    // Another segment.
-    shown.select(builder().nextOffset() - 3);
-    QCOMPARE(shown.view.segment(), std::optional(core::Offset{builder().nextOffset() - 3}));
-}
-
-void TestIndexesView::jumpsToOddEntries()
-{
-    Shown shown(builder().files());
-    ui::RowTable* const table = shown.view.side()->entries();
-    table->setFocus();
-    QVERIFY(QTest::qWaitForWindowActive(&shown.view));
-    QTest::keyClick(table, Qt::Key_E);
-    const auto odd = shown.view.contents()->odd(IndexTable::Offset).front();
-    QCOMPARE(table->currentIndex().row(), static_cast<int>(odd));
-    QCOMPARE(shown.selection().pos, std::uint64_t{odd} * 8);
-    QSignalSpy spy(&shown.opened.pages, &ui::Pages::showRequested);
-    QTest::mouseClick(shown.view.findChild<QPushButton*>(u"indexes.bytes"_s), Qt::LeftButton);
-    QCOMPARE(spy.value(0).value(0).toString(), u"bytes"_s);
-}
-
-void TestIndexesView::switchesToTheTimeIndex()
-{
-    Shown shown(builder().files());
-    const auto buttons = shown.view.findChild<QWidget*>(u"indexes.choice"_s)->findChildren<QPushButton*>();
-    QTest::mouseClick(buttons[1], Qt::LeftButton);
-    QCOMPARE(shown.view.side()->table(), IndexTable::Time);
-    ui::RowTable* const table = shown.view.side()->entries();
-    QCOMPARE(table->model()->rowCount(), static_cast<int>(shown.view.contents()->rows(IndexTable::Time)));
-    table->setFocus();
-    QTest::keyClick(table, Qt::Key_Down);
-    QTest::keyClick(table, Qt::Key_Down);
-    QCOMPARE(shown.selection().file, u"00000000000000000000.timeindex"_s);
-    QCOMPARE(shown.selection().length, 12U);
-    QVERIFY(shown.selection().time.has_value());
-    // The offset index is selected elsewhere: its table comes.
-    ui::Selection place = shown.selection();
-    place.file = u"00000000000000000000.index"_s;
-    place.pos = 8;
-    place.length = 8;
-    shown.opened.selection.select(place);
-    QCOMPARE(shown.view.side()->table(), IndexTable::Offset);
-}
-
-void TestIndexesView::zoomReducesAgain()
-{
-    Shown shown(builder().files());
-    ChartFrame* const chart = shown.view.spacing();
-    const ValueRange whole = chart->data().x;
-    QWidget* const plot = chart->plot();
-    plot->setFocus();
-    QTest::keyClick(plot, Qt::Key_Plus);
-    QCOMPARE(chart->data().x.span(), whole.span() / 2);
-    QCOMPARE(shown.view.entries()->data().x, chart->data().x); // both show bytes
-    for (const core::MinMax& column : chart->data().points) {
-        QVERIFY(chart->data().x.contains(column.x));
+    void everyIndexFindingIsMarked_data()
+    {
+        QTest::addColumn<std::size_t>("number");
+        std::size_t number = 0;
+        for (const Damage& damage : damages()) {
+            QTest::newRow(damage.finding) << number++;
+        }
     }
-    QTest::keyClick(plot, Qt::Key_Right, Qt::ShiftModifier);
-    QVERIFY(chart->data().x.from > 0);
-    QTest::keyClick(plot, Qt::Key_0);
-    QCOMPARE(chart->data().x, whole);
-}
 
-void TestIndexesView::dragZooms()
-{
-    Shown shown(builder().files());
-    ChartFrame* const chart = shown.view.spacing();
-    const ValueRange whole = chart->data().x;
-    QWidget* const viewport = qobject_cast<QAbstractScrollArea*>(chart->plot())->viewport();
-    const QPoint from(viewport->width() / 2, viewport->height() / 2);
-    const QPoint to(viewport->width() * 3 / 4, viewport->height() / 2);
-    QTest::mousePress(viewport, Qt::LeftButton, {}, from);
-    QTest::mouseMove(viewport, to);
-    QTest::mouseRelease(viewport, Qt::LeftButton, {}, to);
-    const ValueRange part = chart->data().x;
-    QVERIFY(part.from > whole.from && part.to < whole.to);
-    const double quarter = static_cast<double>(part.span()) / static_cast<double>(whole.span());
-    QVERIFY2(quarter > 0.2 && quarter < 0.35, qPrintable(QString::number(quarter)));
-    QTest::mouseDClick(viewport, Qt::LeftButton, {}, from);
-    QCOMPARE(chart->data().x, whole);
-}
+    void everyIndexFindingIsMarked()
+    {
+        QFETCH(std::size_t, number);
+        static const FileMap intact = orders().files();
+        const Damage damage = damages().at(number);
+        FileMap files = intact;
+        if (!damage.change) {
+            files.erase(pathOf(damage.base, damage.suffix));
+        } else {
+            damage.change(files[pathOf(damage.base, damage.suffix)]);
+        }
+        if (damage.suffix == std::string_view(".log")) {
+            files[pathOf(damage.base, ".index")] = files[pathOf(damage.base, ".timeindex")] = {};
+        }
+        test::OpenedPartition opened(files, "orders-0");
+        opened.document.setGivenSettings(test::optionsWith({{"segment.index.bytes", damage.indexBytes}}).settings);
+        ui::IndexesView view(opened.context, nullptr);
+        view.resize(1366, 620);
+        view.show();
+        QVERIFY(opened.wait());
+        QTRY_VERIFY(view.isLoaded() && opened.document.jobs().empty());
+        const auto finding = std::ranges::find_if(opened.document.findings(), [&damage](const core::Finding& each) {
+            return each.id == damage.finding && each.segment == core::Offset{damage.base};
+        });
+        QVERIFY(finding != opened.document.findings().end());
+        const IndexFile file = core::indexFileOf(finding->file).value();
+        const QColor ink = ui::Tints::current().foreground(ui::lookOf(finding->severity));
 
-void TestIndexesView::chartAsTable()
-{
-    Shown shown(builder().files());
-    ChartFrame* const chart = shown.view.spacing();
-    QTest::mouseClick(chart->findChild<QPushButton*>(u"chart.table"_s), Qt::LeftButton);
-    QVERIFY(chart->table()->isVisible());
-    const std::vector<core::MinMax>& points = chart->data().points;
-    int changes = 1;
-    for (std::size_t i = 1; i < points.size(); ++i) {
-        changes += points[i].min != points[i - 1].min || points[i].max != points[i - 1].max ? 1 : 0;
+        auto* const table = view.findChild<ui::RowTable*>(u"indexes.health"_s);
+        const QModelIndex segment =
+            table->model()
+                ->match(table->model()->index(0, 0), Qt::DisplayRole, QString::number(damage.base), 1, Qt::MatchExactly)
+                .value(0);
+        const QModelIndex cell = segment.siblingAtColumn(ui::IndexHealthModel::kFirstFile + static_cast<int>(file));
+        QVERIFY(!segment.siblingAtColumn(ui::IndexHealthModel::kState).data().toString().isEmpty());
+        if (finding->harmless) {
+            QCOMPARE(cell.data().toString(), u"Normal"_s);
+            return;
+        }
+        QVERIFY(hasColour(table->viewport()->grab(table->visualRect(cell)).toImage(), ink));
+        auto* const plot = view.findChild<ui::DensityPlot*>();
+        const core::IndexPicture& picture = plot->picture();
+        const auto row = static_cast<std::size_t>(segment.row());
+        const auto pin =
+            std::ranges::find_if(picture.pins, [&](const auto& each) { return each.row == row && each.file == file; });
+        if (pin != picture.pins.end()) {
+            QVERIFY(hasColour(plot->grab(plot->placeOf(*pin).toRect()).toImage(), ink));
+        } else {
+            QVERIFY(file == IndexFile::OffsetIndex &&
+                    std::ranges::count(picture.boxes, row, &core::IndexPicture::Box::row) > 0);
+        }
+
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(cell).center());
+        QTRY_VERIFY(view.isLoaded());
+        auto* const effect = view.findChild<ui::AnswerLine*>();
+        QVERIFY2(hasColour(effect->grab().toImage(), ink), qPrintable(effect->sentence()));
     }
-    QCOMPARE(chart->table()->model()->rowCount(), changes);
-    const core::MinMax& first = chart->data().points.front();
-    QCOMPARE(chart->table()->model()->index(0, 2).data().toString(), chart->data().yWords(first.max, 1));
-    QTest::mouseClick(chart->findChild<QPushButton*>(u"chart.table"_s), Qt::LeftButton);
-    QVERIFY(!chart->table()->isVisible());
-}
 
-void TestIndexesView::chartByKeys()
-{
-    Shown shown(builder().files());
-    ChartFrame* const chart = shown.view.spacing();
-    QWidget* const plot = chart->plot();
-    QAccessibleInterface* const interface = QAccessible::queryAccessibleInterface(plot);
-    QVERIFY(interface != nullptr);
-    QCOMPARE(interface->text(QAccessible::Name), u"Segment 0: bytes between entries"_s);
-    QCOMPARE(interface->text(QAccessible::Value), chart->data().summary);
-    plot->setFocus();
-    QTest::keyClick(plot, Qt::Key_Right);
-    QTest::keyClick(plot, Qt::Key_Right);
-    QCOMPARE(interface->text(QAccessible::Value), chart->data().describe(chart->data().points[1]));
-    QTest::keyClick(plot, Qt::Key_End);
-    QTest::keyClick(plot, Qt::Key_Return);
-    QCOMPARE(shown.view.side()->entries()->currentIndex().row(),
-             static_cast<int>(shown.view.contents()->rows(IndexTable::Offset)) - 1);
-}
-
-void TestIndexesView::savesPictures()
-{
-    Shown shown(builder().files());
-    const QTemporaryDir folder;
-    QVERIFY(shown.view.spacing()->findChild<ui::ChartPlot*>()->save(folder.filePath(u"chart.png"_s)));
-    QVERIFY(!QImage(folder.filePath(u"chart.png"_s)).isNull());
-    QVERIFY(shown.view.times()->findChild<ui::ChartPlot*>()->save(folder.filePath(u"chart.svg"_s)));
-    QFile svg(folder.filePath(u"chart.svg"_s));
-    QVERIFY(svg.open(QIODevice::ReadOnly));
-    QVERIFY(svg.readAll().contains("<svg"));
-    QVERIFY(!shown.view.times()->findChild<ui::ChartPlot*>()->save(folder.filePath(u"absent/chart.svg"_s)));
-}
-
-void TestIndexesView::copiesPictureAndWords()
-{
-    Shown shown(builder().files());
-    shown.view.spacing()->plot()->setFocus();
-    shown.opened.trigger("edit.copy");
-    const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
-    QVERIFY(mime->hasImage());
-    QVERIFY(mime->text().startsWith(u"Bytes between entries of the offset index of segment 0"_s));
-}
-
-void TestIndexesView::missingIndexesOfferARebuild()
-{
-    const PartitionBuilder made = builder();
-    test::FileMap files = made.files();
-    files.erase(made.path(0, ".index"));
-    files.erase(made.path(0, ".timeindex"));
-    Shown shown(files);
-    const auto labels = shown.view.findChildren<QLabel*>();
-    const bool said = std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
-        return label->isVisible() && label->text().startsWith(u"Segment 0 has no .index and no .timeindex"_s);
-    });
-    QVERIFY(said);
-}
-
-void TestIndexesView::planNamesTheFiles()
-{
-    const PartitionBuilder made = builder();
-    test::FileMap files = made.files();
-    files[made.path(0, ".index")][10 * 8 + 4] = std::byte{0x40};
-    Shown shown(files);
-    auto* const plan = shown.view.findChild<QPushButton*>(u"indexes.plan"_s);
-    if (ui::findView(u"plan"_s) == nullptr) {
-        QVERIFY(!plan->isVisible());
-        return;
+    void healthyIndexesHaveNoMark()
+    {
+        const Page page(test::fixture("partitions/transactions") + "/data/txn-0");
+        QVERIFY(page.plot()->picture().pins.empty() && page.plot()->picture().boxes.empty());
+        QVERIFY(std::ranges::all_of(page.plot()->picture().bars,
+                                    [](const auto& bar) { return bar.kind == core::IndexPicture::Bar::Kind::Read; }));
+        VERIFY_SAYS(page.child<ui::ElidedLabel>("indexes.count")->text(), "are valid");
+        QVERIFY(!page.child<QPushButton>("indexes.rebuild")->isVisible());
+        const QAbstractItemModelTester health(page.health()->model());
+        const QAbstractItemModelTester entries(page.entries()->model());
+        page.click(page.health()->viewport(), page.health()->visualRect(page.health()->model()->index(0, 3)).center());
+        QCOMPARE(page.shown(), u"0 .txnindex 0"_s);
+        QCOMPARE(lastCell(*page.entries()->model(), 0), u"ABORT marker of producer 0|"_s); // by kafka-dump-log
+        VERIFY_SAYS(page.effect(), "producer 0 at offsets 0 to 40");
     }
-    QVERIFY(plan->isVisible());
-    QVERIFY(shown.view.findChild<ui::AnswerLine*>()->sentence().startsWith(u"Corrupt: 1 of 2 offset indexes."_s));
-    QTest::mouseClick(plan, Qt::LeftButton);
-    QCOMPARE(shown.opened.pages.repairWays().front().rebuild.segments, (std::set<core::Offset>{{0}}));
-    QCOMPARE(shown.opened.pages.repairWays().front().rebuild.kinds,
-             (std::set<core::IndexKind>{core::IndexKind::OffsetIndex}));
-}
 
-void TestIndexesView::emptyIndexSaysSo()
-{
-    Shown shown(builder().files());
-    shown.select(builder().nextOffset() - 3); // 3 records: no entry in the offset index
-    QCOMPARE(shown.view.contents()->rows(IndexTable::Offset), 0U);
-    QVERIFY(!shown.view.spacing()->table()->isVisible());
-    QVERIFY(!shown.view.spacing()->findChild<QPushButton*>(u"chart.table"_s)->isEnabled());
-    QVERIFY(!shown.view.spacing()->plot()->isVisible());
-}
+    void nothingIsValidBeforeItWasChecked()
+    {
+        ui::IndexHealthModel model;
+        core::IndexHealth health{{core::SegmentIndexHealth{}}};
+        health.segments[0].files[0].exists = true;
+        model.setHealth(std::make_shared<const core::IndexHealth>(health), false);
+        QCOMPARE(model.index(0, 1).data().toString(), u"?"_s);
+        QVERIFY(!model.index(0, 1).data(ui::RemarkDelegate::kGlyphRole).isValid());
+    }
 
-void TestIndexesView::chartsGrowWithTheView()
-{
-    Shown shown(builder().files());
-    QSize before;
-    for (const QSize& size : {QSize(760, 300), QSize(1160, 600), QSize(2400, 1400)}) {
-        shown.view.resize(size);
-        shown.view.grab();
-        const auto inView = [&](const QWidget* part) {
-            return QRect(part->mapTo(&shown.view, QPoint()), part->size());
+    void entriesAreShownAgainstTheLog()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        const std::uint64_t position = 33 * test::SegmentBuilder().records(3, 500).log().size();
+        QCOMPARE(page.shown(), u"1209 .index 10"_s);
+        QCOMPARE(lastCell(*page.entries()->model(), 9), u"start of batch 1299 to 1301|"_s);
+        QCOMPARE(lastCell(*page.entries()->model(), 10),
+                 u"byte 7 of batch 1308 to 1310|should be position %1"_s.arg(position));
+        VERIFY_SAYS(page.effect(), "A fetch of offsets 1310 to 1318 starts 7 bytes inside a batch");
+        QCOMPARE(lastCell(*page.health()->model(), 0).section(u'|', 0, 0), u"Cut off"_s);
+        QCOMPARE(lastCell(*page.health()->model(), 2), u"All 133 entries wrong|points inside a batch"_s);
+
+        page.click("indexes.bytes");
+        QCOMPARE(std::tuple(page.selected().file, page.selected().pos, page.selected().length),
+                 std::tuple(u"00000000000000001209.index"_s, 80U, 8U));
+        page.press(page.entries(), Qt::Key_Down);
+        QCOMPARE(page.selected().pos, 88U);
+        page.press(page.diagram(), Qt::Key_Left);
+        QCOMPARE(page.entries()->currentIndex().row(), 10);
+        page.click("indexes.batch");
+        QCOMPARE(page.workspace().page(), u"log"_s);
+        QCOMPARE(std::pair(page.selected().file, page.selected().pos),
+                 std::pair(u"00000000000000001209.log"_s, position));
+
+        page.press(page.window.get(), Qt::Key_3, Qt::ControlModifier);
+        const ui::IndexDiagram::Layout layout = page.diagram()->arranged();
+        const std::size_t first = page.diagram()->content().scene.rows.at(layout.entries.front().number).slot;
+        page.click(page.diagram(), layout.entries.front().box.center());
+        QCOMPARE(page.selected().pos, first * 8);
+        const ui::IndexDiagram::Cell cell = page.diagram()->arranged().cells.at(1);
+        page.click(page.diagram(), cell.box.center());
+        QCOMPARE(page.selected().offset, cell.batch->baseOffset);
+    }
+
+    void entriesPastTheListedPlacesAreMarkedToo()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        page.press(page.entries(), Qt::Key_E);
+        QCOMPARE(page.shown(), u"2418 .index 0"_s);
+        page.press(page.entries(), Qt::Key_End, Qt::ControlModifier);
+        QCOMPARE(page.shown(), u"2418 .index 132"_s);
+        QCOMPARE(page.entries()->model()->index(132, 0).data(ui::RemarkDelegate::kGlyphRole),
+                 static_cast<int>(ui::Look::Wrong));
+        QVERIFY(!page.child<QPushButton>("indexes.next")->isEnabled());
+        page.click("indexes.previous");
+        page.click("indexes.previous");
+        QCOMPARE(page.shown(), u"0 .index 9"_s);
+        VERIFY_SAYS(page.effect(), "Large gap");
+    }
+
+    void chartZoomsWithTheTimeline()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        const ui::SelectionModel& selection = page.workspace().selection();
+        const auto pinOf = [&page](std::size_t row) {
+            return *std::ranges::find(page.plot()->picture().pins, row, &core::IndexPicture::Pin::row);
         };
-        const QRect chart = inView(shown.view.spacing());
-        const QRect side = inView(shown.view.side());
-        QVERIFY(chart.width() > before.width() && chart.height() >= before.height());
-        QVERIFY(!chart.intersects(side));
-        QVERIFY(side.right() < shown.view.width());
-        before = chart.size();
+        const double left = page.plot()->mapTo(page.window.get(), QPoint()).x();
+        for (int step = 0; step < 6; ++step) {
+            QVERIFY(std::abs(pinOf(1).x + left - selection.sight().pixelOf(1310)) < 1);
+            page.press(page.plot(), Qt::Key_Plus);
+        }
+        QVERIFY(selection.sight().to - selection.sight().from < 200);
+        const auto wrong = std::ranges::find(page.plot()->picture().bars, core::IndexPicture::Bar::Kind::Wrong,
+                                             &core::IndexPicture::Bar::kind);
+        QVERIFY(wrong != page.plot()->picture().bars.end() && wrong->offset == 1310);
+        page.click(page.plot()->viewport(), {wrong->right + 20, page.plot()->height() / 2.0 + 30});
+        QCOMPARE(page.shown(), u"1209 .index 11"_s);
+        page.press(page.plot(), Qt::Key_0);
+        page.click(page.plot()->viewport(), page.plot()->placeOf(pinOf(2)).center());
+        QCOMPARE(page.shown(), u"2418 .index 0"_s);
+
+        page.press(page.plot(), Qt::Key_C, Qt::ControlModifier);
+        VERIFY_SAYS(QApplication::clipboard()->text(), "Cut off; 1 wrong entry");
+        QVERIFY(page.plot()->save(folder.temporary.filePath(u"chart.svg"_s)));
     }
-}
+
+    void lookupIsReplayedStepByStep()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        page.lookUp(u"1314"_s);
+        QCOMPARE(page.shown(), u"1209 .index 10"_s);
+        VERIFY_SAYS(page.diagram()->notes().join(u'|'), "lands inside|1314 is not reached");
+        QCOMPARE(page.selected().pos, 80U);
+
+        // Kafka's search of 133 entries compares 0, 66, 33, 16, 8, 12, 10 and 11.
+        const std::vector<ui::IndexDiagram::Chip> comparisons = page.diagram()->arranged().comparisons;
+        QCOMPARE(comparisons.size(), 8U);
+        page.click(page.diagram(), comparisons[1].box.center());
+        QCOMPARE(page.shown(), u"1209 .index 66"_s);
+        VERIFY_SAYS(page.effect(), "comparison 2: entry 66 has 1814, not below the target");
+        QVERIFY(page.diagram()->notes().isEmpty());
+        page.press(page.child<QLineEdit>(), Qt::Key_Down);
+        QCOMPARE(page.shown(), u"1209 .index 33"_s);
+        QTest::mouseClick(page.child<QToolButton>("indexes.play"), Qt::LeftButton);
+        QTRY_VERIFY(page.effect().contains(u"has the largest base offset"));
+        QTRY_VERIFY(page.effect().contains(u"comparison"));
+
+        page.lookUp(u"1325"_s);
+        QCOMPARE(page.diagram()->notes(), (QStringList{u"skips 2 batches"_s, u"1325 is here"_s}));
+        VERIFY_SAYS(page.effect(), "A scan without indexes gives the same result");
+        QCOMPARE(page.selected().offset, core::Offset{1325});
+        page.lookUp(u"2409"_s);
+        VERIFY_SAYS(page.effect(), "Its transaction was aborted");
+        page.lookUp(u"soon"_s);
+        VERIFY_SAYS(page.effect(), "Enter an offset");
+    }
+
+    void lookupOfATimeGoesThroughBothIndexes()
+    {
+        const test::PartitionCopy copy;
+        ByteVector log = copy.read("00000000000000000000.log");
+        test::flipBit(log, 17); // the stored CRC
+        copy.write("00000000000000000000.log", log);
+        const Page page(copy.dir);
+        page.lookUp(u"2023-11-14 22:16:15"_s); // a record every 250 ms from 22:13:20
+        VERIFY_SAYS(page.effect(), "finds offset 700 in segment 377");
+        QCOMPARE(page.diagram()->content().scene.focused()->position, 117'951);
+        while (page.diagram()->content().scene.file != IndexFile::TimeIndex && page.diagram()->content().frame > 0) {
+            page.press(page.child<QLineEdit>(), Qt::Key_Up);
+        }
+        VERIFY_SAYS(page.effect(), "timestamp 2023-11-14 22:16:09.250, offset 677");
+        page.lookUp(u"0"_s);
+        QVERIFY(hasColour(page.child<ui::AnswerLine>()->grab().toImage(),
+                          ui::Tints::current().foreground(ui::Look::Wrong)) ||
+                page.effect().contains(u"corrupt"));
+    }
+
+    void oldViewIdLooksUpTheSelectedOffset()
+    {
+        const Folder folder(damagedOrders());
+        const test::ShownWindow shown(folder.logDir + "/orders-0");
+        ui::ScreenshotRequest request;
+        request.file = folder.temporary.filePath(u"lookup.png"_s);
+        request.view = u"lookup"_s;
+        request.offset = 1000;
+        const ui::Screenshot screenshot(request, *shown.window);
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(request.file), 60'000);
+        VERIFY_SAYS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
+                    "finds offset 1000 in segment 0");
+    }
+
+    void oneButtonRebuildsAndUndoes()
+    {
+        FileMap files = damagedOrders();
+        files.erase(pathOf(kLast, ".timeindex"));
+        files.at(pathOf(kThird, ".txnindex")).resize(68);
+        const Folder folder(files);
+        const Page page(folder);
+        const auto isOnDisk = [&folder](const FileMap& expected) {
+            return std::ranges::all_of(expected, [&folder](const auto& file) {
+                return !file.first.ends_with("index") ||
+                       test::readFile(folder.logDir + "/" + file.first) == file.second;
+            });
+        };
+        const auto marks = [&page] { return page.plot()->picture().pins.size() + page.plot()->picture().boxes.size(); };
+        const QList<QPushButton*> buttons = page.window->findChildren<QPushButton*>();
+        QCOMPARE(
+            std::ranges::count_if(
+                buttons, [](const QPushButton* each) { return each->isVisible() && each->text().contains(u"ebuild"); }),
+            1);
+        auto* const button = page.child<QPushButton>("indexes.rebuild");
+        VERIFY_SAYS(button->text(), "Rebuild 5 index");
+        QCOMPARE(marks(), 5U);
+        page.lookUp(u"1314"_s);
+
+        page.click(button);
+        QVERIFY(isOnDisk(orders().files()));
+        QCOMPARE(marks(), 0U);
+        QCOMPARE(page.diagram()->notes().value(1), u"1314 is here"_s);
+        QCOMPARE(button->text(), u"Undo rebuild"_s);
+        page.press(button, Qt::Key_Space);
+        QVERIFY(isOnDisk(files));
+        QCOMPARE(marks(), 5U);
+        page.click("indexes.plan");
+        QCOMPARE(page.workspace().page(), u"plan"_s);
+    }
+
+    void anIndexThatProvesALossIsNotRebuiltUnseen()
+    {
+        FileMap files = orders().files();
+        files.at(pathOf(kSecond, ".log")).resize(100'000);
+        const Folder folder(files);
+        const Page page(folder);
+        QCOMPARE(page.child<QPushButton>("indexes.rebuild")->text(), u"Plan repair…"_s);
+    }
+
+    void aNoteOnHealthAsksForNoRepair()
+    {
+        FileMap files = orders().files();
+        files[pathOf(700, ".index")].resize(8);
+        const Folder folder(files);
+        const Page page(folder);
+        page.press(page.window.get(), Qt::Key_1, Qt::ControlModifier);
+        for (const QPushButton* const button : page.window->findChildren<QPushButton*>()) {
+            QVERIFY2(!button->isVisible() || !button->property("primary").toBool(), qPrintable(button->text()));
+        }
+    }
+
+    void manySegmentsOpenOnTheFaultyIndex()
+    {
+        test::PartitionBuilder made;
+        for (int segment = 0; segment < 500; ++segment) {
+            made.segment().records(5, 1000).records(5, 1000);
+        }
+        FileMap files = made.files();
+        files.erase(pathOf(1200, ".index"));
+        test::flipBit(files.at(pathOf(3000, ".log")), 200);
+        const Folder folder(files);
+        const Page page(folder);
+        QCOMPARE(page.shown(), u"1200 .index -"_s);
+        QCOMPARE(page.health()->model()->index(0, 0).data(), u"1200"_s);
+        QCOMPARE(lastCell(*page.health()->model(), 1), u"Corrupt log|see Health"_s);
+        QCOMPARE(page.plot()->picture().pins.size(), 1U);
+    }
+
+    void hostileEntriesAreDrawn()
+    {
+        FileMap files = orders().files();
+        for (const char* const suffix : {".index", ".timeindex", ".txnindex"}) {
+            files.at(pathOf(kSecond, suffix)) = test::garbage(5000);
+        }
+        const Folder folder(files);
+        const Page page(folder);
+        for (int column = 1; column <= 3; ++column) {
+            page.click(page.health()->viewport(),
+                       page.health()->visualRect(page.health()->model()->index(1, column)).center());
+            page.press(page.entries(), Qt::Key_PageDown);
+            QVERIFY(!page.effect().isEmpty());
+        }
+        page.lookUp(u"1500"_s);
+        QCOMPARE(page.plot()->picture().pins.size(), 3U);
+    }
+};
 
 QTEST_MAIN(TestIndexesView)
 #include "tst_indexes_view.moc"

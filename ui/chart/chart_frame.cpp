@@ -1,6 +1,5 @@
 #include "ui/chart/chart_frame.h"
 
-#include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
@@ -12,7 +11,6 @@
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/row_table.h"
-#include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 
 namespace ui {
@@ -28,17 +26,14 @@ ChartFrame::ChartFrame(QWidget* parent)
     : QWidget(parent)
     , title_(new QLabel(this))
     , subtitle_(new ElidedLabel(this))
-    , fitButton_(newButton(this, "chart.fit", [this] { emit fitWanted(); }))
     , tableButton_(newButton(this, "chart.table", [this] { showContent(); }))
-    , saveButton_(newButton(this, "chart.save", [this] { askWhere(); }))
+    , saveButton_(newButton(this, "chart.save", [this] { plot_->askToSave(); }))
     , stack_(new QStackedWidget(this))
     , plot_(new ChartPlot(this))
     , table_(new RowTable(this))
-    , empty_(new StatePage(this))
     , model_(new QStandardItemModel(0, 3, this))
 {
-    QBoxLayout* const header =
-        layRow(nullptr, {title_, {subtitle_, 1}, fitButton_, tableButton_, saveButton_}, {12, 6, 10, 2}, 8);
+    QBoxLayout* const header = layRow(nullptr, {title_, {subtitle_, 1}, tableButton_, saveButton_}, {12, 6, 10, 2}, 8);
     layColumn(this, {header, {stack_, 1}}, {0, 0, 0, 4});
     setGround(this, Tint::Base);
     table_->setModel(model_);
@@ -47,14 +42,9 @@ ChartFrame::ChartFrame(QWidget* parent)
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignRight | Qt::AlignVCenter);
     stack_->addWidget(plot_);
     stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    fitButton_->setIcon(icon(QStringLiteral("fit")));
-    fitButton_->hide();
     tableButton_->setCheckable(true);
     saveButton_->setIcon(icon(QStringLiteral("export")));
-    connect(plot_, &ChartPlot::rangeWanted, this, &ChartFrame::rangeWanted);
-    connect(plot_, &ChartPlot::fitWanted, this, &ChartFrame::fitWanted);
-    connect(plot_, &ChartPlot::chosen, this, &ChartFrame::chosen);
+    connect(plot_, &ChartPlot::failed, subtitle_, &ElidedLabel::setText);
     retranslate();
     onRestyle(this, [this] { retranslate(); });
 }
@@ -68,29 +58,19 @@ void ChartFrame::setTitle(const QString& title, const QString& subtitle, const Q
     table_->setAccessibleName(title);
 }
 
-void ChartFrame::setData(const ChartData& data, const QString& emptySentence)
+void ChartFrame::setData(const ChartData& chart)
 {
-    plot_->setData(data);
-    empty_->setState(emptySentence, {});
-    fitButton_->setVisible(data.zoomed);
-    tableButton_->setEnabled(!data.isEmpty());
-    saveButton_->setEnabled(!data.isEmpty());
+    plot_->setData(chart);
     showContent();
 }
 
 void ChartFrame::showContent()
 {
-    const ChartData& chart = data();
+    const ChartData& chart = plot_->data();
     const bool listed = tableButton_->isChecked();
-    stack_->setCurrentWidget(chart.isEmpty() ? static_cast<QWidget*>(empty_)
-                             : listed        ? static_cast<QWidget*>(table_)
-                                             : plot_);
+    stack_->setCurrentWidget(listed ? static_cast<QWidget*>(table_) : plot_);
     model_->setRowCount(0);
     for (auto at = chart.points.begin(); listed && at != chart.points.end(); ++at) {
-        if (chart.form == ChartData::Form::Band && at != chart.points.begin() && at->min == at[-1].min &&
-            at->max == at[-1].max) {
-            continue; // a value that holds over many columns is one row
-        }
         QList<QStandardItem*> row;
         // A step of 1: every digit counts in a table.
         for (const QString& text : {chart.xWords(at->x, 1), chart.yWords(at->min, 1), chart.yWords(at->max, 1)}) {
@@ -102,43 +82,17 @@ void ChartFrame::showContent()
     }
 }
 
-const ChartData& ChartFrame::data() const
-{
-    return plot_->data();
-}
-
-void ChartFrame::copy()
-{
-    plot_->copy();
-}
-
-QWidget* ChartFrame::plot() const
-{
-    return plot_;
-}
-
-void ChartFrame::askWhere()
-{
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save the chart as an image"), QString(),
-                                                      tr("PNG image (*.png);;SVG image (*.svg)"));
-    if (!path.isEmpty() && !plot_->save(path)) {
-        subtitle_->setText(tr("%1 could not be written.").arg(path));
-    }
-}
-
 void ChartFrame::retranslate()
 {
-    setName(fitButton_, tr("Reset zoom"));
     tableButton_->setText(tr("Table"));
     tableButton_->setToolTip(tr("Show the data as a table"));
     saveButton_->setToolTip(tr("Save as PNG or SVG…"));
     saveButton_->setAccessibleName(tr("Save image…"));
     title_->setFont(bold(bodyFont()));
     setQuiet(subtitle_, secondaryFont());
-    for (QPushButton* button : {fitButton_, tableButton_, saveButton_}) {
+    for (QPushButton* button : {tableButton_, saveButton_}) {
         button->setFixedHeight(scaled(kButtonHeight));
     }
-    fitButton_->setFixedWidth(scaled(kSaveWidth));
     saveButton_->setFixedWidth(scaled(kSaveWidth));
 }
 

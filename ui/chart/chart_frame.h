@@ -16,7 +16,6 @@ namespace ui {
 class ChartPlot;
 class ElidedLabel;
 class RowTable;
-class StatePage;
 
 class ChartFrame : public QWidget {
     Q_OBJECT
@@ -25,32 +24,19 @@ public:
 
     /// `heads` of the table: x, and the smallest and largest y.
     void setTitle(const QString& title, const QString& subtitle, const QStringList& heads);
-    /// Without points the sentence stands in the chart's place.
-    void setData(const ChartData& data, const QString& emptySentence);
-    const ChartData& data() const;
-    void copy();
-    QWidget* plot() const;
-    RowTable* table() const { return table_; }
-
-signals:
-    void rangeWanted(const ui::ValueRange& range);
-    void fitWanted();
-    void chosen(qint64 x);
+    void setData(const ChartData& chart);
 
 private:
     void retranslate();
     void showContent();
-    void askWhere();
 
     QLabel* title_;
     ElidedLabel* subtitle_;
-    QPushButton* fitButton_;
     QPushButton* tableButton_;
     QPushButton* saveButton_;
     QStackedWidget* stack_;
     ChartPlot* plot_;
     RowTable* table_;
-    StatePage* empty_;
     QStandardItemModel* model_;
 };
 

@@ -1,50 +1,108 @@
 #include "ui/indexes/indexes_table.h"
 
+#include <QApplication>
+
 #include <algorithm>
 
+#include "ui/document/document.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
+#include "ui/look/style_paint.h"
 #include "ui/look/words.h"
 
 namespace ui {
 
-void IndexEntriesModel::setContents(std::shared_ptr<const IndexContents> contents, IndexTable table,
-                                    std::int64_t segmentEnd)
+namespace {
+
+constexpr int kPageRows = 64;
+constexpr int kPageJobs = 4;
+constexpr std::size_t kMostRows = 10'000'000;
+
+} // namespace
+
+void RemarkDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
-    beginResetModel();
-    contents_ = std::move(contents);
-    table_ = table;
-    segmentEnd_ = segmentEnd;
-    endResetModel();
+    QStyleOptionViewItem item = option;
+    initStyleOption(&item, index);
+    const QString text = std::exchange(item.text, {});
+    QApplication::style()->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
+    if (const QVariant look = index.data(kGlyphRole); look.isValid()) {
+        const int size = scaled(16);
+        painter->drawPixmap(QStyle::alignedRect(item.direction, Qt::AlignCenter, {size, size}, item.rect),
+                            glyph(static_cast<Look>(look.toInt()), size, painter->device()->devicePixelRatioF()));
+        return;
+    }
+    const Tints tints = Tints::current();
+    const QVariant look = index.data(kLookRole);
+    const QString remark = index.data(kRemarkRole).toString();
+    const bool stacked = !remark.isEmpty() && item.rect.height() >= scaled(32);
+    const QFont font = look.isValid() ? bold(item.font) : item.font;
+    QRectF area = QRectF(item.rect).adjusted(6, 0, -6, 0);
+    painter->save();
+    drawElided(painter, area.translated(0, stacked ? -scaled(7) : 0), text, font,
+               look.isValid() ? tints.foreground(static_cast<Look>(look.toInt())) : item.palette.color(QPalette::Text),
+               item.displayAlignment & Qt::AlignHorizontal_Mask);
+    area.adjust(stacked ? 0 : QFontMetricsF(font).horizontalAdvance(text) + 12, stacked ? 2 * scaled(8) : 0, 0, 0);
+    drawElided(painter, area, remark, stacked ? smallFont() : item.font, tints.color(Tint::Text2));
+    painter->restore();
 }
 
-int IndexEntriesModel::nextOdd(int row) const
+IndexEntriesModel::IndexEntriesModel(Document& document, QObject* parent)
+    : TableModel(parent)
+    , document_(document)
 {
-    if (contents_ == nullptr || contents_->odd(table_).empty()) {
-        return -1;
-    }
-    const auto& odd = contents_->odd(table_);
-    const auto next = std::ranges::upper_bound(odd, static_cast<std::int64_t>(row), {},
-                                               [](std::uint32_t one) { return static_cast<std::int64_t>(one); });
-    return static_cast<int>(next == odd.end() ? odd.front() : *next);
 }
 
-QString IndexEntriesModel::text(std::size_t row, int column) const
+void IndexEntriesModel::setFile(std::shared_ptr<const core::SegmentIndexHealth> segment, core::IndexFile file)
 {
-    if (column == kNumber) {
-        return formatCount(row);
+    if (segment != segment_ || file != file_) {
+        beginResetModel();
+        segment_ = std::move(segment);
+        file_ = file;
+        titles_ = core::indexColumns(file);
+        pages_.clear();
+        reading_.clear();
+        endResetModel();
     }
-    if (table_ == IndexTable::Offset) {
-        const core::OffsetEntry entry = contents_->offsetEntry(row);
-        return column == kFirst    ? formatOffset(entry.offset.value)
-               : column == kSecond ? formatCount(entry.position)
-                                   : formatCount(contents_->toNext(row));
+}
+
+std::size_t IndexEntriesModel::rows() const
+{
+    return segment_ == nullptr ? 0 : std::min(segment_->of(file_).entries, kMostRows);
+}
+
+const core::IndexRow* IndexEntriesModel::rowAt(int row) const
+{
+    const Page* const page = pages_.object(row / kPageRows);
+    if (page == nullptr) {
+        const_cast<IndexEntriesModel*>(this)->read(row / kPageRows);
     }
-    const core::TimeEntry entry = contents_->timeEntry(row);
-    return column == kFirst    ? formatTime(entry.timestamp.value)
-           : column == kSecond ? formatOffset(entry.offset.value)
-                               : formatCount(contents_->offsetsToNext(row, segmentEnd_));
+    return page != nullptr && row % kPageRows < std::ssize(*page) ? &(*page)[static_cast<std::size_t>(row % kPageRows)]
+                                                                  : nullptr;
+}
+
+void IndexEntriesModel::read(int page)
+{
+    if (reading_.value(page % kPageJobs, -1) == page || document_.partition() == nullptr) {
+        return;
+    }
+    reading_[page % kPageJobs] = page;
+    document_.run<Page>(
+        this, QString::number(page % kPageJobs), {},
+        [partition = document_.sharedPartition(), segment = segment_, file = file_, page](const core::RunContext& run) {
+            return core::readIndexRows(*partition, *segment, file, static_cast<std::size_t>(page) * kPageRows,
+                                       kPageRows, run);
+        },
+        [this, page, segment = segment_, file = file_](const core::Result<Page>& result) {
+            if (segment == segment_ && file == file_) {
+                reading_.remove(page % kPageJobs);
+                pages_.insert(page, result ? new Page(result.value()) : new Page); // the page's line tells of a failure
+                emit dataChanged(index(page * kPageRows, 0),
+                                 index(std::min(rowCount(), (page + 1) * kPageRows) - 1, columns() - 1));
+                emit loadedChanged();
+            }
+        });
 }
 
 QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
@@ -52,22 +110,40 @@ QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    const auto row = static_cast<std::size_t>(index.row());
-    const bool marked = index.column() == kToNext && contents_->isOdd(table_, row);
+    const auto slot = static_cast<std::size_t>(index.row());
+    const int column = index.column();
+    const bool isLast = column == columns() - 1;
+    const core::IndexFault* const fault = segment_->of(file_).faultOf(slot);
+    const QVariant look =
+        fault == nullptr || fault->finding.harmless ? QVariant() : static_cast<int>(lookOf(fault->finding.severity));
+    const core::IndexRow* const row = role == Qt::DisplayRole || role == Qt::AccessibleTextRole ||
+                                              role == Qt::ToolTipRole || role == RemarkDelegate::kRemarkRole
+                                          ? rowAt(index.row())
+                                          : nullptr;
     switch (role) {
     case Qt::DisplayRole:
-        return text(row, index.column());
-    case Qt::TextAlignmentRole:
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    case Qt::BackgroundRole:
-        return changedBackground(this, contents_->fileOf(table_), row * entryBytesOf(table_),
-                                 (row + 1) * entryBytesOf(table_));
-    case Qt::FontRole:
-        return fixedFont();
-    case Qt::DecorationRole:
-        return marked ? glyphIcon(contents_->oddLook(table_, row)) : QVariant();
+        return column == 1                     ? formatCount(slot)
+               : column == 0 || row == nullptr ? QString()
+               : isLast                        ? localized(row->has)
+                                               : localized(row->values.at(static_cast<std::size_t>(column - 2)));
     case Qt::AccessibleTextRole:
-        return marked ? tr("%1, unusual").arg(text(row, index.column())) : text(row, index.column());
+    case Qt::ToolTipRole:
+        return row != nullptr && column == 0 ? localized(row->effect) : QVariant();
+    case RemarkDelegate::kRemarkRole:
+        return row != nullptr && isLast ? localized(row->should) : QString();
+    case RemarkDelegate::kLookRole:
+        return isLast && fault != nullptr && fault->isWrong() ? look : QVariant();
+    case RemarkDelegate::kGlyphRole:
+        return column == 0 ? look : QVariant();
+    case Qt::TextAlignmentRole:
+        return (head(column).alignment | Qt::AlignVCenter).toInt();
+    case Qt::ForegroundRole:
+        return Tints::current().color(isLast ? Tint::Text2 : Tint::Text);
+    case Qt::BackgroundRole:
+        return changedBackground(this, core::segmentFileName(segment_->base, core::suffixOf(file_)),
+                                 slot * core::entryBytesOf(file_), (slot + 1) * core::entryBytesOf(file_));
+    case Qt::FontRole:
+        return isLast ? secondaryFont() : fixedFont();
     default:
         return {};
     }
@@ -75,12 +151,12 @@ QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
 
 TableModel::Head IndexEntriesModel::head(int column) const
 {
-    const bool offset = table_ == IndexTable::Offset;
-    //: bytes or offsets from an index entry to the next one
-    const QString gap = tr("Gap");
-    const QStringList titles = {QStringLiteral("#"), offset ? tr("Offset") : tr("Time"),
-                                offset ? tr("Position") : tr("Offset"), gap};
-    return {titles[column], Qt::AlignRight, column == kNumber ? tr("Entry") : QString()};
+    if (column < 2) {
+        return {column == 0 ? QString() : QStringLiteral("#"), Qt::AlignRight, column == 0 ? tr("State") : tr("Entry")};
+    }
+    return column == columns() - 1
+               ? Head{tr("The log has there")}
+               : Head{localizedSource(titles_.at(static_cast<std::size_t>(column - 2))), Qt::AlignRight};
 }
 
 } // namespace ui

@@ -1,36 +1,56 @@
 #pragma once
-// The entries of an index file as rows: number, what they say, how far the next one is; odd ones are marked.
+// The entries of an index file as rows, each with what the log has where it points. Rows are read a page at a time.
+
+#include <QCache>
+#include <QStyledItemDelegate>
 
 #include <memory>
 
-#include "ui/indexes/indexes_contents.h"
+#include "core/report/indexes/index_entries.h"
 #include "ui/look/table_model.h"
 
 namespace ui {
 
+class Document;
+
+/// Paints a cell whose text has the colour of a severity, with a quiet remark after or below it.
+class RemarkDelegate : public QStyledItemDelegate {
+public:
+    enum Role { kLookRole = Qt::UserRole, kRemarkRole, kGlyphRole }; // a Look as int, a text, a Look as int
+
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+};
+
 class IndexEntriesModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { kNumber, kFirst, kSecond, kToNext, kColumns };
+    IndexEntriesModel(Document& document, QObject* parent);
 
-    using TableModel::TableModel;
-
-    void setContents(std::shared_ptr<const IndexContents> contents, IndexTable table, std::int64_t segmentEnd);
-    IndexTable table() const { return table_; }
-    /// Next odd row behind this one, from the start again after the last; -1: none.
-    int nextOdd(int row) const;
-
+    /// A null `segment` empties the table.
+    void setFile(std::shared_ptr<const core::SegmentIndexHealth> segment, core::IndexFile file);
+    bool isLoaded() const { return reading_.isEmpty(); }
     QVariant data(const QModelIndex& index, int role) const override;
 
-private:
-    std::size_t rows() const override { return contents_ == nullptr ? 0 : contents_->rows(table_); }
-    int columns() const override { return kColumns; }
-    Head head(int column) const override;
-    QString text(std::size_t row, int column) const;
+signals:
+    void loadedChanged();
 
-    std::shared_ptr<const IndexContents> contents_;
-    IndexTable table_ = IndexTable::Offset;
-    std::int64_t segmentEnd_ = 0;
+private:
+    using Page = std::vector<core::IndexRow>;
+
+    std::size_t rows() const override;
+    int columns() const override { return static_cast<int>(titles_.size()) + 3; }
+    Head head(int column) const override;
+    const core::IndexRow* rowAt(int row) const;
+    void read(int page);
+
+    Document& document_;
+    std::shared_ptr<const core::SegmentIndexHealth> segment_;
+    core::IndexFile file_ = core::IndexFile::OffsetIndex;
+    std::vector<const char*> titles_ = core::indexColumns(file_);
+    QCache<int, Page> pages_{200};
+    QHash<int, int> reading_; // the page of each of a few job slots, so that scrolling fast stops the older jobs
 };
 
 } // namespace ui

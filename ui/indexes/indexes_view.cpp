@@ -1,360 +1,540 @@
 #include "ui/indexes/indexes_view.h"
 
-#include <QEvent>
-#include <QFile>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QScrollArea>
 #include <QShortcut>
-#include <QSplitter>
-#include <QStackedWidget>
 
 #include <algorithm>
 
-#include "ui/chart/chart_frame.h"
-#include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selection.h"
-#include "ui/indexes/indexes_charts.h"
-#include "ui/indexes/indexes_side.h"
+#include "ui/indexes/index_chart.h"
+#include "ui/indexes/index_diagram.h"
+#include "ui/indexes/index_health_panel.h"
+#include "ui/indexes/index_lookup.h"
+#include "ui/indexes/indexes_table.h"
 #include "ui/look/answer_line.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
+#include "ui/look/link_button.h"
+#include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/sheets/sheet_parts.h"
 
 namespace ui {
 
-namespace {
+using core::IndexFile;
 
-constexpr int kSideWidth = 372;
-constexpr int kPlanHeight = 27;
-
-} // namespace
+constexpr int kNarrowWidth = 1340;
 
 IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
-    , answer_(new AnswerLine(this))
-    , plan_(newButton(answer_, "indexes.plan", [this] { planRebuild(said_.request); }))
-    , next_(newButton(answer_, "indexes.next", [this] { showNextAffected(); }))
-    , stack_(new QStackedWidget(this))
-    , page_(new QWidget(stack_))
-    , state_(new StatePage(stack_))
-    , spacing_(new ChartFrame(page_))
-    , entries_(new ChartFrame(page_))
-    , times_(new ChartFrame(page_))
-    , side_(new IndexesSide(page_))
+    , area_(newScrollArea(this, new QWidget))
+    , state_(new StatePage(this))
+    , chart_(new IndexChart(context, area_->widget()))
+    , header_(new PanelHeader(area_->widget()))
+    , subtitle_(new ElidedLabel(header_))
+    , lookup_(new IndexLookup(context, header_))
+    , diagram_(new IndexDiagram(area_->widget()))
+    , effect_(new AnswerLine(area_->widget()))
+    , aside_(new ElidedLabel(effect_))
+    , files_(new ChoiceButtons(3, area_->widget()))
+    , count_(new ElidedLabel(area_->widget()))
+    , bytes_(new LinkButton(area_->widget()))
+    , batch_(new LinkButton(area_->widget()))
+    , previous_(newButton(area_->widget(), "indexes.previous", [this] { stepProblem(-1); }))
+    , next_(newButton(area_->widget(), "indexes.next", [this] { stepProblem(1); }))
+    , table_(new RowTable(area_->widget()))
+    , model_(new IndexEntriesModel(context.document, this))
+    , panel_(new IndexHealthPanel(context, area_->widget()))
 {
-    plan_->setIcon(icon(QStringLiteral("wrench")));
-    answer_->layout()->addWidget(next_);
-    answer_->layout()->addWidget(plan_);
-    auto* below = new QSplitter(Qt::Horizontal, page_);
-    below->addWidget(entries_);
-    below->addWidget(times_);
-    auto* charts = new QSplitter(Qt::Vertical, page_);
-    charts->addWidget(spacing_);
-    charts->addWidget(below);
-    charts->setStretchFactor(0, 11);
-    charts->setStretchFactor(1, 10);
-    below->setChildrenCollapsible(false);
-    charts->setChildrenCollapsible(false);
-    layRow(page_, {{charts, 1}, side_});
-    stack_->addWidget(page_);
-    stack_->addWidget(state_);
-    layColumn(this, {answer_, {stack_, 1}});
-
-    connect(state_, &StatePage::pressed, this, [this] {
-        if (segment_) { // it was read and has no index files, or it could not be read
-            contents_ != nullptr ? planRebuild({.segments = {*segment_}}) : load(*segment_);
-        }
-    });
-    for (ChartFrame* frame : {spacing_, entries_, times_}) {
-        auto* const axis = frame == times_ ? &offsets_ : &bytes_;
-        connect(frame, &ChartFrame::rangeWanted, this, [this, axis](const ValueRange& range) { zoom(*axis, range); });
-        connect(frame, &ChartFrame::fitWanted, this, [this, axis] { zoom(*axis, {}); });
-        context.actions.handle(QStringLiteral("edit.copy"), frame->plot(), [frame] { frame->copy(); });
+    files_->setObjectName(QStringLiteral("indexes.files"));
+    bytes_->setObjectName(QStringLiteral("indexes.bytes"));
+    batch_->setObjectName(QStringLiteral("indexes.batch"));
+    table_->setObjectName(QStringLiteral("indexes.entries"));
+    table_->setModel(model_);
+    table_->setItemDelegate(new RemarkDelegate(table_));
+    header_->add(subtitle_, 1);
+    header_->add(lookup_);
+    effect_->setTinted();
+    effect_->layout()->addWidget(aside_);
+    auto* const controls = new QWidget(area_->widget());
+    layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 10);
+    setGround(controls, Tint::Window, Qt::BottomEdge);
+    QBoxLayout* const left = layColumn(nullptr, {header_, diagram_, effect_, controls, {table_, 1}});
+    layColumn(area_->widget(), {chart_, newRule(QFrame::HLine), {layRow(nullptr, {{left, 1}, panel_}), 1}});
+    area_->setFocusPolicy(Qt::NoFocus);
+    layColumn(this, {area_, state_});
+    state_->hide();
+    const std::array<QWidget*, 7> order = {
+        diagram_, files_->findChildren<QPushButton*>().back(), bytes_, batch_, previous_, next_, table_};
+    for (std::size_t i = 2; i < order.size(); ++i) {
+        setTabOrder(order.at(i - 1), order.at(i));
     }
-    connect(spacing_, &ChartFrame::chosen, this, &IndexesView::chooseByte);
-    connect(entries_, &ChartFrame::chosen, this, &IndexesView::chooseByte);
-    connect(times_, &ChartFrame::chosen, this, [this](qint64 offset) {
-        if (const auto found = contents_ != nullptr ? contents_->rowOf(IndexTable::Time, offset) : std::nullopt) {
-            chooseRow(IndexTable::Time, *found);
-        }
-    });
-    new QShortcut(Qt::Key_E, this, side_, &IndexesSide::nextOdd, Qt::WidgetWithChildrenShortcut);
-    connect(side_, &IndexesSide::rowChosen, this,
-            [this](IndexTable table, qint64 number) { chooseRow(table, static_cast<std::size_t>(number)); });
-    connect(side_, &IndexesSide::bytesWanted, this, [this] { context_.pages.show(QStringLiteral("bytes")); });
-    connect(side_, &IndexesSide::tableChanged, this, &IndexesView::showRows);
-    connect(&context.document, &Document::glanceReady, this, &IndexesView::restart);
-    connect(&context.document, &Document::settingsChanged, this, &IndexesView::restart);
-    connect(&context.document, &Document::findingsChanged, this, &IndexesView::showAnswer);
-    connect(&context.document, &Document::stageChanged, this, &IndexesView::showAnswer);
-    connect(&context.selection, &SelectionModel::changed, this, &IndexesView::followSelection);
-    connect(&context.preferences, &Preferences::changed, this, [this] {
-        showCharts(); // the time zone
-        side_->entries()->viewport()->update();
-    });
     setFocusPolicy(Qt::StrongFocus);
-    setFocusProxy(side_->entries());
-    retranslate();
-    restart();
-    onEvent(this, {QEvent::LanguageChange, QEvent::FontChange}, [this] { retranslate(); });
-    onEvent(this, {QEvent::Show}, [this] { followSelection(); });
-}
+    setFocusProxy(table_);
+    connectParts();
 
-void IndexesView::restart()
-{
-    segment_.reset();
-    contents_.reset();
-    showAnswer();
-    followSelection();
-}
-
-const core::Segment* IndexesView::shownSegment() const
-{
-    const core::PartitionDir* partition = context_.document.partition();
-    return partition == nullptr || !segment_ ? nullptr : partition->segment(*segment_);
-}
-
-std::int64_t IndexesView::segmentEnd() const
-{
-    const core::Segment* segment = shownSegment();
-    if (segment == nullptr) {
-        return 0;
+    Document* const document = &context.document;
+    connect(document, &Document::glanceReady, this, [this] { restart(core::Offset{INT64_MIN}); });
+    connect(document, &Document::logGrew, this,
+            [this, document] { restart(document->partition()->segments.back().base); });
+    for (const auto signal : {&Document::findingsChanged, &Document::stageChanged, &Document::settingsChanged}) {
+        connect(document, signal, this, &IndexesView::judge);
     }
-    const std::optional<core::Offset> end = segment->nextBase ? segment->nextBase : context_.document.glance().logEnd;
-    return end ? std::max(end->value, segment->base.value) : segment->base.value;
+    connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
+        if (origin != this && !lookup_->isReading() && then_ == Then::Nothing) {
+            follows_ = true;
+            lookup_->clear();
+            followSelection();
+        }
+    });
+    connect(&context.pages, &Pages::lookupRequested, this, &IndexesView::lookUp);
+    connect(&context.preferences, &Preferences::changed, this, &IndexesView::refresh); // the time zone
+    afterRestyle(this, [this] {
+        model_->retranslate();
+        refresh();
+    });
+    restart(core::Offset{INT64_MIN});
+}
+
+void IndexesView::connectParts()
+{
+    const auto chooseFault = [this](std::size_t segment, IndexFile file) {
+        choose(segment, focusOnFault(segment, file));
+    };
+    const auto chooseEntry = [this](std::size_t slot) { choose(row(), {focus_.file, slot}); };
+    connect(chart_, &IndexChart::faultChosen, this, chooseFault);
+    connect(panel_, &IndexHealthPanel::chosen, this, chooseFault);
+    connect(files_, &ChoiceButtons::chose, this, [this](int number) {
+        const IndexFile file = core::kIndexFiles.at(static_cast<std::size_t>(number));
+        const core::IndexRow* const shown = diagram_->content().scene.focused();
+        const bool nearby =
+            shown != nullptr && file != IndexFile::TxnIndex && !health_->segments[row()].of(file).hasProblem();
+        choose(row(), nearby ? core::IndexFocus{file, {}, shown->offset} : focusOnFault(row(), file));
+    });
+    connect(chart_, &IndexChart::offsetChosen, this, [this](core::Offset offset, IndexFile file) {
+        if (health_ != nullptr) {
+            choose(health_->rowOf(offset), {file, {}, offset});
+        }
+    });
+    connect(diagram_, &IndexDiagram::entryChosen, this, chooseEntry);
+    connect(diagram_, &IndexDiagram::batchChosen, this, &IndexesView::showBatch);
+    connect(diagram_, &IndexDiagram::comparisonChosen, this, [this](std::size_t number) {
+        const IndexDiagram::Content shown = diagram_->content();
+        const std::vector<core::LookupFrame>& frames = shown.replay->frames;
+        const auto first = std::ranges::find(frames, frames[shown.frame].search, &core::LookupFrame::search);
+        lookup_->showFrame(static_cast<std::size_t>(first - frames.begin()) + number);
+    });
+    connect(table_, &RowTable::rowChosen, this,
+            [chooseEntry](const QModelIndex& index) { chooseEntry(static_cast<std::size_t>(index.row())); });
+    connect(table_, &RowTable::rowEntered, bytes_, &LinkButton::click);
+    connect(bytes_, &LinkButton::clicked, this, [this] {
+        if (const core::IndexRow* const shown = diagram_->content().scene.focused()) {
+            choose(row(), {focus_.file, reading_ ? focus_.slot : shown->slot});
+        }
+        context_.pages.show(QStringLiteral("bytes"));
+    });
+    connect(batch_, &LinkButton::clicked, this, [this] {
+        if (const core::IndexRow* const shown = diagram_->content().scene.focused();
+            shown != nullptr && (shown->batch || shown->right)) {
+            showBatch(core::BatchHeader(shown->batch ? *shown->batch : *shown->right));
+        }
+    });
+    connect(lookup_, &IndexLookup::changed, this, &IndexesView::followLookup);
+    connect(lookup_, &IndexLookup::failed, this, [this](const QString& sentence) {
+        effect_->setAnswer(sentence, Look::Info);
+        aside_->hide();
+        emit loadedChanged();
+    });
+    connect(chart_, &IndexChart::loadedChanged, this, &View::loadedChanged);
+    connect(model_, &IndexEntriesModel::loadedChanged, this, &View::loadedChanged);
+    for (const int direction : {1, -1}) {
+        new QShortcut(
+            direction > 0 ? QKeySequence(Qt::Key_E) : QKeySequence(Qt::SHIFT | Qt::Key_E), this, this,
+            [this, direction] { stepProblem(direction); }, Qt::WidgetWithChildrenShortcut);
+    }
+}
+
+bool IndexesView::isLoaded() const
+{
+    return !reading_ && !naming_ && !lookup_->isReading() && chart_->isLoaded() && model_->isLoaded();
+}
+
+void IndexesView::showEvent(QShowEvent*)
+{
+    if (stale_) {
+        judge();
+    } else if (health_ != nullptr) {
+        chart_->setHealth(health_);
+        followSelection();
+    }
+}
+
+void IndexesView::resizeEvent(QResizeEvent*)
+{
+    chart_->setFixedHeight(std::clamp(height() * 29 / 100, scaled(124), scaled(260)));
+    diagram_->setFixedHeight(std::clamp(height() * 26 / 100, scaled(156), scaled(210)));
+    panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
+                                     scaled(300), scaled(540)));
+    table_->setMinimumHeight(scaled(72));
+    refresh();
+}
+
+void IndexesView::restart(core::Offset changedFrom)
+{
+    const core::PartitionDir* const partition = context_.document.partition();
+    const std::string dir = partition == nullptr ? std::string() : partition->dir;
+    if (std::exchange(dir_, dir) != dir) {
+        base_.reset();
+        follows_ = true;
+        lookup_->clear();
+    }
+    reading_ = naming_ = false;
+    then_ = Then::Nothing;
+    health_.reset();
+    chart_->forget(changedFrom);
+    model_->setFile({}, focus_.file);
+    judge();
+    if (changedFrom.value == INT64_MIN) {
+        lookup_->askAgain();
+    }
+}
+
+void IndexesView::judge()
+{
+    Document& document = context_.document;
+    stale_ = !isVisible() || document.partition() == nullptr;
+    if (stale_) {
+        return;
+    }
+    core::IndexHealth health = core::indexHealth(*document.partition(), document.glance().segments,
+                                                 document.glance().logEnd, document.findings());
+    area_->setVisible(!health.segments.empty());
+    state_->setVisible(health.segments.empty());
+    state_->setState(tr("There are no segments, and therefore no indexes."), {});
+    if (health.segments.empty()) {
+        return;
+    }
+    naming_ = document.stage() == Document::Stage::Ready &&
+              std::ranges::any_of(health.segments, [](const auto& each) { return each.files.front().wrong > 1; });
+    if (naming_) {
+        document.run<core::IndexHealth>(
+            this, QStringLiteral("copies"), {},
+            [health,
+             partition = document.sharedPartition()](const core::RunContext&) -> core::Result<core::IndexHealth> {
+                core::IndexHealth named = health;
+                core::nameCopiedIndexes(named, *partition);
+                return named;
+            },
+            [this](const core::Result<core::IndexHealth>& named) {
+                if (std::exchange(naming_, false) && named) {
+                    adoptHealth(named.value());
+                }
+            });
+    }
+    adoptHealth(std::move(health));
+}
+
+void IndexesView::adoptHealth(core::IndexHealth health)
+{
+    health_ = std::make_shared<const core::IndexHealth>(std::move(health));
+    chart_->setHealth(health_);
+    panel_->setHealth(health_);
+    if (follows_ || !base_) {
+        follows_ = true;
+        followSelection();
+    } else {
+        open(row(), focus_, then_);
+    }
 }
 
 void IndexesView::followSelection()
 {
-    const core::PartitionDir* partition = context_.document.partition();
-    if (partition == nullptr || !isVisible()) { // caught up with when it is shown
+    if (health_ == nullptr || !follows_ || !isVisible()) {
         return;
     }
-    if (partition->segments.empty()) {
-        showState(tr("There are no segments, and therefore no indexes."), {});
+    if (lookup_->replay() != nullptr) { // it ended while the page was hidden
+        base_ = health_->segments.front().base;
+        followLookup();
         return;
     }
     const Selection& selection = context_.selection.current();
-    const core::Segment* wanted = nullptr;
-    if (selection.dir == QFile::decodeName(partition->dir.c_str())) {
-        if (selection.segment) {
-            wanted = partition->segment(*selection.segment);
-        } else if (selection.offset) {
-            wanted = partition->segmentOf(*selection.offset);
+    const std::optional<core::Offset> place = selection.segment ? selection.segment : selection.offset;
+    const std::optional<IndexFile> file = core::indexFileOf(selection.file.toStdString());
+    std::size_t segment = place ? health_->rowOf(*place) : base_ ? row() : health_->segments.size() - 1;
+    const auto worstOf = [this](std::size_t each) {
+        const core::IndexFileHealth& worst = health_->segments[each].of(health_->segments[each].worstFile());
+        return worst.hasProblem() ? worst.worst()->finding.severity : core::Severity::Info;
+    };
+    if (file) {
+        const std::size_t slot = selection.pos / core::entryBytesOf(*file);
+        const bool atEntry = slot < health_->segments[segment].of(*file).entries && (selection.length > 0 || slot > 0);
+        open(segment, atEntry ? core::IndexFocus{*file, slot} : focusOnFault(segment, *file), Then::Nothing);
+    } else if (health_->faulty > 0 && (!selection.finding.isEmpty() || !place)) {
+        // A finding about something else says nothing of which index matters.
+        for (std::size_t each = 0; each < health_->segments.size(); ++each) {
+            segment = worstOf(each) < worstOf(segment) ? each : segment;
         }
-    }
-    if (wanted == nullptr) { // a file that belongs to no segment leaves the page as it is
-        wanted = shownSegment() != nullptr ? shownSegment() : &partition->segments.back();
-    }
-    if (!segment_ || *segment_ != wanted->base) {
-        load(wanted->base);
-        return;
-    }
-    showRows();
-}
-
-void IndexesView::load(core::Offset segment)
-{
-    segment_ = segment;
-    contents_.reset();
-    bytes_.reset();
-    offsets_.reset();
-    loading_ = true;
-    retranslate(); // titles name the segment
-    context_.document.run<std::shared_ptr<const IndexContents>>(
-        this, QStringLiteral("indexes"), tr("Reading indexes"),
-        [partition = context_.document.sharedPartition(), settings = context_.document.settings(),
-         segment](const core::RunContext& run) -> core::Result<std::shared_ptr<const IndexContents>> {
-            const core::Segment* found = partition->segment(segment);
-            if (found == nullptr) {
-                return core::Error{core::Errc::Malformed, "there is no such segment"};
-            }
-            return IndexContents::load(*partition, *found, settings, run);
-        },
-        [this](const core::Result<std::shared_ptr<const IndexContents>>& result) { adopt(result); });
-}
-
-void IndexesView::adopt(const core::Result<std::shared_ptr<const IndexContents>>& result)
-{
-    loading_ = false;
-    const core::Segment* segment = shownSegment();
-    if (!result || segment == nullptr) {
-        const QString reason = result ? QString() : localized(result.error().message());
-        showState(tr("Can't read the indexes of segment %1: %2.")
-                      .arg(formatOffset(segment_.value_or(core::Offset{}).value), reason),
-                  tr("Try again"));
-        emit loadedChanged();
-        return;
-    }
-    contents_ = result.value();
-    if (!contents_->has(IndexTable::Offset) && !contents_->has(IndexTable::Time)) {
-        showState(tr("Segment %1 has no .index and no .timeindex: the broker rebuilds them from the log at startup.")
-                      .arg(formatOffset(segment->base.value)),
-                  tr("Plan rebuild…"));
+        open(segment, focusOnFault(segment, health_->segments[segment].worstFile()), Then::Nothing);
     } else {
-        stack_->setCurrentWidget(page_);
-        side_->setContents(contents_, segmentEnd(), context_.document.settings());
-        showRows();
-        showCharts();
+        const IndexFile kept = focus_.file == IndexFile::TxnIndex ? IndexFile::OffsetIndex : focus_.file;
+        const bool inside = selection.offset > health_->segments[segment].base;
+        open(segment,
+             inside ? core::IndexFocus{kept, {}, selection.offset}
+                    : focusOnFault(segment, health_->segments[segment].worstFile()),
+             Then::Nothing);
     }
-    emit loadedChanged();
 }
 
-void IndexesView::showState(const QString& sentence, const QString& button)
+void IndexesView::lookUp(const GoTarget& target)
 {
-    state_->setState(sentence, button);
-    stack_->setCurrentWidget(state_);
+    const std::optional<core::Offset> selected = context_.selection.current().offset;
+    lookup_->ask(target == GoTarget{} && selected ? GoTarget{GoTarget::Kind::Offset, selected->value} : target);
+    lookup_->focus();
 }
 
-void IndexesView::showAnswer()
+void IndexesView::followLookup()
 {
-    const core::PartitionDir* partition = context_.document.partition();
-    if (partition == nullptr) {
+    const std::shared_ptr<const core::LookupReplay> replay = lookup_->replay();
+    if (health_ == nullptr || !base_) {
         return;
     }
-    said_ = indexAnswer(*partition, context_.document.findings(), !context_.document.verdict().complete);
-    answer_->setAnswer(said_.sentence, said_.look);
-    plan_->setVisible(said_.filesToRebuild > 0 && !pathOnDisk(context_.document).empty());
-    const std::optional<core::Offset> next = nextAffected();
-    offerButton(next_, next ? tr("Show segment %1").arg(formatOffset(next->value)) : QString());
-    plan_->setText(tr("Plan rebuild…"));
-}
-
-std::optional<core::Offset> IndexesView::nextAffected() const
-{
-    auto next = segment_ ? said_.segments.upper_bound(*segment_) : said_.segments.end();
-    next = next == said_.segments.end() ? said_.segments.begin() : next;
-    return next == said_.segments.end() || *next == segment_ || context_.document.partition()->segment(*next) == nullptr
-               ? std::nullopt
-               : std::optional(*next);
-}
-
-void IndexesView::showNextAffected()
-{
-    const std::optional<core::Offset> next = nextAffected();
-    for (const core::Finding& finding : context_.document.findings()) {
-        if (finding.segment == next && finding.file.ends_with("index")) {
-            context_.selection.select(selectionOf(finding), this);
-            return;
+    if (replay == nullptr) {
+        open(row(), {focus_.file, focus_.slot}, Then::Nothing);
+        return;
+    }
+    const core::LookupFrame& frame = replay->frames.at(lookup_->frame());
+    const core::LookupStep& step = replay->result.steps.at(frame.search.value_or(frame.step));
+    core::IndexFocus focus{step.kind == core::LookupStep::Kind::TimeIndex ? IndexFile::TimeIndex
+                                                                          : IndexFile::OffsetIndex};
+    if (frame.search) {
+        focus.slot = frame.comparison ? step.slots.at(*frame.comparison).slot : step.taken;
+    }
+    for (const std::optional<core::RecordPlace>& place : {replay->result.truth, replay->result.broker}) {
+        if (place && place->segment == step.segment && !frame.comparison) {
+            focus.batches.push_back(place->batch);
         }
     }
+    follows_ = false;
+    const bool isAnswer = lookup_->frame() + 1 == replay->frames.size() && !lookup_->isReading();
+    open(step.segment ? health_->rowOf(*step.segment) : row(), std::move(focus),
+         isAnswer ? Then::Select : Then::Nothing);
 }
 
-void IndexesView::planRebuild(core::RebuildRequest request)
+core::IndexFocus IndexesView::focusOnFault(std::size_t segment, IndexFile file) const
 {
-    request.settings = context_.document.settings();
-    context_.pages.planRebuild(request);
+    const core::IndexFileHealth& state = health_->segments.at(segment).of(file);
+    const std::optional<std::size_t> slot = state.worst() == nullptr ? std::nullopt : state.worst()->firstFrom(0);
+    return {file, slot || state.entries == 0 ? slot : std::optional<std::size_t>(0)};
 }
 
-void IndexesView::showCharts()
+void IndexesView::choose(std::size_t segment, core::IndexFocus focus)
 {
-    if (contents_ == nullptr) {
+    follows_ = false;
+    lookup_->clear();
+    open(segment, std::move(focus), Then::Select);
+}
+
+void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
+{
+    if (context_.document.partition() == nullptr) {
         return;
     }
-    const QString base = formatOffset(contents_->base().value);
-    spacing_->setData(spacingChart(*contents_, bytes_),
-                      contents_->has(IndexTable::Offset)
-                          ? tr("The .index of segment %1 has no entries.").arg(base)
-                          : tr("Segment %1 has no .index: the broker rebuilds it at startup.").arg(base));
-    showMarkedCharts();
-}
-
-/// Those that show the selected entry.
-void IndexesView::showMarkedCharts()
-{
-    const QString base = formatOffset(contents_->base().value);
-    entries_->setData(entriesChart(*contents_, bytes_, offsetRow_), tr("No entries to draw."));
-    times_->setData(timesChart(*contents_, offsets_, segmentEnd(), timeRow_),
-                    contents_->has(IndexTable::Time) ? tr("The .timeindex of segment %1 has no entries.").arg(base)
-                                                     : tr("Segment %1 has no .timeindex.").arg(base));
-}
-
-void IndexesView::showRows()
-{
-    if (contents_ == nullptr) {
-        return;
-    }
-    const Selection& selection = context_.selection.current();
-    offsetRow_.reset();
-    timeRow_.reset();
-    const IndexTable table = selection.file.endsWith(u".index") ? IndexTable::Offset : IndexTable::Time;
-    if (contents_->has(table) && selection.file == QFile::decodeName(contents_->fileOf(table).c_str())) {
-        if (const std::size_t row = selection.pos / entryBytesOf(table); row < contents_->rows(table)) {
-            (table == IndexTable::Offset ? offsetRow_ : timeRow_) = row;
-            if (side_->table() != table) {
-                side_->showTable(table);
+    const std::shared_ptr<const core::SegmentIndexHealth> shown(health_, &health_->segments.at(segment));
+    base_ = shown->base;
+    focus_ = std::move(focus);
+    then_ = then;
+    reading_ = true;
+    model_->setFile(shown, focus_.file);
+    panel_->showSegment(segment);
+    chart_->setChosen(segment, focus_.file);
+    refresh();
+    context_.document.run<core::IndexScene>(
+        this, QStringLiteral("scene"), {},
+        [partition = context_.document.sharedPartition(), shown, focus = focus_](const core::RunContext& run) {
+            return core::readIndexScene(*partition, *shown, focus, run);
+        },
+        [this, shown, replay = lookup_->replay(),
+         frame = lookup_->frame()](const core::Result<core::IndexScene>& scene) {
+            reading_ = false;
+            const bool selects = std::exchange(then_, Then::Nothing) == Then::Select;
+            diagram_->setContent(scene ? IndexDiagram::Content{shown, scene.value(), replay, frame}
+                                       : IndexDiagram::Content{});
+            if (scene && health_ != nullptr) {
+                focus_.slot = scene.value().slot;
+                table_->showRow(focus_.slot && std::cmp_less(*focus_.slot, model_->rowCount())
+                                    ? static_cast<int>(*focus_.slot)
+                                    : -1);
+                refresh();
+                if (selects && context_.document.partition() != nullptr) {
+                    selectShown();
+                }
+            } else if (!scene) {
+                effect_->setAnswer(tr("Can't read the indexes of segment %1: %2.")
+                                       .arg(formatOffset(shown->base.value), localized(scene.error().message())),
+                                   Look::Info);
             }
-        }
-    } else if (selection.offset) {
-        offsetRow_ = contents_->rowOf(IndexTable::Offset, selection.offset->value);
-        timeRow_ = contents_->rowOf(IndexTable::Time, selection.offset->value);
-    }
-    side_->showRow(side_->table() == IndexTable::Offset ? offsetRow_ : timeRow_);
-    showMarkedCharts();
+            emit loadedChanged();
+        });
 }
 
-void IndexesView::chooseRow(IndexTable table, std::size_t row)
+/// The record that a lookup found, or else the entry, or else the file.
+void IndexesView::selectShown()
 {
-    const core::Segment* segment = shownSegment();
-    if (segment == nullptr || contents_ == nullptr || row >= contents_->rows(table)) {
+    const IndexDiagram::Content& shown = diagram_->content();
+    const core::PartitionDir& partition = *context_.document.partition();
+    const core::IndexRow* const entry = shown.scene.focused();
+    const core::IndexFileHealth& file = shown.segment->of(focus_.file);
+    const std::size_t bytes = core::entryBytesOf(focus_.file);
+    Selection next{.dir = decodedName(partition.dir),
+                   .file =
+                       decodedName(core::segmentFileName(*base_, file.exists ? core::suffixOf(focus_.file) : ".log")),
+                   .segment = base_,
+                   .pos = entry == nullptr ? 0 : entry->slot * bytes,
+                   .length = entry == nullptr ? 0 : bytes,
+                   .offset = entry == nullptr ? focus_.offset : entry->offset};
+    if (shown.replay != nullptr && shown.replay->result.broker && !shown.replay->result.indexWrong) {
+        next = selectionOf(*shown.replay->result.broker, partition, partition.dir);
+    } else if (entry == nullptr && !focus_.offset && file.worst() != nullptr) {
+        next = selectionOf(file.worst()->finding);
+    }
+    context_.selection.select(next, this);
+}
+
+void IndexesView::showBatch(const core::BatchHeader& batch)
+{
+    if (const core::PartitionDir* const partition = context_.document.partition()) {
+        const core::RecordPlace place{.segment = diagram_->content().segment->base,
+                                      .batch = batch,
+                                      .offset = batch.baseOffset,
+                                      .isRecord = false};
+        follows_ = false;
+        context_.selection.select(selectionOf(place, *partition, partition->dir), this);
+        context_.pages.show(QStringLiteral("log"));
+    }
+}
+
+/// The next entry with a problem in this file, or else the next file with one. Where most entries are wrong, only the
+/// file counts.
+std::optional<IndexesView::Problem> IndexesView::nextProblem(int direction) const
+{
+    if (health_ == nullptr || !base_) {
+        return std::nullopt;
+    }
+    const std::size_t kinds = core::kIndexFiles.size();
+    const std::size_t here = row() * kinds + static_cast<std::size_t>(focus_.file);
+    for (std::size_t at = here; at < health_->segments.size() * kinds; at += static_cast<std::size_t>(direction)) {
+        const IndexFile kind = core::kIndexFiles.at(at % kinds);
+        const core::IndexFileHealth& file = health_->segments[at / kinds].of(kind);
+        const bool mostly = file.wrong > file.entries / 2;
+        const auto slot = at != here                                  ? file.nextProblem({}, mostly ? 1 : direction)
+                          : mostly || (!focus_.slot && direction < 0) ? std::nullopt
+                                                                      : file.nextProblem(focus_.slot, direction);
+        if (slot || (at != here && file.hasProblem())) {
+            return Problem{at / kinds, kind, slot};
+        }
+    }
+    return std::nullopt;
+}
+
+void IndexesView::stepProblem(int direction)
+{
+    if (const std::optional<Problem> next = nextProblem(direction)) {
+        choose(next->row, next->slot ? core::IndexFocus{next->file, next->slot} : focusOnFault(next->row, next->file));
+    }
+}
+
+void IndexesView::showEffect()
+{
+    const IndexDiagram::Content& shown = diagram_->content();
+    const core::IndexFileHealth& file = shown.segment->of(shown.scene.file);
+    const core::IndexRow* const entry = shown.scene.focused();
+    const core::IndexFault* const own = entry == nullptr ? nullptr : file.faultOf(entry->slot);
+    const bool wrong = own != nullptr && own->isWrong();
+    const core::IndexFault* const fault =
+        own != nullptr                                                                  ? own
+        : file.worst() != nullptr && file.worst()->kind == core::IndexFault::Kind::File ? file.worst()
+                                                                                        : nullptr;
+    std::optional<Look> look =
+        fault == nullptr ? std::nullopt : std::optional(lookOf(fault->finding.severity, fault->finding.harmless));
+    std::vector<core::Text> texts = {fault != nullptr && !wrong ? fault->finding.sentence
+                                     : entry != nullptr         ? entry->effect
+                                                                : core::Text()};
+    if (shown.replay != nullptr && shown.frame + 1 < shown.replay->frames.size()) {
+        texts = {shown.replay->frames[shown.frame].text};
+        look.reset();
+    } else if (shown.replay != nullptr && !(wrong && shown.replay->result.indexWrong)) {
+        texts = shown.replay->answer;
+        look = lookOf(shown.replay->tone);
+    }
+    QStringList sentences;
+    for (const core::Text& text : texts) {
+        sentences << localized(text);
+    }
+    const bool intact = wrong && texts.front() == entry->effect && !shown.segment->logFault &&
+                        context_.document.coverage().isComplete() &&
+                        !lacksRecords(context_.document.findings());
+    aside_->setText(tr("The log is intact."));
+    aside_->setVisible(intact && width() >= scaled(kNarrowWidth));
+    const QString otherwise = shown.scene.file != IndexFile::TxnIndex
+                                  ? tr("No entry applies, so reading starts at position 0.")
+                                  : tr("No aborted transaction is indexed here.");
+    effect_->setAnswer(texts.front().empty() ? otherwise : sentences.join(u' '), look);
+}
+
+void IndexesView::refresh()
+{
+    const bool narrow = width() < scaled(kNarrowWidth);
+    header_->setTitle(tr("The index against the log"));
+    diagram_->setAccessibleName(tr("The index against the log"));
+    table_->setAccessibleName(tr("Index entries"));
+    files_->setTexts({QStringLiteral(".index"), QStringLiteral(".timeindex"), QStringLiteral(".txnindex")});
+    bytes_->setText(tr("Show bytes"));
+    batch_->setText(tr("Show batch"));
+    for (QPushButton* const button : {previous_, next_}) {
+        const QString name = button == next_ ? tr("Next problem") : tr("Previous problem");
+        button->setText(!narrow ? name : button == next_ ? QStringLiteral("›") : QStringLiteral("‹"));
+        button->setMaximumSize(narrow ? scaled(32) : QWIDGETSIZE_MAX, scaled(24));
+        button->setEnabled(nextProblem(button == next_ ? 1 : -1).has_value());
+        setName(button, name);
+    }
+    setQuiet(subtitle_, secondaryFont());
+    setQuiet(count_, secondaryFont());
+    setQuiet(aside_, secondaryFont());
+    if (health_ == nullptr || !base_) {
         return;
     }
-    const bool offset = table == IndexTable::Offset;
-    context_.selection.select({.dir = QFile::decodeName(context_.document.partition()->dir.c_str()),
-                               .file = QFile::decodeName(contents_->fileOf(table).c_str()),
-                               .segment = segment->base,
-                               .pos = row * entryBytesOf(table),
-                               .length = entryBytesOf(table),
-                               .offset = offset ? contents_->offsetEntry(row).offset : contents_->timeEntry(row).offset,
-                               .time = offset ? std::nullopt : std::optional(contents_->timeEntry(row).timestamp)},
-                              this);
-}
-
-void IndexesView::chooseByte(std::int64_t byte)
-{
-    // The entry at or before the byte; entries that go back are passed over as a reader would.
-    std::optional<std::size_t> row;
-    for (std::size_t at = 0; contents_ != nullptr && at < contents_->rows(IndexTable::Offset); ++at) {
-        if (contents_->offsetEntry(at).position <= byte) {
-            row = at;
-        } else if (row) {
-            break;
-        }
+    const core::SegmentIndexHealth& segment = health_->segments[row()];
+    const core::IndexFileHealth& file = segment.of(focus_.file);
+    const QString entries = tr("%Ln entry(s)", nullptr, pluralCount(file.entries));
+    subtitle_->setText(tr("segment %1").arg(formatOffset(base_->value)));
+    count_->setText(!file.exists     ? QString()
+                    : file.wrong > 0 ? tr("%1, %2 wrong").arg(entries, formatCount(file.wrong))
+                                     : entries);
+    files_->setChosen(static_cast<int>(focus_.file));
+    const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 2;
+    const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 2;
+    std::vector<int> widths = focus_.file == IndexFile::OffsetIndex ? std::vector{offset, position, 9, 0}
+                              : focus_.file == IndexFile::TimeIndex ? std::vector{24, offset, 0}
+                                                                    : std::vector{8, offset, offset, offset, 0};
+    widths.insert(widths.begin(), {2, static_cast<int>(formatCount(file.entries).size()) + 2});
+    table_->horizontalHeader()->setFixedHeight(scaled(27));
+    table_->setWidths(widths);
+    if (!reading_ && diagram_->content().segment != nullptr) {
+        const core::IndexRow* const entry = diagram_->content().scene.focused();
+        bytes_->setVisible(file.exists);
+        batch_->setVisible(entry != nullptr && (entry->batch || entry->right));
+        showEffect();
+        diagram_->update();
     }
-    if (row) {
-        chooseRow(IndexTable::Offset, *row);
-    }
-}
-
-void IndexesView::zoom(std::optional<ValueRange>& axis, const std::optional<ValueRange>& wanted)
-{
-    if (contents_ == nullptr) {
-        return;
-    }
-    const ValueRange whole = &axis == &bytes_ ? bytesRange(*contents_) : offsetsRange(*contents_, segmentEnd());
-    const ValueRange part =
-        wanted ? ValueRange{std::max(wanted->from, whole.from), std::min(wanted->to, whole.to)} : whole;
-    axis = part != whole && part.to > part.from ? std::optional(part) : std::nullopt;
-    showCharts();
-}
-
-void IndexesView::retranslate()
-{
-    spacing_->setTitle(
-        tr("Segment %1: bytes between entries").arg(formatOffset(segment_.value_or(core::Offset{}).value)),
-        tr("minimum and maximum, logarithmic scale"), {tr("Position"), tr("Smallest"), tr("Largest")});
-    entries_->setTitle(tr("Entries by position"), tr("offset against position"),
-                       {tr("Position"), tr("First offset"), tr("Last offset")});
-    times_->setTitle(tr("Time index"), tr("largest timestamp so far"),
-                     {tr("Offset"), tr("First timestamp"), tr("Last timestamp")});
-    side_->setFixedWidth(scaled(kSideWidth));
-    plan_->setFixedHeight(scaled(kPlanHeight));
-    showAnswer();
-    showCharts();
 }
 
 } // namespace ui

@@ -1,77 +1,104 @@
 #pragma once
-// The Indexes page: are the indexes right, dense and full? It shows the segment of the selection, and sets the
-// selection to entries.
+// The Indexes page: the density chart of the partition, the health of every index file, and one file's entries against
+// the log. It follows the selection, and sets it to entries.
 
+#include <array>
 #include <memory>
-#include <optional>
 
+#include "core/report/indexes/index_entries.h"
 #include "ui/document/view.h"
-#include "ui/indexes/indexes_answer.h"
-#include "ui/indexes/indexes_contents.h"
 
 class QPushButton;
-class QStackedWidget;
+class QScrollArea;
 
 namespace ui {
 
 class AnswerLine;
-class ChartFrame;
-class IndexesSide;
+class ChoiceButtons;
+class ElidedLabel;
+class IndexChart;
+class IndexDiagram;
+class IndexEntriesModel;
+class IndexHealthPanel;
+class IndexLookup;
+class LinkButton;
+class PanelHeader;
+class RowTable;
 class StatePage;
+
+inline constexpr auto kIndexesActions = std::to_array<ActionSpec>({
+    {.id = "view.lookup",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Loo&kup"),
+     .shortcut = "Ctrl+Shift+G",
+     .needs = Needs::Partition},
+});
 
 class IndexesView : public View {
     Q_OBJECT
 public:
     IndexesView(const ViewContext& context, QWidget* parent);
 
-    bool isLoaded() const override { return !loading_; }
-    std::optional<core::Offset> segment() const { return segment_; }
-    std::shared_ptr<const IndexContents> contents() const { return contents_; }
-    IndexesSide* side() const { return side_; }
-    ChartFrame* spacing() const { return spacing_; }
-    ChartFrame* entries() const { return entries_; }
-    ChartFrame* times() const { return times_; }
+    bool isLoaded() const override;
+    std::optional<core::Offset> segment() const { return base_; }
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void restart();
-    void followSelection();
-    void load(core::Offset segment);
-    void adopt(const core::Result<std::shared_ptr<const IndexContents>>& result);
-    void showAnswer();
-    void showCharts();
-    void showMarkedCharts();
-    void showState(const QString& sentence, const QString& button);
-    void showRows();
-    void chooseRow(IndexTable table, std::size_t row);
-    void chooseByte(std::int64_t byte);
-    /// `axis` is bytes_ or offsets_.
-    void zoom(std::optional<ValueRange>& axis, const std::optional<ValueRange>& wanted);
-    void planRebuild(core::RebuildRequest request);
-    void retranslate();
-    const core::Segment* shownSegment() const;
-    std::int64_t segmentEnd() const;
-    /// Another segment than the shown one with an index problem.
-    std::optional<core::Offset> nextAffected() const;
-    void showNextAffected();
+    enum class Then { Nothing, Select };
+    struct Problem {
+        std::size_t row = 0;
+        core::IndexFile file = core::IndexFile::OffsetIndex;
+        std::optional<std::size_t> slot = {};
+    };
 
-    AnswerLine* answer_;
-    QPushButton* plan_;
-    QPushButton* next_;
-    QStackedWidget* stack_;
-    QWidget* page_;
+    void connectParts();
+    void restart(core::Offset changedFrom);
+    void judge();
+    void adoptHealth(core::IndexHealth health);
+    void followSelection();
+    void followLookup();
+    void lookUp(const GoTarget& target);
+    /// What the user picked, which ends a lookup.
+    void choose(std::size_t row, core::IndexFocus focus);
+    core::IndexFocus focusOnFault(std::size_t row, core::IndexFile file) const;
+    void open(std::size_t row, core::IndexFocus focus, Then then);
+    void selectShown();
+    void showBatch(const core::BatchHeader& batch);
+    std::optional<Problem> nextProblem(int direction) const;
+    void stepProblem(int direction);
+    void showEffect();
+    void refresh();
+    std::size_t row() const { return health_->rowOf(*base_); }
+
+    QScrollArea* area_;
     StatePage* state_;
-    ChartFrame* spacing_;
-    ChartFrame* entries_;
-    ChartFrame* times_;
-    IndexesSide* side_;
-    IndexAnswer said_;
-    std::optional<core::Offset> segment_;
-    std::shared_ptr<const IndexContents> contents_;
-    std::optional<ValueRange> bytes_; // part of the axes that is shown
-    std::optional<ValueRange> offsets_;
-    std::optional<std::size_t> offsetRow_; // selected entries
-    std::optional<std::size_t> timeRow_;
-    bool loading_ = false;
+    IndexChart* chart_;
+    PanelHeader* header_;
+    ElidedLabel* subtitle_;
+    IndexLookup* lookup_;
+    IndexDiagram* diagram_;
+    AnswerLine* effect_;
+    ElidedLabel* aside_;
+    ChoiceButtons* files_;
+    ElidedLabel* count_;
+    LinkButton* bytes_;
+    LinkButton* batch_;
+    QPushButton* previous_;
+    QPushButton* next_;
+    RowTable* table_;
+    IndexEntriesModel* model_;
+    IndexHealthPanel* panel_;
+    std::shared_ptr<const core::IndexHealth> health_; // null, or with segments
+    std::string dir_;                                 // of the partition that the rest is about
+    std::optional<core::Offset> base_;
+    core::IndexFocus focus_;
+    bool stale_ = true;    // the findings changed while the page was hidden
+    bool follows_ = true;  // what is shown comes from the selection, not from a choice made here
+    bool reading_ = false; // the scene
+    bool naming_ = false;  // copied indexes
+    Then then_ = Then::Nothing;
 };
 
 } // namespace ui

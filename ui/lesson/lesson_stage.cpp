@@ -110,7 +110,7 @@ void LessonStage::refreshTabs()
     }
     tabs_->setAccessibleName(tr("Views of the lab"));
     for (const QString& id : labViewIds()) {
-        if (const ViewSpec* spec = findView(id); offered_.contains(id) || id == view_) {
+        if (const ViewSpec* spec = findView(id); (offered_.contains(id) && id != u"lookup") || id == view_) {
             const int tab =
                 tabs_->addTab(spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk"));
             tabs_->setTabData(tab, id);
@@ -136,7 +136,9 @@ void LessonStage::showView(const QString& id)
     if (frame_ == nullptr || !labViewIds().contains(id)) {
         return;
     }
-    view_ = frame_->diagram.replicas.empty() || frame_->diagram.replicas.front().segments.empty() ? u"diagram"_s : id;
+    view_ = frame_->diagram.replicas.empty() || frame_->diagram.replicas.front().segments.empty() ? u"diagram"_s
+            : id == u"lookup"                                                                     ? u"indexes"_s
+                                                                                                  : id;
     refreshTabs();
     delete views_->takeWidget();
     views_->setVisible(view_ != u"diagram");
@@ -205,7 +207,8 @@ void LessonStage::buildViews()
         return made;
     };
     // Views without bytes of their own show the changed segments on the timeline.
-    if (labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline") && !frame_->changes.files.empty()) {
+    if (view_ == u"indexes" ||
+        (labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline") && !frame_->changes.files.empty())) {
         add(u"timeline"_s)->setFixedHeight(scaled(kSlimTimeline));
     }
     add(view_);
@@ -214,7 +217,7 @@ void LessonStage::buildViews()
     }
     views_->setWidget(holder);
     holder->show();
-    if (const core::LabFocus& asked = frame_->focus; view_ == u"lookup" && asked.lookup) {
+    if (const core::LabFocus& asked = frame_->focus; view_ == u"indexes" && asked.lookup) {
         emit opened_->pages.lookupRequested(
             {asked.lookupByTime ? GoTarget::Kind::Time : GoTarget::Kind::Offset, *asked.lookup});
     }

@@ -1,5 +1,7 @@
 #include "ui/look/answer_line.h"
 
+#include <QPainter>
+
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -10,6 +12,7 @@ namespace ui {
 namespace {
 
 constexpr int kAnswerHeight = 38;
+constexpr int kTintedHeight = 30;
 constexpr int kAnswerMargin = 12;
 constexpr int kGlyph = 16;
 
@@ -32,7 +35,17 @@ AnswerLine::AnswerLine(QWidget* parent)
 
 QSize AnswerLine::sizeHint() const
 {
-    return QWidget::sizeHint().expandedTo({0, scaled(kAnswerHeight)});
+    return QWidget::sizeHint().expandedTo({0, scaled(tinted_ ? kTintedHeight : kAnswerHeight)});
+}
+
+void AnswerLine::paintEvent(QPaintEvent*)
+{
+    if (tinted_) {
+        const Tints tints = Tints::current();
+        QPainter painter(this);
+        painter.fillRect(rect(), look_ ? tints.background(*look_) : tints.color(Tint::Hover));
+        painter.fillRect(0, 0, 4, height(), look_ ? tints.foreground(*look_) : tints.color(Tint::Accent));
+    }
 }
 
 void AnswerLine::setAnswer(const QString& sentence, std::optional<Look> look)
@@ -43,6 +56,7 @@ void AnswerLine::setAnswer(const QString& sentence, std::optional<Look> look)
     glyph_->setPixmap(look ? glyph(*look, scaled(kGlyph), devicePixelRatioF()) : QPixmap());
     glyph_->setVisible(look.has_value());
     setAccessibleName(sentence);
+    update();
 }
 
 QString AnswerLine::sentence() const

@@ -19,12 +19,18 @@ public:
     explicit AnswerLine(QWidget* parent);
     void setAnswer(const QString& sentence, std::optional<Look> look = {});
     QString sentence() const;
+    /// Lower, and in the colours of its look, for a line in the middle of a page.
+    void setTinted() { tinted_ = true; }
     QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
 
 private:
     QLabel* glyph_;
     ElidedLabel* label_;
     std::optional<Look> look_;
+    bool tinted_ = false;
 };
 
 } // namespace ui

@@ -190,7 +190,6 @@ void ContentView::showHistory()
         return;
     }
     ChartData chart;
-    chart.form = ChartData::Form::Steps;
     chart.points = row->history;
     chart.x = {chart.points.front().x, chart.points.back().x};
     chart.x.to += std::min((chart.x.to - chart.x.from) / 20, INT64_MAX - chart.x.to); // shows the last step
@@ -202,7 +201,7 @@ void ContentView::showHistory()
     };
     chart.summary = tr("Committed offset");
     history_->setTitle(chart.summary, cellText(row->cells.front()), {tr("Time"), tr("Lowest"), tr("Highest")});
-    history_->setData(chart, {});
+    history_->setData(chart);
 }
 
 } // namespace ui

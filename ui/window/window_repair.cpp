@@ -13,7 +13,7 @@
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
-#include "ui/indexes/indexes_answer.h"
+#include "ui/indexes/index_health_panel.h"
 #include "ui/look/banner.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -48,14 +48,14 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     , preferences_(preferences)
 {
     const auto onDisk = [this] { return workspace() != nullptr && !workspace()->document().isPrediction(); };
-    const auto plan = [this](std::vector<RepairRequest> ways) { workspace()->pages().planRepair(std::move(ways)); };
+    const auto plan = [this](RepairRequest request) { workspace()->pages().planRepair(std::move(request)); };
     actions_.handle(
         QString::fromLatin1("repair.plan"), &window_,
-        [this, plan] {
+        [this] {
             if (const auto* partitions = window_.overview()) {
                 workspace()->pages().planRepairOf(partitions->dirsToPlan());
             } else {
-                plan(waysForAll(workspace()->document().findings()));
+                workspace()->pages().planFix();
             }
         },
         [this, onDisk] {
@@ -68,10 +68,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         [this] {
             // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
             const Document& document = workspace()->document();
-            core::RebuildRequest request;
-            if (const core::PartitionDir* partition = document.partition()) {
-                request = indexAnswer(*partition, document.findings(), false).request;
-            }
+            core::RebuildRequest request = rebuildOfFaulty(document.findings());
             request.settings = document.settings();
             workspace()->pages().planRebuild(request);
         },
@@ -80,7 +77,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
          {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.salvage", Verb::Salvage},
           std::pair{"repair.other.clean", Verb::Clean}}) {
         actions_.handle(
-            QString::fromLatin1(action), &window_, [plan, verb = verb] { plan({RepairRequest{.verb = verb}}); },
+            QString::fromLatin1(action), &window_, [plan, verb = verb] { plan({.verb = verb}); },
             onDisk);
     }
     actions_.handle(
@@ -88,7 +85,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         [plan] {
             RepairRequest request;
             request.rebuild.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot};
-            plan({request});
+            plan(request);
         },
         onDisk);
     for (const auto& [action, verb] : {std::pair{"repair.other.split", core::RepairVerb::Split},
@@ -97,7 +94,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         actions_.handle(
             QString::fromLatin1(action), &window_,
             [this, plan, verb = verb] {
-                plan({RepairRequest{.verb = Verb::Findings, .ids = idsWith(workspace()->document().findings(), verb)}});
+                plan({.verb = Verb::Findings, .ids = idsWith(workspace()->document().findings(), verb)});
             },
             [this, onDisk, verb = verb] {
                 return onDisk() && !idsWith(workspace()->document().findings(), verb).empty();
@@ -270,7 +267,7 @@ void RepairActions::askWhereToTruncate()
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(dialog, &QDialog::accepted, this, [this, line] {
         if (const std::optional<std::int64_t> offset = offsetIn(line->text()); offset && workspace() != nullptr) {
-            workspace()->pages().planRepair({RepairRequest{.verb = Verb::Truncate, .to = core::Offset{*offset}}});
+            workspace()->pages().planRepair({.verb = Verb::Truncate, .to = core::Offset{*offset}});
         }
     });
     layDialog(dialog, {question, line}, buttons);

@@ -107,7 +107,6 @@ struct Sheet {
     std::vector<Text> explanation = {};
     SheetTone tone = SheetTone::Info;
     std::optional<SheetPlace> place = {};
-    bool needsRebuild = false;
     bool cardsAreSteps = false;
     std::vector<SheetCard> cards = {};
     std::vector<SheetStrip> strips = {}; // on one offset axis

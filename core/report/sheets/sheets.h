@@ -17,8 +17,6 @@ struct SheetQuery {
     std::optional<TimestampMs> time = {};
 };
 
-/// How the broker finds `time`, or else `offset`. `verify` also scans the log without its indexes.
-Result<Sheet> lookupSheet(const SheetQuery& query, bool verify, const RunContext& context);
 /// With an `offset`, the answer is about that record.
 Result<Sheet> retentionSheet(const SheetQuery& query, const RunContext& context);
 /// With an `offset`, lists what a consumer meets from there on.

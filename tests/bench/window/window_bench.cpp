@@ -22,6 +22,7 @@
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/chart/density_plot.h"
 #include "ui/log/record_table.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -89,6 +90,8 @@ public:
     {
         printHeading("The window at 1440x900; medians");
         manySegments();
+        zoomLevels();
+        indexChart();
         threeBrokers();
         manyPartitions(5000);
         manyPartitions(20'000);
@@ -158,6 +161,22 @@ private:
         printTimes(name, goalMs, times);
     }
 
+    std::vector<double> timesToShow(const Workload& workload, const QString& page, const std::function<bool()>& isShown)
+    {
+        std::vector<double> times;
+        for (int i = 0; i < options_.repeats; ++i) {
+            window_->closePath();
+            settle();
+            times.push_back(secondsOf([&] {
+                window_->open(QString::fromStdString(workload.dir));
+                window_->showPage(page);
+                waitUntil(isShown);
+                paint();
+            }));
+        }
+        return times;
+    }
+
     /// How long an input event would wait, until everything is loaded.
     void timeEventLoop()
     {
@@ -182,6 +201,74 @@ private:
         timeEventLoop();
         timeFrames("  frame, zooming the timeline", canvas,
                    [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+    }
+
+    void zoomLevels()
+    {
+        using Level = ui::TimelineLevel;
+        const Workload workload = writeSegments(root_ + "/zoom", "orders", sized(1000), std::uint64_t{1} << 20);
+        markCleanShutdown(root_ + "/zoom");
+        open(workload.dir);
+        settle();
+        auto& canvas = child<ui::TimelineCanvas>();
+        const auto place = [&canvas](int number) { return canvas.data().to / 101 * (number * 37 % 100 + 1); };
+        for (const auto& [level, name] :
+             {std::pair(Level::Partition, "partition"), std::pair(Level::Segments, "segments"),
+              std::pair(Level::Batches, "batches"), std::pair(Level::Batch, "one batch")}) {
+            canvas.zoomTo(level, place(1));
+            settle();
+            expect(level < Level::Batches || canvas.level() == level,
+                   fmt::format("the timeline does not show {}", name));
+            timeFrames(fmt::format("  frame, zooming and panning: {}", name), canvas, [&canvas](int frame) {
+                canvas.zoomAt(canvas.width() / 2.0, frame % 2 == 0 ? 0.8 : 1.25);
+                canvas.pan(30);
+            });
+        }
+        std::vector<double> times;
+        for (int jump = 0; jump < kFramesPerRepeat * options_.repeats; ++jump) {
+            times.push_back(secondsOf([&] {
+                canvas.zoomTo(Level::Batches, place(jump + 2));
+                settle();
+                paint();
+            }));
+            expect(canvas.level() == Level::Batches, "a jump did not show batches");
+        }
+        printTimes("  batches after a jump", 50, times);
+    }
+
+    void indexChart()
+    {
+        const std::string logDir = root_ + "/indexes";
+        const Workload workload =
+            writeLargeIndexes(logDir, "orders", sized(1000), sized((std::uint64_t{1} << 30) / 1000 + 1));
+        markCleanShutdown(logDir);
+        const std::uint64_t before = std::exchange(peakKib_, 0);
+        const auto hasPicture = [this](bool read) {
+            const auto* const plot = window_->findChild<ui::DensityPlot*>();
+            return plot != nullptr && !plot->picture().bars.empty() &&
+                   (!read || std::ranges::count(plot->picture().bars, core::IndexPicture::Bar::Kind::Estimated,
+                                                &core::IndexPicture::Bar::kind) == 0);
+        };
+        const std::vector<double> times = timesToShow(workload, u"indexes"_s, [&] { return hasPicture(false); });
+        printTimes(fmt::format("index chart of {} segments drawn", workload.logs.size()), 150, times);
+        fmt::print("{:<44} {:7.1f} ms\n", "  refined from all index files",
+                   secondsOf([&] { waitUntil([&] { return hasPicture(true); }); }) * 1000);
+        timeEventLoop();
+        auto& plot = child<ui::DensityPlot>();
+        const double middle = plot.width() / 2.0;
+        // Twenty halvings lead from the partition to single entries.
+        timeFrames("  frame, zooming the chart", *plot.viewport(),
+                   [&](int frame) { emit plot.zoomed(middle, frame % kFramesPerRepeat == 0 ? 0 : 0.5); });
+        emit plot.zoomed(middle, 0);
+        emit plot.zoomed(middle, 0.01);
+        timeFrames("  frame, panning it", *plot.viewport(),
+                   [&](int frame) { emit plot.panned(frame % 10 < 5 ? 200 : -200); });
+        fmt::print("{:<44} {:7} MiB  goal  400 MiB\n", "  peak memory",
+                   std::max(peakKib_, processKib("RssAnon:")) / 1024);
+        peakKib_ = std::max(peakKib_, before);
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(logDir); // almost 5 GiB
     }
 
     void manyPartitions(std::uint64_t full)
@@ -232,20 +319,10 @@ private:
     {
         const Workload workload = writeSmallRecords(root_ + "/records", "orders", records);
         markCleanShutdown(root_ + "/records");
-        std::vector<double> times;
-        for (int i = 0; i < options_.repeats; ++i) {
-            window_->closePath();
-            settle();
-            times.push_back(secondsOf([&] {
-                window_->open(QString::fromStdString(workload.dir));
-                window_->showPage(u"log"_s);
-                waitUntil([this] {
-                    const auto* const model = window_->findChild<ui::RecordListModel*>();
-                    return model != nullptr && model->rowCount() > 0;
-                });
-                paint();
-            }));
-        }
+        std::vector<double> times = timesToShow(workload, u"log"_s, [this] {
+            const auto* const model = window_->findChild<ui::RecordListModel*>();
+            return model != nullptr && model->rowCount() > 0;
+        });
         printTimes(fmt::format("first rows of {} records", workload.records), 100, times);
         settle();
         auto& table = child<ui::RecordTable>();

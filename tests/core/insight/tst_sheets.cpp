@@ -3,6 +3,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "core/report/sheets/answers.h"
 #include "core/report/sheets/compare_sheet.h"
 #include "core/report/sheets/sheets.h"
 #include "tests/support/batch_builder.h"
@@ -50,7 +51,7 @@ void verifySheets(core::SheetQuery query, const std::string& other)
     verifySheet(query, core::compareSheet(pair, {}, {}));
     for (const std::int64_t offset : {std::int64_t{0}, std::int64_t{20}, INT64_MAX}) {
         query.offset = core::Offset{offset};
-        verifySheet(query, core::lookupSheet(query, true, {}));
+        verifySheet(query, core::lookupAnswer(query, core::findOffset(*query.partition, *query.offset, {}).value()));
         verifySheet(query, core::retentionSheet(query, {}));
         verifySheet(query, core::transactionsSheet(query, {}));
         if (core::replayedTopicOf(*query.partition)) {

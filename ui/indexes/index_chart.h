@@ -1,0 +1,66 @@
+#pragma once
+// The density chart under the timeline. It begins with averages from the file sizes, reads the index files in the
+// background, and reads those in sight again when zooming needs more detail.
+
+#include <QWidget>
+
+#include <map>
+#include <memory>
+
+#include "core/report/indexes/index_picture.h"
+#include "ui/document/selection.h"
+#include "ui/document/view.h"
+
+namespace ui {
+
+class DensityPlot;
+
+class IndexChart : public QWidget {
+    Q_OBJECT
+public:
+    IndexChart(const ViewContext& context, QWidget* parent);
+
+    void setHealth(std::shared_ptr<const core::IndexHealth> health);
+    void setChosen(std::size_t row, core::IndexFile file);
+    /// The files may have changed, from this segment on.
+    void forget(core::Offset from);
+    bool isLoaded() const { return !readingAll_ && !readingDetail_; }
+    const core::IndexPicture& picture() const;
+
+signals:
+    void loadedChanged();
+    void faultChosen(std::size_t row, core::IndexFile file);
+    void offsetChosen(core::Offset offset, core::IndexFile file);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    using Profiles = std::map<core::Offset, core::IndexProfile>;
+    struct Request {
+        core::Offset base;
+        core::Offset end;
+        core::Offset from;
+        core::Offset to;
+        std::size_t buckets = 1;
+    };
+
+    /// The timeline's, in pixels of this widget; the whole partition where there is no timeline.
+    TimelineSight sight() const;
+    void draw();
+    void readMore();
+    void read(std::vector<Request> requests, bool detail);
+
+    ViewContext context_;
+    DensityPlot* plot_;
+    QWidget* save_;
+    std::shared_ptr<const core::IndexHealth> health_;
+    std::optional<std::pair<std::size_t, core::IndexFile>> chosen_;
+    Profiles whole_;
+    Profiles detail_;
+    bool readingAll_ = false;
+    bool readingDetail_ = false;
+    int epoch_ = 0; // results of an earlier one are dropped
+};
+
+} // namespace ui

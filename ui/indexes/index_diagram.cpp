@@ -1,0 +1,516 @@
+#include "ui/indexes/index_diagram.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QPainterPath>
+
+#include <algorithm>
+
+#include "core/segment/txn_outcomes.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+namespace {
+
+using Cell = IndexDiagram::Cell;
+using Chip = IndexDiagram::Chip;
+
+constexpr int kGutter = 66;
+constexpr int kChipHeight = 22;
+constexpr int kCellHeight = 34;
+constexpr int kTextLine = 16;
+constexpr int kBreakWidth = 26;
+
+double widthOf(const QString& text, const QFont& font)
+{
+    return QFontMetricsF(font).horizontalAdvance(text) + 1;
+}
+
+const Cell* cellOf(const std::vector<Cell>& cells, const std::optional<core::BatchHeader>& batch)
+{
+    const auto found = std::ranges::find_if(
+        cells, [&](const Cell& cell) { return batch && cell.batch && cell.batch->pos == batch->pos; });
+    return found == cells.end() ? nullptr : &*found;
+}
+
+/// Where an entry points.
+double targetOf(const std::vector<Cell>& cells, const core::IndexRow& row)
+{
+    if (const Cell* const cell = cellOf(cells, row.batch)) {
+        const double part = row.position ? static_cast<double>(*row.position - row.batch->pos.value) /
+                                               static_cast<double>(row.batch->size)
+                                         : 0.5;
+        return cell->box.left() + (part == 0 ? 0 : std::clamp(part, 0.15, 0.85)) * cell->box.width();
+    }
+    const auto behind = std::ranges::find_if(cells, [&row](const Cell& cell) {
+        return row.position ? static_cast<std::int64_t>(cell.end) > *row.position
+                            : cell.batch && cell.batch->lastOffset >= row.offset;
+    });
+    return behind == cells.end() ? cells.back().box.right()
+           : behind->batch       ? behind->box.left()
+                                 : behind->box.center().x();
+}
+
+/// "#92 24,596": the number of an entry stands back.
+void drawNumbered(QPainter& painter, QRectF box, const QString& text, const QFont& font, const QColor& color)
+{
+    const QString value = text.section(u' ', 1);
+    box.setLeft(box.center().x() - widthOf(text, font) / 2);
+    drawElided(&painter, box, text.section(u' ', 0, 0), smallFont(), Tints::current().color(Tint::Text2));
+    box.setLeft(box.left() + widthOf(text, font) - widthOf(value, font));
+    drawElided(&painter, box, value, font, color);
+}
+
+void drawArrow(QPainter& painter, const QPointF& from, const QPointF& to, const QPen& pen)
+{
+    QPainterPath path(from);
+    const double middle = (from.y() + to.y()) / 2;
+    path.cubicTo(from.x(), middle + 4, to.x(), middle - 10, to.x(), to.y() - 7);
+    painter.strokePath(path, pen);
+    painter.setPen(QPen(pen.color(), 1.2));
+    painter.setBrush(pen.style() == Qt::SolidLine ? pen.color() : Tints::current().color(Tint::Base));
+    painter.drawPolygon(QPolygonF({to + QPointF(0, -1), to + QPointF(-3.5, -8), to + QPointF(3.5, -8)}));
+}
+
+/// A number in a circle, and words after it if there are any. Moves left as far as the widget requires.
+void drawStep(QPainter& painter, QPointF centre, int number, const QString& words, const QColor& color, double right)
+{
+    const double radius = scaled(8);
+    const double width = widthOf(words, bold(smallFont()));
+    const bool after = centre.x() + radius + 4 + width <= right;
+    const QRectF circle(centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius));
+    const QRectF label(after ? circle.right() + 4 : circle.left() - 4 - width, circle.top() + 1, width,
+                       circle.height() - 2);
+    const Tints tints = Tints::current();
+    painter.fillRect(label, tints.color(Tint::Base));
+    drawRounded(&painter, circle, Qt::NoPen, color, radius);
+    drawElided(&painter, circle, QString::number(number), bold(smallFont()), tints.color(Tint::Base), Qt::AlignHCenter);
+    drawElided(&painter, label, words, bold(smallFont()), color);
+}
+
+} // namespace
+
+IndexDiagram::IndexDiagram(QWidget* parent)
+    : QWidget(parent)
+{
+    setSpokenValue(this, QAccessible::Graphic, [this] {
+        const core::IndexRow* const row = content_.scene.focused();
+        return (QStringList(row == nullptr ? QString() : localized(row->effect)) + notes()).join(u' ');
+    });
+    setFocusPolicy(Qt::StrongFocus);
+    setGround(this, Tint::Base);
+}
+
+void IndexDiagram::setContent(Content content)
+{
+    content_ = std::move(content);
+    update();
+}
+
+const core::LookupStep* IndexDiagram::search() const
+{
+    const auto step = content_.replay == nullptr ? std::nullopt : content_.replay->frames.at(content_.frame).search;
+    return step ? &content_.replay->result.steps.at(*step) : nullptr;
+}
+
+/// The scan of batches that follows the search, once the replay has come to it.
+const core::LookupStep* IndexDiagram::scan() const
+{
+    const core::LookupStep* step = search();
+    const core::LookupStep* const reached =
+        step == nullptr ? nullptr : &content_.replay->result.steps.at(content_.replay->frames[content_.frame].step);
+    while (step != reached && step->kind != core::LookupStep::Kind::Batches) {
+        ++step;
+    }
+    return step != nullptr && step->kind == core::LookupStep::Kind::Batches ? step : nullptr;
+}
+
+/// The record that the lookup should find, if it is in this segment and the scan is over.
+std::optional<core::RecordPlace> IndexDiagram::wanted() const
+{
+    if (scan() == nullptr) {
+        return std::nullopt;
+    }
+    const core::LookupResult& result = content_.replay->result;
+    const std::optional<core::RecordPlace>& place = result.truth ? result.truth : result.broker;
+    return place && place->segment == content_.segment->base ? place : std::nullopt;
+}
+
+const core::IndexFault* IndexDiagram::faultOf(const core::IndexRow& row) const
+{
+    const core::IndexFault* const fault = content_.segment->of(content_.scene.file).faultOf(row.slot);
+    return fault != nullptr && fault->isWrong() ? fault : nullptr;
+}
+
+QStringList IndexDiagram::notes() const
+{
+    const core::LookupStep* const scanned = scan();
+    if (scanned == nullptr) {
+        return {};
+    }
+    const core::IndexRow* const row = content_.scene.focused();
+    const bool inside = row != nullptr && row->position && row->batch && row->batch->pos.value != *row->position;
+    QStringList notes{inside                          ? tr("lands inside")
+                      : row != nullptr && !row->batch ? tr("finds no batch")
+                      : row != nullptr && faultOf(*row) != nullptr && content_.replay->result.indexWrong
+                          ? tr("starts too late")
+                          : tr("skips %Ln batch(es)", nullptr, pluralCount(scanned->passedCount))};
+    if (const std::optional<core::RecordPlace> place = wanted()) {
+        const core::TxnOutcome outcome = content_.replay->outcome;
+        const std::optional<core::RecordPlace>& found = content_.replay->result.broker;
+        const QString offset = formatOffset(place->offset.value);
+        const QString note =
+            place == found ? tr("%1 is here").arg(offset)
+            : found ? tr("%1 is not reached; the broker returns %2").arg(offset, formatOffset(found->offset.value))
+                    : tr("%1 is not reached").arg(offset);
+        notes << (outcome <= core::TxnOutcome::Committed
+                      ? note
+                      : tr("%1; transaction %2").arg(note, localized(core::outcomeText(outcome))));
+    }
+    return notes;
+}
+
+/// As many of the scene's batches as fit, with a break wherever others are left out.
+std::vector<Cell> IndexDiagram::cells(const QRectF& lane) const
+{
+    const core::IndexScene& scene = content_.scene;
+    double least = scaled(60);
+    for (const core::BatchHeader& batch : scene.batches) {
+        least = std::max(least, widthOf(tr("to %1").arg(formatOffset(batch.lastOffset.value)), smallFont()) + 12);
+    }
+    for (std::vector<core::BatchHeader> batches = scene.batches;; batches.pop_back()) {
+        std::vector<core::BatchHeader> sorted = batches;
+        std::ranges::sort(sorted, {}, &core::BatchHeader::pos);
+        std::vector<Cell> cells;
+        for (const core::BatchHeader& batch : sorted) {
+            if (const auto start = static_cast<std::uint64_t>(batch.pos.value);
+                start > (cells.empty() ? 0 : cells.back().end)) {
+                cells.push_back({{}, {}, start});
+            }
+            cells.push_back({{}, batch, batch.end()});
+        }
+        if (cells.empty() || cells.back().end < scene.logBytes) {
+            cells.push_back({{}, {}, scene.logBytes});
+        }
+        const double room = lane.width() - static_cast<double>(cells.size() - sorted.size()) * scaled(kBreakWidth);
+        const double each = std::min(2 * least, room / static_cast<double>(std::max<std::size_t>(1, sorted.size())));
+        if (each >= least || batches.size() <= 1) {
+            double left = lane.left();
+            for (Cell& cell : cells) {
+                cell.box = {left, lane.top(), cell.batch ? each : scaled(kBreakWidth), lane.height()};
+                left = cell.box.right();
+            }
+            return cells;
+        }
+    }
+}
+
+/// Each above the batch that it should point to, as far as its neighbours allow.
+std::vector<Chip> IndexDiagram::entries(const std::vector<Cell>& cells, const QRectF& lane) const
+{
+    const core::IndexScene& scene = content_.scene;
+    const double gap = scaled(24);
+    std::vector<Chip> chips;
+    double needed = 0;
+    for (std::size_t i = 0; i < scene.rows.size(); ++i) {
+        const core::IndexRow& row = scene.rows[i];
+        if (row.slot == scene.slot || cellOf(cells, row.batch) != nullptr) {
+            const QString value = scene.file == core::IndexFile::TimeIndex
+                                      ? localized(row.values.front()).section(u' ', 1)
+                                      : formatOffset(row.offset.value);
+            const QString text =
+                u'#' + formatCount(row.slot) + u' ' + (value.isEmpty() ? localized(row.values.front()) : value);
+            QRectF box(0, lane.top(), widthOf(text, bold(secondaryFont())) + scaled(faultOf(row) != nullptr ? 30 : 10),
+                       lane.height());
+            const Cell* const right = cellOf(cells, row.right);
+            box.moveLeft((right != nullptr ? right->box.left() : targetOf(cells, row)) - box.width() / 2);
+            chips.push_back({box, i, text});
+            needed += box.width() + gap;
+        }
+    }
+    const auto distance = [&](const Chip& chip) {
+        return std::abs(static_cast<std::int64_t>(scene.rows[chip.number].slot - scene.slot.value_or(0)));
+    };
+    while (chips.size() > 1 && needed > lane.width()) {
+        const auto farthest = std::ranges::max_element(chips, {}, distance);
+        needed -= farthest->box.width() + gap;
+        chips.erase(farthest);
+    }
+    double edge = lane.left();
+    for (Chip& chip : chips) {
+        chip.box.moveLeft(std::max(edge, chip.box.left()));
+        edge = chip.box.right() + gap;
+    }
+    edge = lane.right();
+    for (auto chip = chips.rbegin(); chip != chips.rend(); ++chip) {
+        chip->box.moveRight(std::min(edge, chip->box.right()));
+        edge = chip->box.left() - gap;
+    }
+    return chips;
+}
+
+std::vector<Chip> IndexDiagram::comparisons(const QRectF& lane) const
+{
+    std::vector<Chip> chips;
+    const core::LookupStep* const step = search();
+    const std::size_t count = step == nullptr ? 0 : step->slots.size();
+    const double each =
+        std::min<double>(scaled(110), lane.width() / static_cast<double>(std::max<std::size_t>(1, count)));
+    chips.reserve(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        const core::LookupStep::Slot& slot = step->slots[i];
+        const QString name = u'#' + formatCount(slot.slot);
+        const QString key =
+            step->kind == core::LookupStep::Kind::TimeIndex ? formatTime(slot.key).mid(11, 8) : formatOffset(slot.key);
+        const QString whole = name + u' ' + key;
+        chips.push_back({{lane.left() + static_cast<double>(i) * each, lane.top(), each - 4, lane.height()},
+                         i,
+                         widthOf(whole, smallFont()) + 8 < each  ? whole
+                         : widthOf(name, smallFont()) + 6 < each ? name
+                                                                 : QString()});
+    }
+    return chips;
+}
+
+IndexDiagram::Layout IndexDiagram::arranged() const
+{
+    if (content_.segment == nullptr) {
+        return {};
+    }
+    const bool searches = search() != nullptr && !search()->slots.empty();
+    QRectF lane(scaled(kGutter), scaled(6), width() - scaled(kGutter) - 12, scaled(kChipHeight));
+    Layout layout;
+    layout.comparisons = comparisons(lane);
+    layout.cells = cells({lane.left(), height() - 1.0 * scaled(kCellHeight + 2 * kTextLine + 4), lane.width(),
+                          1.0 * scaled(kCellHeight)});
+    layout.entries = entries(layout.cells, lane.translated(0, scaled(searches ? kChipHeight + 6 : 6)));
+    return layout;
+}
+
+void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
+{
+    const Tints tints = Tints::current();
+    const core::IndexRow* const row = content_.scene.focused();
+    const Cell* const astray = row != nullptr && faultOf(*row) != nullptr ? cellOf(layout.cells, row->batch) : nullptr;
+    const Cell* const goal = wanted() ? cellOf(layout.cells, wanted()->batch) : nullptr;
+    for (const Cell& cell : layout.cells) {
+        const QRectF box = cell.box.adjusted(0.5, 0.5, -0.5, -0.5);
+        if (!cell.batch) {
+            drawRounded(&painter, box, Qt::NoPen, tints.color(Tint::SegmentActive), 3);
+            drawElided(&painter, box, QStringLiteral("…"), smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+            continue;
+        }
+        const bool passed =
+            scan() != nullptr && std::ranges::count(scan()->passed, cell.batch->pos, &core::BatchHeader::pos) > 0;
+        const QPen pen = &cell == goal     ? QPen(tints.color(Tint::Accent), 2)
+                         : &cell == astray ? QPen(tints.foreground(Look::Wrong), 1.5)
+                                           : QPen(tints.color(passed ? Tint::Accent : Tint::SegmentOutline), 1);
+        drawRounded(&painter, box.adjusted(pen.widthF() / 2 - 0.5, 0, 0.5 - pen.widthF() / 2, 0), pen,
+                    &cell == astray ? tints.background(Look::Wrong)
+                                    : tints.color(&cell == goal ? Tint::Base
+                                                  : passed      ? Tint::SegmentActive
+                                                                : Tint::Segment),
+                    3);
+        const bool single = cell.batch->baseOffset == cell.batch->lastOffset;
+        drawElided(&painter, box.translated(0, single ? 0 : -scaled(7)), formatOffset(cell.batch->baseOffset.value),
+                   bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);
+        drawElided(&painter, box.translated(0, scaled(7)),
+                   single ? QString() : tr("to %1").arg(formatOffset(cell.batch->lastOffset.value)), smallFont(),
+                   tints.color(Tint::Text2), Qt::AlignHCenter);
+    }
+}
+
+void IndexDiagram::drawEntries(QPainter& painter, const Layout& layout) const
+{
+    const Tints tints = Tints::current();
+    const QRectF log = layout.cells.front().box;
+    std::vector<QRectF> taken;
+    const auto drawPosition = [&](double x, const QString& text, const QFont& font, const QColor& color) {
+        QRectF box(0, log.bottom() + 3, widthOf(text, font) + 6, scaled(kTextLine));
+        box.moveLeft(std::clamp(x - box.width() / 2, (scaled(kGutter) - 4.0),
+                                std::max((scaled(kGutter) - 4.0), width() - box.width())));
+        if (taken.size() == 1 && taken.front().intersects(box) && color == tints.foreground(Look::Ok)) {
+            x < taken.front().center().x() ? box.moveRight(taken.front().left()) : box.moveLeft(taken.front().right());
+        }
+        if (std::ranges::none_of(taken, [&box](const QRectF& other) { return other.intersects(box); })) {
+            painter.fillRect(QRectF(x - 0.5, log.bottom(), 1, 4), tints.color(Tint::LineStrong));
+            drawElided(&painter, box, text, font, color, Qt::AlignHCenter);
+            taken.push_back(box);
+        }
+    };
+    if (!content_.scene.slot && content_.scene.file == core::IndexFile::OffsetIndex) {
+        drawPosition(log.left(), formatCount(0), smallFont(), tints.color(Tint::Text2));
+    }
+    std::vector<Chip> chips = layout.entries; // the focused one first, so that its positions are written
+    std::ranges::stable_partition(
+        chips, [this](const Chip& chip) { return content_.scene.rows[chip.number].slot == content_.scene.slot; });
+    for (const Chip& chip : chips) {
+        const core::IndexRow& row = content_.scene.rows[chip.number];
+        const bool focused = row.slot == content_.scene.slot;
+        const core::IndexFault* const fault = faultOf(row);
+        const Look look = fault != nullptr ? lookOf(fault->finding.severity) : Look::Ok;
+        const QColor ink = fault != nullptr ? tints.foreground(look) : tints.color(Tint::Accent);
+        const double x = targetOf(layout.cells, row);
+        const double margin = row.right ? chip.box.width() / 3 : 6;
+        const double foot = std::clamp(x, chip.box.left() + margin, chip.box.right() - margin);
+        drawArrow(painter, {foot, chip.box.bottom()}, {x, log.top()}, QPen(ink, focused ? 2 : 1.2));
+        drawPosition(x, row.position ? formatCount(*row.position) : formatOffset(row.offset.value),
+                     focused ? bold(smallFont()) : smallFont(), focused ? ink : tints.color(Tint::Text2));
+        if (const Cell* const right = focused ? cellOf(layout.cells, row.right) : nullptr) {
+            const QColor green = tints.foreground(Look::Ok);
+            const double due = right->box.left();
+            drawArrow(painter, {chip.box.center().x(), chip.box.bottom()}, {due, log.top()},
+                      QPen(green, 1.3, Qt::DashLine));
+            drawPosition(due, formatCount(right->batch->pos.value), smallFont(), green);
+            const double room = widthOf(tr("should point here"), smallFont());
+            drawElided(&painter,
+                       {x > due && due - room > 8 ? due - room - 8 : due + 8, log.top() - scaled(24), room,
+                        1.0 * scaled(kTextLine)},
+                       tr("should point here"), smallFont(), green);
+        }
+        drawRounded(&painter, chip.box,
+                    focused || fault != nullptr ? QPen(ink, focused ? 2 : 1) : QPen(tints.color(Tint::SegmentOutline)),
+                    fault != nullptr ? tints.background(look) : tints.field(core::FieldKind::IndexEntry), 5);
+        if (fault != nullptr) {
+            painter.drawPixmap(QPointF(chip.box.left() + 5, chip.box.center().y() - scaled(8)),
+                               glyph(look, scaled(16), devicePixelRatioF()));
+        }
+        drawNumbered(painter, chip.box.adjusted(fault != nullptr ? scaled(20) : 0, 0, 0, 0), chip.text,
+                     focused ? bold(secondaryFont()) : secondaryFont(),
+                     fault != nullptr ? ink : tints.color(Tint::Text));
+    }
+}
+
+/// Under each comparison, a bar shows the entries that are left after it.
+void IndexDiagram::drawSearch(QPainter& painter, const Layout& layout) const
+{
+    const Tints tints = Tints::current();
+    const std::optional<std::size_t> current = content_.replay->frames[content_.frame].comparison;
+    const auto all =
+        static_cast<double>(std::max(content_.segment->of(content_.scene.file).entries,
+                                     std::ranges::max(search()->slots, {}, &core::LookupStep::Slot::slot).slot + 1));
+    double low = 0;
+    double high = 1;
+    for (const Chip& chip : layout.comparisons) {
+        const core::LookupStep::Slot& slot = search()->slots[chip.number];
+        (slot.less ? low : high) = static_cast<double>(slot.slot) / all;
+        const bool done = chip.number <= current.value_or(SIZE_MAX);
+        drawRounded(&painter, chip.box.adjusted(0.5, 0.5, -0.5, -0.5),
+                    QPen(tints.color(chip.number == current ? Tint::Accent : Tint::Line), 1),
+                    tints.color(chip.number == current ? Tint::Selected
+                                : done                 ? Tint::Alternate
+                                                       : Tint::Base),
+                    3);
+        if (done) {
+            const QRectF track(chip.box.left() + 3, chip.box.bottom() - 5, chip.box.width() - 6, 3);
+            painter.fillRect(track, tints.color(Tint::Line));
+            painter.fillRect(QRectF(track.left() + low * (track.width() - 2), track.top(),
+                                    2 + std::max(0.0, high - low) * (track.width() - 2), 3),
+                             tints.color(Tint::Accent));
+            drawNumbered(painter, chip.box.adjusted(0, 0, 0, -4), chip.text, smallFont(), tints.color(Tint::Text));
+        }
+    }
+}
+
+void IndexDiagram::drawNotes(QPainter& painter, const Layout& layout) const
+{
+    const Tints tints = Tints::current();
+    const core::IndexRow* const row = content_.scene.focused();
+    const QColor ink =
+        row != nullptr && faultOf(*row) != nullptr ? tints.foreground(Look::Wrong) : tints.color(Tint::Accent);
+    const QRectF log = layout.cells.front().box;
+    for (const Chip& chip : layout.entries) {
+        if (&content_.scene.rows[chip.number] == row && !content_.replay->frames[content_.frame].comparison) {
+            drawStep(painter, {chip.box.left() - scaled(12), chip.box.center().y()}, 1, {}, ink, width());
+        }
+    }
+    const QStringList said = notes();
+    if (!said.isEmpty()) {
+        const double start = row != nullptr ? targetOf(layout.cells, *row) : log.left() - scaled(8);
+        const Cell* const right = row != nullptr ? cellOf(layout.cells, row->right) : nullptr;
+        const bool before = right != nullptr && right->box.left() > start && start > width() / 4.0;
+        drawStep(painter, {start + scaled(before ? -16 : 16), log.top() - scaled(14)}, 2, said[0], ink,
+                 before ? 0 : width());
+    }
+    if (const Cell* const goal = said.size() > 1 ? cellOf(layout.cells, wanted()->batch) : nullptr) {
+        const QPointF foot(goal->box.center().x(), log.bottom() + scaled(kTextLine + 10));
+        painter.fillRect(QRectF(foot.x() - 0.5, log.bottom(), 1, foot.y() - log.bottom()), tints.color(Tint::Accent));
+        drawStep(painter, foot, 3, said[1], tints.color(Tint::Accent), width());
+    }
+}
+
+void IndexDiagram::paintEvent(QPaintEvent*)
+{
+    const Layout layout = arranged();
+    if (layout.cells.empty()) {
+        return;
+    }
+    const Tints tints = Tints::current();
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const auto name = [&](double middle, const QString& text) {
+        drawElided(&painter, {12, middle - 10, scaled(kGutter) - 12.0, 20}, text, bold(smallFont()),
+                   tints.color(Tint::Text2));
+    };
+    const QRectF log = layout.cells.front().box;
+    const double indexLine =
+        layout.entries.empty() ? scaled(12 + kChipHeight / 2) : layout.entries.front().box.center().y();
+    name(indexLine, tr("Index"));
+    name(log.center().y(), tr("Log"));
+    name(log.bottom() + 3 + scaled(kTextLine / 2),
+         content_.scene.file == core::IndexFile::OffsetIndex ? tr("Position") : tr("Offset"));
+    if (layout.entries.empty()) {
+        drawElided(&painter, {log.left(), indexLine - 10, width() - log.left(), 20},
+                   content_.segment->of(content_.scene.file).exists ? tr("No entry here") : tr("No file"),
+                   secondaryFont(), tints.color(Tint::Text2));
+    } else {
+        painter.fillRect(QRectF(log.left(), indexLine - 1, width() - log.left() - 12, 2), tints.color(Tint::Line));
+    }
+    drawCells(painter, layout);
+    drawEntries(painter, layout);
+    if (!layout.comparisons.empty()) {
+        name(layout.comparisons.front().box.center().y(), tr("Search"));
+        drawSearch(painter, layout);
+    }
+    if (search() != nullptr) {
+        drawNotes(painter, layout);
+    }
+    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+        drawFocus(&painter, rect(), false);
+    }
+}
+
+void IndexDiagram::mousePressEvent(QMouseEvent* event)
+{
+    const Layout layout = arranged();
+    const auto hits = [event](const auto& part) { return part.box.contains(event->position()); };
+    if (const auto entry = std::ranges::find_if(layout.entries, hits); entry != layout.entries.end()) {
+        emit entryChosen(content_.scene.rows[entry->number].slot);
+    } else if (const auto chip = std::ranges::find_if(layout.comparisons, hits); chip != layout.comparisons.end()) {
+        emit comparisonChosen(chip->number);
+    } else if (const auto cell = std::ranges::find_if(layout.cells, hits); cell != layout.cells.end() && cell->batch) {
+        emit batchChosen(*cell->batch);
+    }
+}
+
+void IndexDiagram::keyPressEvent(QKeyEvent* event)
+{
+    const core::IndexScene& scene = content_.scene;
+    const core::IndexRow* const row = scene.focused();
+    const std::size_t next = row == nullptr ? 0 : event->key() == Qt::Key_Left ? row->slot - 1 : row->slot + 1;
+    if ((event->key() == Qt::Key_Left || event->key() == Qt::Key_Right) &&
+        std::ranges::count(scene.rows, next, &core::IndexRow::slot) > 0) {
+        emit entryChosen(next);
+    } else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && row != nullptr && row->batch) {
+        emit batchChosen(core::BatchHeader(*row->batch));
+    } else {
+        event->ignore();
+    }
+}
+
+} // namespace ui

@@ -1,0 +1,153 @@
+#include "ui/indexes/index_lookup.h"
+
+#include <QLineEdit>
+#include <QToolButton>
+
+#include "ui/document/document.h"
+#include "ui/document/preferences.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/panel_header.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
+    : QWidget(parent)
+    , context_(context)
+    , label_(new ElidedLabel(this))
+    , play_(newIconButton(this, "play", "indexes.play",
+                          [this] {
+                              const bool starts = !player_.isActive();
+                              showFrame(starts ? 0 : frame_);
+                              starts ? player_.start() : player_.stop();
+                              refresh();
+                          }))
+    , stepper_(new Stepper(this))
+    , field_(new QLineEdit(this))
+{
+    field_->setObjectName(QStringLiteral("indexes.lookup"));
+    field_->setClearButtonEnabled(true);
+    field_->addAction(icon(QStringLiteral("find")), QLineEdit::LeadingPosition);
+    layRow(this, {label_, play_, stepper_, field_}, {}, 6);
+    player_.setInterval(1200);
+    player_.callOnTimeout(this, [this] { showFrame(frame_ + 1); });
+    connect(stepper_, &Stepper::stepped, this, [this](int direction) {
+        player_.stop();
+        showFrame(frame_ + static_cast<std::size_t>(direction));
+    });
+    connect(field_, &QLineEdit::returnPressed, this, [this] {
+        const GoTarget typed = parseGo(field_->text(), context_.preferences.zone() == ZoneChoice::Local);
+        if (typed.kind == GoTarget::Kind::Offset || typed.kind == GoTarget::Kind::Time) {
+            ask(typed);
+        } else {
+            emit failed(tr("Enter an offset such as 1500, or a time such as 2025-11-28 09:00."));
+        }
+    });
+    connect(field_, &QLineEdit::textChanged, this, [this](const QString& text) {
+        if (text.isEmpty() && target_ != GoTarget{}) {
+            clear();
+            emit changed();
+        }
+    });
+    onKey(field_, [this](const QKeyEvent& key) {
+        const bool steps = replay_ != nullptr && (key.key() == Qt::Key_Up || key.key() == Qt::Key_Down);
+        if (steps) {
+            emit stepper_->stepped(key.key() == Qt::Key_Up ? -1 : 1);
+        }
+        return steps;
+    });
+    onRestyle(this, [this] { refresh(); });
+    refresh();
+}
+
+void IndexLookup::focus()
+{
+    field_->setFocus(Qt::ShortcutFocusReason);
+    field_->selectAll();
+}
+
+void IndexLookup::clear()
+{
+    target_ = {};
+    replay_.reset();
+    reading_ = false;
+    player_.stop();
+    field_->clear();
+    refresh();
+}
+
+void IndexLookup::ask(const GoTarget& target)
+{
+    if (target == GoTarget{} || context_.document.partition() == nullptr) {
+        return;
+    }
+    target_ = target;
+    replay_.reset();
+    reading_ = true;
+    player_.stop();
+    field_->setText(target.kind == GoTarget::Kind::Time ? formatTime(target.number) : formatOffset(target.number));
+    refresh();
+    read(false); // the broker's steps take milliseconds, whereas the scan that verifies them may read the whole log
+}
+
+void IndexLookup::read(bool verify)
+{
+    core::SheetQuery query{.partition = context_.document.sharedPartition()};
+    if (target_.kind == GoTarget::Kind::Time) {
+        query.time = core::TimestampMs{target_.number};
+    } else {
+        query.offset = core::Offset{target_.number};
+    }
+    context_.document.run<core::LookupReplay>(
+        this, QStringLiteral("lookup"), tr("Looking up"), std::bind_front(core::replayLookup, query, verify),
+        [this, verify, asked = target_](const core::Result<core::LookupReplay>& result) {
+            if (asked != target_) {
+                return;
+            }
+            reading_ = result && !verify;
+            if (!result) {
+                emit failed(tr("Lookup failed: %1.").arg(localized(result.error().message())));
+                return;
+            }
+            const bool atEnd = replay_ == nullptr || frame_ + 1 == replay_->frames.size();
+            replay_ = std::make_shared<const core::LookupReplay>(result.value());
+            if (!verify) {
+                read(true);
+            }
+            showFrame(atEnd ? replay_->frames.size() - 1 : frame_);
+        });
+}
+
+void IndexLookup::showFrame(std::size_t frame)
+{
+    if (replay_ == nullptr || frame >= replay_->frames.size()) {
+        return;
+    }
+    frame_ = frame;
+    if (frame + 1 == replay_->frames.size()) {
+        player_.stop();
+    }
+    refresh();
+    emit changed();
+}
+
+void IndexLookup::refresh()
+{
+    const std::size_t frames = replay_ == nullptr ? 0 : replay_->frames.size();
+    label_->setText(tr("Look up an offset or time"));
+    label_->setVisible(frames == 0);
+    setQuiet(label_, secondaryFont());
+    play_->setVisible(frames > 0);
+    play_->setIcon(icon(player_.isActive() ? QStringLiteral("stop") : QStringLiteral("play")));
+    setName(play_, player_.isActive() ? tr("Stop") : tr("Replay the lookup"));
+    stepper_->setVisible(frames > 0);
+    stepper_->setTexts(tr("Step %1 of %2").arg(frame_ + 1).arg(frames), tr("Previous step"), tr("Next step"));
+    stepper_->setAvailable(frame_ > 0, frame_ + 1 < frames);
+    field_->setAccessibleName(label_->text());
+    field_->setFixedSize(scaled(target_.kind == GoTarget::Kind::Time ? 236 : 176), scaled(26));
+}
+
+} // namespace ui

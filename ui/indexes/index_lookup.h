@@ -1,0 +1,56 @@
+#pragma once
+// The field for an offset or a time, and the player that steps through the broker's lookup of it.
+
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+
+#include "core/report/sheets/lookup_replay.h"
+#include "ui/document/view.h"
+
+class QLineEdit;
+class QToolButton;
+
+namespace ui {
+
+class ElidedLabel;
+class Stepper;
+
+class IndexLookup : public QWidget {
+    Q_OBJECT
+public:
+    IndexLookup(const ViewContext& context, QWidget* parent);
+
+    void ask(const GoTarget& target);
+    void askAgain() { ask(GoTarget(target_)); }
+    void clear();
+    void focus();
+    void showFrame(std::size_t frame);
+
+    bool isReading() const { return reading_; }
+    const GoTarget& target() const { return target_; }
+    std::shared_ptr<const core::LookupReplay> replay() const { return replay_; } // null: no lookup
+    std::size_t frame() const { return frame_; }
+
+signals:
+    void changed();
+    void failed(const QString& sentence);
+
+private:
+    void read(bool verify);
+    void refresh();
+
+    ViewContext context_;
+    ElidedLabel* label_;
+    QToolButton* play_;
+    Stepper* stepper_;
+    QLineEdit* field_;
+    QTimer player_;
+    GoTarget target_;
+    std::shared_ptr<const core::LookupReplay> replay_;
+    std::size_t frame_ = 0;
+    bool reading_ = false;
+};
+
+} // namespace ui

@@ -1,0 +1,134 @@
+#include "ui/plan/quick_rebuild.h"
+
+#include <QPointer>
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "ui/document/change_work.h"
+#include "ui/document/document.h"
+#include "ui/look/words.h"
+#include "ui/plan/plan_work.h"
+
+namespace ui {
+
+namespace {
+
+core::Result<ExecutedRepair> planAndExecute(const PlanSource& source, const RepairRequest& request,
+                                            const core::RunContext& context)
+{
+    const core::Result<PlannedRepair> planned = makePlan(source, request, context);
+    if (!planned) {
+        return planned.error();
+    }
+    const core::RepairPlan& plan = *planned.value().plan;
+    // Forcing log recovery concerns every partition of the broker, so it is never done unseen.
+    const bool forcesRecovery = std::ranges::any_of(plan.steps, [](const core::PlanStep& step) {
+        return step.file == core::kCleanShutdownFile || step.file == core::kRecoveryPointFile;
+    });
+    if (plan.steps.empty() || !plan.lost.empty() || !plan.transactions.empty() || forcesRecovery) {
+        return core::makeError(core::Errc::Refused,
+                               CORE_TEXT("core", "a rebuild alone does not fix this; see the plan"));
+    }
+    return carryOut(planned.value(), source.backupRoot, context);
+}
+
+} // namespace
+
+QuickRebuild::QuickRebuild(const ViewContext& context, QWidget* page)
+    : QObject(page)
+    , context_(context)
+{
+    connect(&context.document, &Document::jobStarted, this, [this] {
+        if (context_.document.isWriting()) { // changes are undone in reverse order
+            tell({}, {}, false);
+        }
+    });
+    connect(&context.document, &Document::assessed, this, &QuickRebuild::changed);
+    connect(&context.document, &Document::glanceReady, this, [this] {
+        if (pathOnDisk(context_.document) != path_) {
+            tell({}, {}, false);
+        }
+    });
+    context.actions.handle(
+        QStringLiteral("repair.undo"), page, [this] { undo(); },
+        [this, page] { return canUndo() && page->isVisible(); });
+}
+
+bool QuickRebuild::allows(const core::Finding& finding) const
+{
+    const Document& document = context_.document;
+    const core::PartitionDir* const partition = document.partition();
+    if (partition == nullptr || partition->segments.empty() || document.stage() != Document::Stage::Ready ||
+        document.isLive() || pathOnDisk(document).empty() || !hasLossless({&finding, 1}) ||
+        lacksRecords(document.findings())) {
+        return false;
+    }
+    const core::RepairVerb verb = finding.repair.verb;
+    const bool needsRecovery =
+        finding.has(core::Trait::MisplacesLogEnd) && finding.segment == partition->segments.back().base;
+    // Beside other damage, an index can be the only proof of missing records.
+    const auto isEvidence = [&] {
+        return finding.has(core::Trait::DanglingEntry) ||
+               std::ranges::any_of(document.findings(), [&finding](const core::Finding& other) {
+                   return other.segment == finding.segment && core::isProblem(other) && !other.file.ends_with("index");
+               });
+    };
+    return (verb == core::RepairVerb::RebuildIndexes || verb == core::RepairVerb::RebuildTxnIndex) && !needsRecovery &&
+           (!isEvidence() || (document.assessment() != nullptr && onlyRebuilds(*document.assessment())));
+}
+
+void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed)
+{
+    rebuilt_ = std::move(rebuilt);
+    outcome_ = outcome;
+    failed_ = failed;
+    context_.actions.refresh();
+    emit changed();
+}
+
+void QuickRebuild::start(std::set<std::string> ids)
+{
+    Document& document = context_.document;
+    if (ids.empty() || document.isWriting()) {
+        return;
+    }
+    path_ = pathOnDisk(document);
+    const RepairRequest request{.verb = RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
+    document.run<ExecutedRepair>(
+        &document, {QStringLiteral("write.rebuild"), JobSlot::Writing}, tr("Rebuilding indexes"),
+        std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),
+        [&document, self = QPointer<QuickRebuild>(this)](const core::Result<ExecutedRepair>& result) {
+            const ExecutedRepair done = result ? result.value() : ExecutedRepair{{}, {}, result.error()};
+            if (self != nullptr && self->path_ == pathOnDisk(document)) {
+                self->tell(done.change,
+                           done.failure ? (done.change ? tr("Stopped: %1.") : tr("Nothing was changed: %1."))
+                                              .arg(localized(done.failure->message()))
+                                        : tr("Files rebuilt: %1. The originals are in the backup.")
+                                              .arg(done.change ? done.change->files.size() : 0),
+                           done.failure.has_value());
+            }
+            if (done.change) {
+                document.reloadAfterChange(done.change->dirs);
+            }
+        });
+}
+
+void QuickRebuild::undo()
+{
+    const std::optional<core::ChangeRecord> change = rebuilt_;
+    if (!change || context_.document.isWriting()) {
+        return;
+    }
+    endChange(context_.document, ChangeEnd::Undo, *change, backupRootOf(context_.preferences),
+              [self = QPointer<QuickRebuild>(this), change](const core::Result<core::ChangeRecord>& result) {
+                  if (self != nullptr && self->path_ == pathOnDisk(self->context_.document)) {
+                      self->tell(result ? std::nullopt : change,
+                                 result ? tr("The rebuild was undone.")
+                                        : tr("Undo failed: %1.").arg(localized(result.error().message())),
+                                 !result);
+                  }
+              });
+}
+
+} // namespace ui

@@ -1,0 +1,41 @@
+#pragma once
+// The one repair that needs no plan on the screen, because it loses nothing and is undone as quickly.
+
+#include <QObject>
+
+#include <set>
+
+#include "core/change/executor.h"
+#include "ui/document/view.h"
+
+namespace ui {
+
+class QuickRebuild : public QObject {
+    Q_OBJECT
+public:
+    /// While `page` is visible, the Undo action takes the rebuild back without asking.
+    QuickRebuild(const ViewContext& context, QWidget* page);
+
+    bool allows(const core::Finding& finding) const;
+    /// Rebuilds the files of all findings with these ids.
+    void start(std::set<std::string> ids);
+    bool canUndo() const { return rebuilt_.has_value(); }
+    void undo();
+    /// How the last rebuild or undo of this partition ended; may be empty.
+    QString outcome() const { return outcome_; }
+    bool hasFailed() const { return failed_; }
+
+signals:
+    void changed();
+
+private:
+    void tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed);
+
+    ViewContext context_;
+    std::optional<core::ChangeRecord> rebuilt_; // while it is the last change
+    std::string path_;                          // of the partition that it is about
+    QString outcome_;
+    bool failed_ = false;
+};
+
+} // namespace ui
