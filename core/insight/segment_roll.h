@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "core/base/text.h"
@@ -28,10 +29,16 @@ struct SegmentRoll {
     std::size_t indexEntries = 0;               // of the offset index
     std::size_t timeEntries = 0;
     bool compacted = false; // the log cleaner has rewritten it
+    // Where the settings do not explain it: the limit that several rolls of the partition have in common.
+    RollReason likely = RollReason::Unknown;
+    std::int64_t limitMs = 0; // of a roll by time, also a likely one
 };
 
 /// Of every segment but the active one, by file sizes, first headers and index tails.
 std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Settings& settings);
+/// The same without reading; `glances` has one entry for each segment.
+std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, std::span<const SegmentGlance> glances,
+                                      const Settings& settings);
 
 /// segment.ms: as given, or Kafka's default; of a compacted topic at most max.compaction.lag.ms.
 std::int64_t segmentMsOf(const Settings& settings);

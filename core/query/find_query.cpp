@@ -74,6 +74,18 @@ ParsedBatchFilter compileQuery(const FindQuery& query)
     return parseBatchFilter(query.text);
 }
 
+ParsedBatchFilter parseSearch(std::string_view typed)
+{
+    if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
+        return compileQuery(*query);
+    }
+    ParsedBatchFilter parsed = parseBatchFilter(typed);
+    const bool hasOperator = typed.find_first_of("=<>()\"") != std::string_view::npos ||
+                             typed.find(" contains") != std::string_view::npos ||
+                             typed.find(" matches") != std::string_view::npos;
+    return parsed.fault && !hasOperator ? compileQuery({.text = std::string(typed)}) : std::move(parsed);
+}
+
 std::string filterLiteral(std::string_view bytes)
 {
     return escapeName(bytes) == bytes ? quotedLiteral(bytes) : hexLiteral(bytes);

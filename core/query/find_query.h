@@ -1,5 +1,5 @@
 #pragma once
-// What people type into Find. Each mode is shorthand for a filter (batch_filter.h).
+// What people type to search. Each mode is shorthand for a filter (batch_filter.h).
 
 #include <cstdint>
 #include <optional>
@@ -19,6 +19,8 @@ struct FindQuery {
 /// Recognises "text" in quotes and the prefixes re:, x:, key:, header:, pid: and filter:.
 std::optional<FindQuery> parseFindQuery(std::string_view typed);
 ParsedBatchFilter compileQuery(const FindQuery& query);
+/// Such a query, a filter, or else plain words without an operator, which are searched for as text.
+ParsedBatchFilter parseSearch(std::string_view typed);
 /// Arbitrary bytes as a value in a filter: quoted text, or x:00ff.
 std::string filterLiteral(std::string_view bytes);
 

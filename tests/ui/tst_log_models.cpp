@@ -75,7 +75,7 @@ void TestLogModels::payloadForms()
 void TestLogModels::jsonSummary()
 {
     const auto summary = [](QString json) { return ui::summaryOfJson(json.replace(u'\'', u'"')); };
-    const ui::ValueSummary order = summary(u"{'id':'a,b:c','n':5,'in':{'x':[1,'}']}}"_s);
+    const ui::MarkedText order = summary(u"{'id':'a,b:c','n':5,'in':{'x':[1,'}']}}"_s);
     QCOMPARE(order.text, u"id: a,b:c  n: 5  in: {'x':[1,'}']}"_s.replace(u'\'', u'"'));
     QVERIFY((order.names == std::vector<std::pair<qsizetype, qsizetype>>{{0, 4}, {11, 14}, {17, 21}}));
     QCOMPARE(summary(u"{'cut':'ab…"_s).text, u"cut: ab…"_s);

@@ -396,8 +396,8 @@ void TestTimelineLayout::lanesLieBelowEachOther()
         const TimelineLanes full(height, percent);
         QVERIFY(full.isFull());
         int bottom = 0;
-        for (const TimelineLane lane : {TimelineLane::Markers, TimelineLane::Ruler, TimelineLane::Epochs,
-                                        TimelineLane::Segments, TimelineLane::Indexes, TimelineLane::Findings}) {
+        for (const TimelineLane lane : {TimelineLane::Markers, TimelineLane::Ruler, TimelineLane::Segments,
+                                        TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Indexes}) {
             QVERIFY(full.band(lane).top >= bottom);
             QVERIFY(full.band(lane).height > 0);
             bottom = full.band(lane).bottom();
@@ -407,34 +407,27 @@ void TestTimelineLayout::lanesLieBelowEachOther()
         const TimelineLanes collapsed(64 * percent / 100, percent);
         QVERIFY(!collapsed.isFull());
         QCOMPARE(collapsed.band(TimelineLane::Epochs).height, 0);
-        QVERIFY(collapsed.band(TimelineLane::Findings).bottom() <= 64 * percent / 100);
+        QVERIFY(collapsed.band(TimelineLane::Ruler).height > 0);
+        QVERIFY(collapsed.band(TimelineLane::Segments).bottom() <= 64 * percent / 100);
     }
 }
 
 void TestTimelineLayout::manySegmentsBecomeAStrip()
 {
-    const TimelineData few = manySegments(100);
-    const TimelineAxis fewAxis(few, TimelineAxisKind::Offset);
-    const TimelineScale fewScale(fewAxis.range(), 0, 1000);
-    QVERIFY(!drawsDensity(shownSegments(few, fewAxis, fewScale), fewScale));
-
     TimelineData many = manySegments(5000);
     addFindings(many, std::vector{finding(Severity::Loss, 25'000, "25000.log")});
     const TimelineAxis axis(many, TimelineAxisKind::Offset);
     const TimelineScale scale(axis.range(), 0, 1000);
-    QVERIFY(drawsDensity(shownSegments(many, axis, scale), scale));
-    const auto columns = densityColumns(many, axis, scale, 2);
-    QCOMPARE(columns.size(), 500U);
-    std::uint64_t total = 0;
-    for (const ui::DensityColumn& column : columns) {
-        total += column.segments;
-    }
-    QCOMPARE(total, 5000U);
-    QCOMPARE(columns[250].worst, std::optional(Look::Loss));
+    QCOMPARE(segmentsInView(many, axis, scale), 5000.0);
+    const std::vector<ui::RateBar> bars = rateBars(many, axis, scale);
+    QVERIFY(bars.size() > 400 && bars.size() <= 500);
+    QCOMPARE(bars.back().right, 1000.0);
+    const auto lost = std::ranges::find(bars, std::optional(Look::Loss), &ui::RateBar::worst);
+    QVERIFY(lost != bars.end() && lost->left <= 500 && lost->right >= 500);
     // Seen from near they are boxes again.
     const TimelineScale near({25'000, 25'500}, 0, 1000);
     const auto rows = shownSegments(many, axis, near);
-    QVERIFY(!drawsDensity(rows, near));
+    QCOMPARE(segmentsInView(many, axis, near), 50.0);
     QVERIFY(rows.first >= 2499 && rows.last <= 2552);
 }
 

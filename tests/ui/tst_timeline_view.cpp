@@ -43,7 +43,7 @@ test::FileMap files(bool damaged)
 
 class Shown {
 public:
-    explicit Shown(bool damaged = true, int height = 196)
+    explicit Shown(bool damaged = true, int height = 226)
         : opened(files(damaged), "orders-0")
         , view(opened.context, nullptr)
     {
@@ -91,7 +91,7 @@ private Q_SLOTS:
     void keysWalkItemsAndLanes();
     void keysZoom();
     void axisByButtonAndAction();
-    void collapsedHasNoHeader();
+    void aLessonHasNoRoomForTheHeader();
     void speaksTheCurrentItem();
     void hoverSaysALine();
     void emptyPartition();
@@ -170,7 +170,7 @@ void TestTimelineView::wheelZoomsAtThePointer()
 {
     Shown shown;
     TimelineCanvas& canvas = shown.canvas();
-    const QPointF at(canvas.scale().left() + canvas.scale().width() * 0.7, 80);
+    const QPointF at(canvas.scale().left() + canvas.scale().width() * 0.7, 60);
     const double before = static_cast<double>(canvas.scale().range().span());
     const std::int64_t value = canvas.scale().valueAt(at.x());
     wheel(canvas, at, 120);
@@ -181,9 +181,10 @@ void TestTimelineView::wheelZoomsAtThePointer()
     QVERIFY(!canvas.isZoomed());
     wheel(canvas, at, 240);
     const ValueRange range = canvas.scale().range();
+    const double length = canvas.scale().fineRange().length();
     wheel(canvas, at, 120, Qt::ShiftModifier);
     QVERIFY(canvas.scale().range().from < range.from);
-    QCOMPARE(canvas.scale().range().span(), range.span());
+    QVERIFY(std::abs(canvas.scale().fineRange().length() - length) < 1e-6);
 }
 
 void TestTimelineView::dragSelectsAndItsButtonZooms()
@@ -191,8 +192,8 @@ void TestTimelineView::dragSelectsAndItsButtonZooms()
     Shown shown;
     TimelineCanvas& canvas = shown.canvas();
     const ValueRange whole = canvas.scale().range();
-    const QPoint from(static_cast<int>(canvas.scale().pixelOf(24)), 80);
-    const QPoint to(static_cast<int>(canvas.scale().pixelOf(48)), 80);
+    const QPoint from(static_cast<int>(canvas.scale().pixelOf(24)), 60);
+    const QPoint to(static_cast<int>(canvas.scale().pixelOf(48)), 60);
     QTest::mousePress(&canvas, Qt::LeftButton, {}, from);
     dragTo(canvas, (from + to) / 2);
     dragTo(canvas, to);
@@ -213,12 +214,13 @@ void TestTimelineView::shiftDragPans()
     Shown shown;
     TimelineCanvas& canvas = shown.canvas();
     canvas.show({20, 40});
-    const QPoint from(600, 80);
+    const QPoint from(600, 60);
     const int step = static_cast<int>(canvas.scale().width() / 4);
     QTest::mousePress(&canvas, Qt::LeftButton, Qt::ShiftModifier, from);
     dragTo(canvas, from - QPoint(step, 0), Qt::ShiftModifier);
     QTest::mouseRelease(&canvas, Qt::LeftButton, Qt::ShiftModifier, from - QPoint(step, 0));
-    QCOMPARE(canvas.scale().range(), (ValueRange{25, 45}));
+    QVERIFY(std::abs(canvas.scale().exactPixel(25) - canvas.scale().left()) < 1);
+    QVERIFY(std::abs(canvas.scale().exactPixel(45) - canvas.scale().right()) < 1);
 }
 
 void TestTimelineView::doubleClickFitsTheSegment()
@@ -240,18 +242,17 @@ void TestTimelineView::keysWalkItemsAndLanes()
     QCOMPARE(shown.canvas().currentItem(), std::optional(TimelineItem{TimelineLane::Segments, 1}));
     shown.key(Qt::Key_Return);
     QCOMPARE(shown.opened.selection.current().segment, std::optional(core::Offset{24}));
-    shown.key(Qt::Key_Up);
-    QCOMPARE(shown.canvas().currentItem(), std::optional(TimelineItem{TimelineLane::Epochs, 0}));
     shown.key(Qt::Key_Down);
+    QCOMPARE(shown.canvas().currentItem()->lane, TimelineLane::Findings);
+    shown.key(Qt::Key_Return);
+    QVERIFY(!shown.opened.selection.current().finding.isEmpty());
+    shown.key(Qt::Key_Down);
+    QCOMPARE(shown.canvas().currentItem(), std::optional(TimelineItem{TimelineLane::Epochs, 0}));
     shown.key(Qt::Key_Down);
     QCOMPARE(shown.canvas().currentItem()->lane, TimelineLane::Indexes);
     shown.key(Qt::Key_Down);
     shown.key(Qt::Key_Down);
     QCOMPARE(shown.canvas().currentItem()->row % ui::kIndexKinds, 2U);
-    shown.key(Qt::Key_Down);
-    QCOMPARE(shown.canvas().currentItem()->lane, TimelineLane::Findings);
-    shown.key(Qt::Key_Return);
-    QVERIFY(!shown.opened.selection.current().finding.isEmpty());
     for (int i = 0; i < 8; ++i) {
         shown.key(Qt::Key_Up);
     }
@@ -279,8 +280,9 @@ void TestTimelineView::keysZoom()
     QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isEnabled());
     for (int i = 0; i < 20; ++i) {
         shown.key(Qt::Key_Plus);
+        QTRY_VERIFY(shown.view.isLoaded());
     }
-    QCOMPARE(shown.canvas().scale().range().span(), 8U);
+    QCOMPARE(shown.canvas().level(), ui::TimelineLevel::Batch);
     QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.zoomIn"_s)->isEnabled());
 }
 
@@ -305,13 +307,13 @@ void TestTimelineView::axisByButtonAndAction()
     QCOMPARE(shown.canvas().scale().range(), shown.canvas().axis().segmentRange(1));
 }
 
-void TestTimelineView::collapsedHasNoHeader()
+void TestTimelineView::aLessonHasNoRoomForTheHeader()
 {
     Shown shown(true, 64);
     QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isVisible());
     QVERIFY(shown.canvas().itemRect({TimelineLane::Segments, 1}).has_value());
     QVERIFY(!shown.canvas().itemRect({TimelineLane::Epochs, 0}).has_value());
-    shown.view.resize(1100, 196);
+    shown.view.resize(1100, 226);
     QTRY_VERIFY(shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isVisible());
     QVERIFY(shown.canvas().itemRect({TimelineLane::Epochs, 0}).has_value());
 }
@@ -348,7 +350,7 @@ void TestTimelineView::emptyPartition()
     OpenedPartition opened(made, "orders-0");
     TimelineView view(opened.context, nullptr);
     QVERIFY(opened.wait());
-    view.resize(900, 196);
+    view.resize(900, 226);
     view.show();
     view.grab();
     QTest::keyClick(view.canvas(), Qt::Key_Right);
@@ -362,7 +364,7 @@ void TestTimelineView::paintsEverywhere()
     Shown shown;
     for (const auto kind : {TimelineAxisKind::Offset, TimelineAxisKind::Time, TimelineAxisKind::Bytes}) {
         shown.canvas().setAxis(kind);
-        for (const QSize& size : {QSize(1100, 196), QSize(1100, 64), QSize(40, 30), QSize(3000, 400)}) {
+        for (const QSize& size : {QSize(1100, 226), QSize(1100, 64), QSize(40, 30), QSize(3000, 400)}) {
             shown.view.resize(size);
             shown.view.grab();
             double end = 0; // three segments of equal size lie side by side within the canvas

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/segment/batch_row.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -12,7 +13,6 @@ namespace {
 
 constexpr std::uint64_t kShortestRun = 128;
 constexpr std::size_t kMostRuns = 20'000;
-constexpr std::size_t kMostBadCrc = 10'000;
 
 class Words { // the context of translations
     Q_DECLARE_TR_FUNCTIONS(ui::ByteRanges)
@@ -43,7 +43,7 @@ bool isIndexFile(core::FileKind kind)
     return kind == core::FileKind::OffsetIndex || kind == core::FileKind::TimeIndex || kind == core::FileKind::TxnIndex;
 }
 
-void addDamage(std::vector<FoundRange>& found, const BatchIndex& index, core::Bytes log)
+void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
 {
     for (const core::DamagedRange& range : index.damage) {
         for (const core::DamagePart& part : core::damageParts(range)) {
@@ -59,17 +59,6 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index, core::By
             const bool skipped = part.kind == core::DamagePart::Kind::Skipped;
             found.push_back(placed({part.from, part.length, skipped ? HexRangeKind::Unparsed : HexRangeKind::Damaged},
                                    [words = part.words](const QString&) { return localized(words); }));
-        }
-    }
-    for (const std::uint32_t row : std::span(index.badCrc).first(std::min(index.badCrc.size(), kMostBadCrc))) {
-        const std::uint64_t pos = index.positions[row];
-        const auto header = core::readBatchHeader(log, pos);
-        if (header) {
-            const std::uint64_t crcAt = header->isLegacy() ? 12 : 17;
-            const auto title = [pos] {
-                return Words::tr("Checksum mismatch in the batch at position %1").arg(formatCount(pos));
-            };
-            found.push_back({{pos + crcAt, sizeof(std::uint32_t), HexRangeKind::Damaged}, title});
         }
     }
     std::ranges::sort(found, {}, [](const FoundRange& each) { return each.range.from; });
@@ -132,12 +121,20 @@ core::Result<std::vector<BytePage>> readPages(const ByteSource& source, std::sha
         page.bytes.assign(part.begin(), part.end());
         if (source.isStream()) {
             page.leaves = core::streamLeaves(*source.stream, page.from, to);
+            page.parts = core::recordParts(*source.stream, page.from, to, HexCache::kPageBytes);
+            const bool crcValid = core::checkedBatchRow(source.file->content.bytes(), source.stream->header()).crcValid;
+            for (core::BatchPart& each : page.parts) {
+                each.crcValid = crcValid;
+            }
         } else {
             auto leaves = core::fieldLeaves(fieldsOf(*source.file, index.get()), page.from, to, context);
             if (!leaves) {
                 return leaves.error();
             }
             page.leaves = std::move(leaves).value();
+            if (source.file->isLog()) {
+                page.parts = core::logParts(fieldsOf(*source.file, index.get()), page.from, to, context);
+            }
         }
         pages.push_back(std::move(page));
     }
@@ -149,7 +146,7 @@ core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::
 {
     std::vector<FoundRange> found;
     if (index != nullptr && !source.isStream()) {
-        addDamage(found, *index, source.bytes());
+        addDamage(found, *index);
     }
     const auto runs = source.isStream() ? core::findByteRuns(source.bytes(), kShortestRun, kMostRuns, context)
                                         : core::findByteRuns(source.file->content, kShortestRun, kMostRuns, context);

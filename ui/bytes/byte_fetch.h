@@ -34,7 +34,7 @@ struct FoundRange {
     std::function<QString()> title; // for the GUI thread, which knows the language
 };
 
-/// Damaged ranges, batches with a wrong checksum, long runs of equal bytes: in order, not overlapping.
+/// Damaged ranges and long runs of equal bytes: in order, not overlapping.
 core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::shared_ptr<const BatchIndex> index,
                                                  const core::RunContext& context);
 

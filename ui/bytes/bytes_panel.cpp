@@ -1,5 +1,6 @@
 #include "ui/bytes/bytes_panel.h"
 
+#include <QAction>
 #include <QEvent>
 
 #include <algorithm>
@@ -10,7 +11,10 @@
 #include "ui/document/step_changes.h"
 #include "ui/document/unit_path.h"
 #include "ui/look/field_text.h"
+#include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
+#include "ui/look/icons.h"
+#include "ui/look/link_button.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -37,9 +41,12 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     , batchStepper_(new Stepper(header_))
     , problemStepper_(new Stepper(header_))
     , space_(new ChoiceButtons(2, header_))
+    , form_(new ChoiceButtons(2, header_))
     , note_(new QWidget(this))
+    , noteGlyph_(new QLabel(note_))
     , noteText_(new ElidedLabel(note_))
     , noteButton_(newButton(note_, "", [this] { unit_.decompressAll(); }))
+    , plan_(new LinkButton(note_))
     , hex_(new HexView(cache_, this))
 {
     setObjectName(QStringLiteral("bytes"));
@@ -48,7 +55,10 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     header_->add(batchStepper_);
     header_->add(problemStepper_);
     header_->add(space_);
-    layRow(note_, {{noteText_, 1}, noteButton_}, {12, 3, 12, 3}, kUsualSpacing);
+    header_->add(form_);
+    form_->setObjectName(u"bytes.form"_s);
+    layRow(note_, {noteGlyph_, {noteText_, 1}, noteButton_, plan_}, {12, 1, 12, 1}, 6);
+    note_->setMinimumHeight(scaled(24));
     note_->setAutoFillBackground(true);
     note_->hide();
     noteText_->setObjectName(u"bytes.note"_s);
@@ -93,6 +103,9 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     connect(hex_, &HexView::foldsChanged, &context.actions, &ActionRegistry::refresh);
     hex_->setTip([this](std::uint64_t pos) { return tipAt(pos); });
     connect(space_, &ChoiceButtons::chose, this, [this](int number) { setPrefersDecompressed(number == 1); });
+    connect(form_, &ChoiceButtons::chose, this, [this](int number) { hex_->setCharacters(number == 1); });
+    connect(hex_, &HexView::arranged, this, [this] { form_->setVisible(!hex_->geometry().text); });
+    connect(plan_, &LinkButton::clicked, this, [this] { context_.actions.action(u"repair.plan"_s)->trigger(); });
     connect(batchStepper_, &Stepper::stepped, steps_, &LogSteps::stepBatch);
     connect(problemStepper_, &Stepper::stepped, this, [this](int direction) {
         context_.actions.action(QString::fromLatin1(direction > 0 ? "go.nextProblem" : "go.previousProblem"))
@@ -104,6 +117,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     applyPreferences();
     retranslate();
     follow();
+    onEvent(this, {QEvent::PaletteChange}, [this] { showNote(); });
     onEvent(this, {QEvent::LanguageChange}, [this] {
         retranslate();
         findRanges();
@@ -151,7 +165,7 @@ bool BytesPanel::isLoaded() const
 
 void BytesPanel::applyPreferences()
 {
-    hex_->setPerRow(context_.preferences.bytesPerRow());
+    hex_->setPerRow(context_.preferences.bytesPerRow(), source_.file != nullptr && source_.file->isLog());
     hex_->setColored(context_.preferences.fieldTints());
 }
 
@@ -193,6 +207,7 @@ void BytesPanel::follow()
         userRange_ = {};
         cache_.reset(source_.bytes().size());
         hex_->resetContent();
+        applyPreferences();
         findRanges();
         showMarks();
         keepPlace_ = false;
@@ -264,6 +279,13 @@ void BytesPanel::reveal()
 {
     const HexMarks& marks = hex_->marks();
     if (!keepPlace_) {
+        const std::optional<core::BatchHeader>& batch = unit_.unit().batch;
+        if (batch && !source_.isStream() && std::cmp_less(batch->size, hex_->visibleRows() * hex_->layout().perRow())) {
+            const ByteSpan whole{static_cast<std::uint64_t>(batch->pos.value), batch->size};
+            std::cmp_greater(batch->size, (hex_->visibleRows() - 4) * hex_->layout().perRow())
+                ? hex_->showAtTop(whole.from)
+                : hex_->reveal(whole);
+        }
         hex_->reveal(marks.selected);
         if (marks.flipped.length > 0 && marks.flipped.from >= marks.selected.from &&
             marks.flipped.from < marks.selected.end()) {
@@ -294,8 +316,8 @@ void BytesPanel::showNote()
         words = fetchFailure_;
     } else if (unit.flip && !source_.isStream()) {
         words = tr("Flipped bit at position %1: the CRC matches if this byte is %2 instead of %3.")
-                    .arg(formatCount(unit.flip->byte), formatHex(unit.flippedValue ^ (1U << unit.flip->bit), 2),
-                         formatHex(unit.flippedValue, 2));
+                    .arg(formatCount(unit.flip->byte), byteText(unit.flippedValue ^ (1U << unit.flip->bit)),
+                         byteText(unit.flippedValue));
     } else if (unit.stream != nullptr && unit.isCompressed()) {
         const core::RecordStream& stream = *unit.stream;
         if (stream.state() == core::Decompressed::State::OverLimit) {
@@ -312,6 +334,18 @@ void BytesPanel::showNote()
                                       : tr("The bytes are inside the outlined compressed payload.");
         }
     }
+    const bool corrupt = hasCrcMismatch(unit);
+    if (corrupt && words.isEmpty()) {
+        words = tr("CRC mismatch: the records of this batch are unverified.");
+    }
+    QPalette colours = palette();
+    colours.setColor(QPalette::Window, corrupt ? Tints::current().background(lookOf(core::Harm::Corrupt))
+                                               : Tints::current().color(Tint::Window));
+    note_->setPalette(colours);
+    noteGlyph_->setPixmap(glyph(lookOf(core::Harm::Corrupt), scaled(15), devicePixelRatioF()));
+    noteGlyph_->setVisible(corrupt);
+    plan_->setText(tr("Plan repair…"));
+    plan_->setVisible(corrupt && context_.document.isOnDisk());
     hex_->setMessage(message);
     noteText_->setText(words);
     offerButton(noteButton_, button);
@@ -338,7 +372,7 @@ void BytesPanel::refreshHeader()
     path_->setText(parts.join(u" › "));
     hex_->setAccessibleName(tr("Bytes, %1").arg(path_->text()));
     space_->setChosen(source_.isStream() ? 1 : 0);
-    space_->setAvailable(1, unit.isCompressed());
+    space_->setVisible(unit.isCompressed());
     batchStepper_->setAvailable(steps_->canStepBatch(-1), steps_->canStepBatch(1));
     problemStepper_->setAvailable(!context_.document.findings().empty(), !context_.document.findings().empty());
 }
@@ -496,6 +530,7 @@ void BytesPanel::retranslate()
     header_->setTitle(tr("Bytes"));
     batchStepper_->setTexts(tr("Batch"), tr("Previous batch (Shift+F7)"), tr("Next batch (F7)"));
     problemStepper_->setTexts(tr("Problem"), tr("Previous problem (Shift+F8)"), tr("Next problem (F8)"));
+    form_->setTexts({tr("Hex"), tr("Text")});
     space_->setTexts({tr("Stored"), tr("Decompressed")},
                      {tr("The raw bytes in the file"), tr("The records of the batch, decompressed (Ctrl+D)")});
 }

@@ -14,6 +14,7 @@ class QPushButton;
 
 namespace ui {
 
+class LinkButton;
 class LogSteps;
 
 class BytesPanel : public View {
@@ -62,9 +63,12 @@ private:
     Stepper* batchStepper_;
     Stepper* problemStepper_;
     ChoiceButtons* space_;
+    ChoiceButtons* form_;
     QWidget* note_;
+    QLabel* noteGlyph_;
     ElidedLabel* noteText_;
     QPushButton* noteButton_;
+    LinkButton* plan_;
     HexView* hex_;
     ByteSource source_;
     HitPositions hits_;

@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <QPixmap>
 
+#include "core/schema/schema_decoder.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
@@ -168,6 +169,25 @@ QString FieldTreeModel::valueText(std::size_t node) const
     return raw_ ? fieldRawText(field) : fieldValueText(field);
 }
 
+std::optional<MarkedText> FieldTreeModel::flippedValue(const QModelIndex& index) const
+{
+    const core::Field* const own = field(index);
+    if (!flip_ || own == nullptr || index.column() != Value || !own->children.empty() ||
+        flip_->byte - own->pos >= own->length) {
+        return std::nullopt;
+    }
+    MarkedText marked{valueText(index.internalId())};
+    marked.flipped = {0, marked.text.size()};
+    core::Field restored = *own;
+    auto* const bytes = std::get_if<std::string>(&restored.value);
+    if (const std::uint64_t at = flip_->byte - own->pos;
+        bytes != nullptr && at < bytes->size() && !core::isDecodedField(*own)) {
+        (*bytes)[at] = static_cast<char>((*bytes)[at] ^ (1 << flip_->bit));
+        marked.markAgainst(raw_ ? fieldRawText(restored) : fieldValueText(restored));
+    }
+    return marked;
+}
+
 QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
 {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
@@ -191,7 +211,7 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
         if (node == 0 && look_) {
             return glyphIcon(*look_);
         }
-        if (field.damaged && !field.children.empty()) {
+        if ((field.damaged && !field.children.empty()) || (flip_ && flip_->byte - field.pos < field.length)) {
             return glyphIcon(lookOf(core::Harm::Corrupt));
         }
         return chip(field.spec->kind);

@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "core/format/field.h"
+#include "core/health/log/bit_flip.h"
+#include "ui/look/marked_text.h"
 #include "ui/look/tints.h"
 
 namespace ui {
@@ -27,6 +29,11 @@ public:
     const core::Field* field(const QModelIndex& index) const;
     /// Field names from the root to the index.
     QString name(const QModelIndex& index) const;
+
+    /// Call it before setTree().
+    void setFlip(const std::optional<core::BitFlip>& flip) { flip_ = flip; }
+    /// The value of the innermost field that has the flipped bit; nothing for every other cell.
+    std::optional<MarkedText> flippedValue(const QModelIndex& index) const;
 
     /// Values as stored.
     void setRaw(bool raw);
@@ -58,6 +65,7 @@ private:
     QString title_;
     QString value_;
     std::optional<Look> look_;
+    std::optional<core::BitFlip> flip_;
     bool raw_ = false;
     std::optional<std::size_t> hovered_;
 };

@@ -5,6 +5,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QStyledItemDelegate>
 #include <QTreeView>
 
 #include <algorithm>
@@ -26,12 +27,34 @@ namespace {
 
 constexpr int kWidth = 420;
 constexpr int kHeight = 262;
-constexpr int kMaxNameWidth = 230;
+constexpr int kMaxNameWidth = 176;
 constexpr int kValueWidth = 160;
-constexpr int kBytesWidth = 80;
+constexpr int kBytesWidth = 66;
 constexpr int kDocHeight = 66;
-constexpr int kLeastForDoc = 260; // height of the panel
+constexpr int kLeastForDoc = 300; // height of the panel
 constexpr int kIndentation = 12;
+
+class FlipDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        const std::optional<MarkedText> marked = static_cast<const FieldTreeModel*>(index.model())->flippedValue(index);
+        if (!marked) {
+            QStyledItemDelegate::paint(painter, option, index);
+            return;
+        }
+        QStyleOptionViewItem cell = option;
+        initStyleOption(&cell, index);
+        cell.text.clear();
+        cell.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
+        painter->save();
+        painter->setFont(cell.font);
+        marked->paint(*painter, cell.rect.adjusted(4, 0, -4, 0), cell.palette.color(QPalette::Text));
+        painter->restore();
+    }
+};
 
 } // namespace
 
@@ -49,6 +72,7 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     header_->addStretch();
     header_->add(kind_);
     tree_->setModel(model_);
+    tree_->setItemDelegate(new FlipDelegate(tree_));
     tree_->setObjectName(QStringLiteral("fieldTree"));
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->setUniformRowHeights(true);
@@ -173,7 +197,8 @@ void FieldsPanel::showTree()
         if (root != tree.get() && unit.place.record && unit.place.offset) {
             title = tr("Record %1").arg(formatOffset(unit.place.offset->value));
             value = tr("index %1 of %2").arg(formatCount(*unit.place.record), formatCount(unit.stream->records()));
-            look = root->damaged ? lookOf(core::Harm::Corrupt) : Look::Ok;
+            value = hasCrcMismatch(unit) ? tr("%1, unverified").arg(value) : value;
+            look = root->damaged || hasCrcMismatch(unit) ? lookOf(core::Harm::Corrupt) : Look::Ok;
         }
     } else if (root != nullptr && unit.batch) {
         const auto number = batchNumber(context_.document, unit);
@@ -191,6 +216,7 @@ void FieldsPanel::showTree()
     shownRoot_ = root;
     shownTitle_ = title;
     following_ = true;
+    model_->setFlip(tree == unit.stored ? unit.flip : std::nullopt);
     model_->setTree(tree, root, title, value, look);
     if (root != nullptr) {
         const QModelIndex top = model_->index(0, 0);
@@ -239,7 +265,12 @@ void FieldsPanel::revealContent(const QModelIndex& whole)
     }
     const std::vector<core::Field>& fields = model_->field(whole)->children;
     const auto indexOf = [&](auto field) { return model_->index(static_cast<int>(field - fields.begin()), 0, whole); };
-    if (const auto damaged = std::ranges::find_if(fields, &core::Field::damaged); damaged != fields.end()) {
+    const std::optional<core::BitFlip>& flip = unit_.unit().flip;
+    if (const QModelIndex flipped =
+            flip && record_ && !isStreamShown() ? model_->indexOf(flip->byte, 1) : QModelIndex();
+        flipped.isValid()) {
+        tree_->scrollTo(flipped);
+    } else if (const auto damaged = std::ranges::find_if(fields, &core::Field::damaged); damaged != fields.end()) {
         tree_->scrollTo(indexOf(damaged));
     } else if (const auto content = std::ranges::find_if(fields, &core::Field::payload);
                record_ && content != fields.end()) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 namespace ui {
 
@@ -79,8 +80,10 @@ std::uint64_t HexLayout::rowOf(std::uint64_t byte) const
 
 double HexGeometry::byteX(int column) const
 {
-    const int groups = column / kGroup;
-    return charWidth * (1 + addressDigits + kTextGap + 3 * column + kGroupGap * groups);
+    const bool tight = space < 1;
+    const int groups = tight ? 0 : column / kGroup;
+    return charWidth * (1 + addressDigits + (tight ? 1.25 : kTextGap) + kGroupGap * groups) +
+           2 * (charWidth + pad()) * column;
 }
 
 double HexGeometry::textX(int column) const
@@ -88,18 +91,36 @@ double HexGeometry::textX(int column) const
     return byteX(perRow - 1) + charWidth * (2 + kTextGap + column);
 }
 
-double HexGeometry::width() const
+double HexGeometry::marginX() const
 {
-    return textX(perRow) + charWidth;
+    return (text ? textX(perRow) : byteX(perRow - 1) + 2 * charWidth) + charWidth;
+}
+
+void HexGeometry::fit(double available, int wantedPerRow, double wantedMargin)
+{
+    const int most = wantedPerRow > 0 ? wantedPerRow : wantedMargin > 0 ? 32 : 16;
+    for (const double names : {wantedMargin, 0.0}) {
+        for (const int bytes : {most, wantedPerRow > 0 ? most : 16}) {
+            for (const bool withText : {true, false}) {
+                for (const double tenths : {10, 9, 8, 7, 6, 5}) {
+                    std::tie(perRow, space, text, margin) = std::tuple(bytes, tenths / 10, withText, names);
+                    if (width() <= available) {
+                        margin += names > 0 ? available - width() : 0;
+                        return;
+                    }
+                }
+            }
+        }
+    }
 }
 
 int HexGeometry::columnAt(double x) const
 {
-    if (x >= textX(0) - charWidth) {
+    if (text && x >= textX(0) - charWidth) {
         return std::clamp(static_cast<int>(std::floor((x - textX(0)) / charWidth)), 0, perRow - 1);
     }
     int column = 0;
-    while (column + 1 < perRow && x >= byteX(column + 1) - charWidth / 2) {
+    while (column + 1 < perRow && x >= byteX(column + 1) - pad()) {
         ++column;
     }
     return column;

@@ -74,11 +74,20 @@ struct HexGeometry {
     double charWidth = 8;
     int perRow = 16;
     int addressDigits = 8;
+    double space = 1;  // between bytes, in characters
+    bool text = true;  // the column of characters
+    double margin = 0; // width of the names beside the bytes
+
+    /// The arrangement for this width. `perRow` 0 chooses that too. The margin comes before the text, and with a margin
+    /// whole records come before the text too.
+    void fit(double available, int wantedPerRow, double wantedMargin);
+    double pad() const { return charWidth * space / 2; } // on each side of a byte
 
     double addressX() const { return charWidth; }
     double byteX(int column) const; // left edge of the two digits
     double textX(int column) const;
-    double width() const;
+    double marginX() const;
+    double width() const { return marginX() + margin; }
 
     /// The nearest one, among the digits or in the text.
     int columnAt(double x) const;

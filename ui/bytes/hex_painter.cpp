@@ -8,8 +8,10 @@
 #include <cmath>
 
 #include "ui/document/step_changes.h"
+#include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
+#include "ui/look/payload_text.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
 
@@ -18,6 +20,7 @@ namespace ui {
 namespace {
 
 constexpr int kHexRowHeight = 20; // whatever the font, so that eight rows fit below the record list
+constexpr int kMarginWidth = 118;
 constexpr int kHatchTile = 8;
 constexpr std::array kDigits = {'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'A', 'B', 'C', 'D', 'E', 'F'};
 
@@ -93,15 +96,15 @@ void HexPainter::restyle(qreal dpr)
     hatch_ = hatchTile(tints_.foreground(lookOf(core::Harm::Corrupt)), dpr);
 }
 
-void HexPainter::setGeometry(int perRow, int digits)
+void HexPainter::fit(double width, int perRow, int digits, bool named)
 {
-    geometry_.perRow = perRow;
     geometry_.addressDigits = digits;
+    geometry_.fit(width, perRow, named ? scaled(kMarginWidth) : 0);
 }
 
 void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& layout,
-                       const std::vector<QString>& titles, HexCache& cache, const HexMarks& marks, std::uint64_t top,
-                       double left)
+                       const std::vector<QString>& titles, HexCache& cache, const HexMarks& marks,
+                       std::span<const MarginNote> notes, std::uint64_t top, double left)
 {
     painter.fillRect(dirty, tints_.color(Tint::Base));
     painter.translate(-left, 0);
@@ -111,8 +114,7 @@ void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& l
     for (int i = first; i <= last && top + static_cast<std::uint64_t>(i) < layout.rows(); ++i) {
         lines.push_back({layout.rowAt(top + static_cast<std::uint64_t>(i)), static_cast<double>(i) * rowHeight_});
     }
-    text_ = {};
-    faint_ = {};
+    runs_ = {};
     for (const Line& line : lines) {
         if (line.row.kind == HexRow::Kind::Bytes) {
             paintBytes(painter, line, cache, marks);
@@ -126,14 +128,19 @@ void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& l
     const auto outline = [&](const ByteSpan& span, const QPen& pen) {
         painter.setPen(pen);
         frame(painter, lines, span, false);
-        frame(painter, lines, span, true);
+        if (geometry_.text) {
+            frame(painter, lines, span, true);
+        }
     };
+    for (const MarginNote& note : notes) {
+        outline({note.part.pos, note.part.length}, QPen(tints_.color(Tint::LineStrong), 0.6));
+        paintNote(painter, note, marks);
+    }
     for (const ByteSpan& parent : marks.parents) {
         outline(parent, QPen(tints_.color(Tint::LineStrong), 1));
     }
     outline(marks.hovered, QPen(tints_.color(Tint::Accent), 1));
     outline(marks.selected, QPen(tints_.color(Tint::Accent), 2, Qt::SolidLine, Qt::SquareCap, Qt::RoundJoin));
-    outline(marks.flipped, QPen(tints_.foreground(lookOf(core::Harm::Corrupt)), 3));
     for (const Line& line : lines) {
         if (const auto at = marks.caret ? columnsIn(line.row, {*marks.caret, 1}) : std::nullopt) {
             for (const bool text : {false, true}) {
@@ -148,12 +155,12 @@ void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& l
 QRectF HexPainter::cells(const Line& line, int first, int last, bool text) const
 {
     const double char1 = geometry_.charWidth;
-    if (text) {
+    if (text && geometry_.text) {
         const double x = geometry_.textX(first);
         return {x, line.y, geometry_.textX(last) + char1 - x, static_cast<double>(rowHeight_)};
     }
-    const double x = geometry_.byteX(first) - char1 / 2;
-    return {x, line.y, geometry_.byteX(last) + 2.5 * char1 - x, static_cast<double>(rowHeight_)};
+    const double x = geometry_.byteX(first) - geometry_.pad();
+    return {x, line.y, geometry_.byteX(last) + 2 * char1 + geometry_.pad() - x, static_cast<double>(rowHeight_)};
 }
 
 void HexPainter::fillSpan(QPainter& painter, const Line& line, const ByteSpan& span, const QColor& color,
@@ -166,7 +173,7 @@ void HexPainter::fillSpan(QPainter& painter, const Line& line, const ByteSpan& s
     // Neighbouring fields are a hair apart.
     const bool starts = span.from >= line.row.from;
     const bool ends = span.end() <= line.row.from + line.row.length;
-    for (const bool text : {false, true}) {
+    for (const bool text : {false, geometry_.text}) {
         const double gap = text ? 0 : 0.75;
         const QRectF rect =
             cells(line, columns->first, columns->last, text).adjusted(starts ? gap : 0, 0.5, ends ? -gap : 0, -0.5);
@@ -183,14 +190,23 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
         const core::FieldLeaf* const leaf = cache.leafAt(pos);
         const bool damaged = leaf != nullptr && leaf->kind() == core::FieldKind::Damaged;
         if (leaf != nullptr && (colored_ || damaged)) {
-            fillSpan(painter, line, {leaf->pos, leaf->length}, tints_.field(leaf->kind()), damaged);
+            fillSpan(painter, line, {leaf->pos, leaf->length}, tints_.field(leaf->kind()),
+                     damaged && leaf->spec->kind != core::FieldKind::Crc);
+        }
+        if (const auto columns = damaged && leaf->spec->kind == core::FieldKind::Crc
+                                     ? columnsIn(line.row, {leaf->pos, leaf->length})
+                                     : std::nullopt) {
+            drawRounded(&painter,
+                        cells(line, columns->first, columns->last, false)
+                            .adjusted(1, 1, -1, -1), // its digits must stay legible
+                        QPen(tints_.foreground(lookOf(core::Harm::Corrupt)), 1.5), Qt::NoBrush, 2);
         }
         pos = leaf != nullptr ? leaf->end() : pos + 1;
     }
     if (marks.filled) {
         fillSpan(painter, line, marks.selected, tints_.color(Tint::Selected), false);
     }
-    fillSpan(painter, line, marks.flipped, tints_.background(lookOf(core::Harm::Corrupt)), true);
+    fillSpan(painter, line, marks.flipped, tints_.foreground(lookOf(core::Harm::Corrupt)), false);
     for (const ByteSpan& span : marks.changed) {
         if (const auto columns = columnsIn(line.row, span)) {
             const QRectF box = cells(line, columns->first, columns->last, false);
@@ -203,18 +219,67 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
         const auto byte = cache.byteAt(line.row.from + static_cast<std::uint64_t>(column));
         const double x = geometry_.byteX(column);
         if (!byte) { // on its way
-            addGlyph(QLatin1Char('.'), x, y, true);
-            addGlyph(QLatin1Char('.'), x + geometry_.charWidth, y, true);
+            addGlyph(QLatin1Char('.'), x, y, Faint);
+            addGlyph(QLatin1Char('.'), x + geometry_.charWidth, y, Faint);
             continue;
         }
         const auto value = static_cast<unsigned char>(*byte);
-        addGlyph(QLatin1Char(kDigits[value >> 4U]), x, y, false);
-        addGlyph(QLatin1Char(kDigits[value & 0xFU]), x + geometry_.charWidth, y, false);
-        if (value > 0x20 && value < 0x7F) {
-            addGlyph(QLatin1Char(static_cast<char>(value)), geometry_.textX(column), y, false);
-        } else if (value != 0x20) {
-            addGlyph(QChar(u'\u00B7'), geometry_.textX(column), y, true);
+        const Ink ink = line.row.from + static_cast<std::uint64_t>(column) - marks.flipped.from < marks.flipped.length
+                            ? Inverse
+                            : Plain;
+        if (geometry_.text || !characters_) {
+            addGlyph(QLatin1Char(kDigits[value >> 4U]), x, y, ink);
+            addGlyph(QLatin1Char(kDigits[value & 0xFU]), x + geometry_.charWidth, y, ink);
         }
+        if (const bool printable = value >= 0x20 && value < 0x7F; geometry_.text || characters_) {
+            addGlyph(printable ? QChar(char16_t{value}) : QChar(u'\u00B7'),
+                     geometry_.text ? geometry_.textX(column) : x + geometry_.charWidth / 2, y,
+                     printable || ink == Inverse ? ink : Faint);
+        }
+    }
+}
+
+void HexPainter::paintNote(QPainter& painter, const MarginNote& note, const HexMarks& marks) const
+{
+    const core::BatchPart& part = note.part;
+    const double height = note.bottom - note.top;
+    if (geometry_.margin <= 0 || height < 4) {
+        return;
+    }
+    const bool selected = marks.selected.from >= part.pos && marks.selected.end() <= part.end();
+    const double x = std::round(geometry_.marginX()) - 2.5;
+    if (selected) {
+        painter.fillRect(
+            QRectF(x + 6, note.top + 1, std::min<double>(geometry_.margin, scaled(2 * kMarginWidth)), height - 2),
+            tints_.color(Tint::Selected));
+    }
+    painter.setPen(selected ? QPen(tints_.color(Tint::Accent), 2) : QPen(tints_.color(Tint::LineStrong), 1));
+    const double top = std::round(note.top) + 1.5;
+    const double bottom = std::round(note.bottom) - 1.5;
+    painter.drawPolyline(QPolygonF({{x, top}, {x + 4, top}, {x + 4, bottom}, {x, bottom}}));
+    const double line = scaled(15);
+    if (height < scaled(11)) {
+        return;
+    }
+    const bool header = part.kind == core::BatchPart::Kind::Header;
+    const QString detail = header && !part.crcValid ? tr("CRC mismatch")
+                           : !part.crcValid         ? tr("unverified")
+                           : part.kind == core::BatchPart::Kind::Record
+                               ? payloadText(std::as_bytes(std::span(part.key)), PayloadForm::Text)
+                           : part.count >= 0 ? tr("%Ln record(s)", nullptr, static_cast<int>(part.count))
+                                             : QString();
+    const bool twoLines = height >= 2 * line && !detail.isEmpty();
+    const double used = twoLines ? 2 * line : line;
+    const QRectF box(x + 11, note.top + std::min((height - used) / 2, line), geometry_.margin - 10, line);
+    const QColor alarm = tints_.foreground(lookOf(core::Harm::Corrupt));
+    const QFont font = bold(smallFont());
+    const bool fits = part.kind != core::BatchPart::Kind::Record ||
+                      QFontMetricsF(font).horizontalAdvance(partName(part)) <= box.width();
+    drawElided(&painter, box, fits ? partName(part) : formatOffset(part.offset.value), font,
+               part.crcValid || twoLines ? tints_.color(Tint::Text) : alarm);
+    if (twoLines) {
+        drawElided(&painter, box.translated(0, line), detail, smallFont(),
+                   part.crcValid ? tints_.color(Tint::Text2) : alarm);
     }
 }
 
@@ -225,8 +290,9 @@ void HexPainter::paintTitle(QPainter& painter, const Line& line, const HexLayout
     const HexRange& range = layout.ranges()[index];
     const bool damaged = range.kind == HexRangeKind::Damaged;
     const QColor ink = damaged ? tints_.foreground(lookOf(core::Harm::Corrupt)) : tints_.color(Tint::Text2);
-    const double x = geometry_.byteX(0) - geometry_.charWidth / 2;
-    const QRectF box(x, line.y + 0.5, geometry_.textX(geometry_.perRow) - x, rowHeight_ - 1.0);
+    const double x = geometry_.byteX(0) - geometry_.pad();
+    const QRectF box(x, line.y + 0.5, geometry_.marginX() - geometry_.charWidth + geometry_.pad() - x,
+                     rowHeight_ - 1.0);
     painter.fillRect(box, tints_.field(damaged ? core::FieldKind::Damaged : core::FieldKind::Unparsed));
     if (damaged) {
         painter.drawTiledPixmap(box, hatch_, box.topLeft());
@@ -302,14 +368,14 @@ void HexPainter::addAddress(std::uint64_t pos, double y)
     const QString digits = formatCount(pos).rightJustified(geometry_.addressDigits);
     for (int i = 0; i < digits.size(); ++i) {
         if (!digits[i].isSpace()) {
-            addGlyph(digits[i], geometry_.addressX() + i * geometry_.charWidth, y, true);
+            addGlyph(digits[i], geometry_.addressX() + i * geometry_.charWidth, y, Faint);
         }
     }
 }
 
-void HexPainter::addGlyph(QChar character, double x, double y, bool faint)
+void HexPainter::addGlyph(QChar character, double x, double y, Ink ink)
 {
-    Run& run = faint ? faint_ : text_;
+    Run& run = runs_[ink];
     const char16_t code = character.unicode();
     run.glyphs.push_back(code < glyphs_.size() ? glyphs_[code] : dot_);
     run.places.push_back({x, y});
@@ -328,8 +394,9 @@ void HexPainter::drawGlyphs(QPainter& painter)
         painter.setPen(tints_.color(tint));
         painter.drawGlyphRun({0, 0}, glyphs);
     };
-    draw(faint_, Tint::Text2);
-    draw(text_, Tint::Text);
+    draw(runs_[Faint], Tint::Text2);
+    draw(runs_[Plain], Tint::Text);
+    draw(runs_[Inverse], Tint::Base);
 }
 
 } // namespace ui

@@ -1,6 +1,7 @@
 #pragma once
 // Draws the rows of a hex view. Knows fonts and colours, no files and no events.
 
+#include <QCoreApplication>
 #include <QFont>
 #include <QGlyphRun>
 #include <QPainter>
@@ -29,19 +30,31 @@ struct HexMarks {
     friend bool operator==(const HexMarks&, const HexMarks&) = default;
 };
 
+/// A part of a batch with its place in the margin. Parts that share a row share its height.
+struct MarginNote {
+    core::BatchPart part;
+    double top = 0;
+    double bottom = 0;
+};
+
 class HexPainter {
+    Q_DECLARE_TR_FUNCTIONS(ui::HexView)
+
 public:
     /// Takes the present text size and theme.
     void restyle(qreal dpr);
     void setColored(bool colored) { colored_ = colored; }
-    void setGeometry(int perRow, int digits);
+    /// Characters in place of the digits, where there is no column for them.
+    void setCharacters(bool characters) { characters_ = characters; }
+    void fit(double width, int perRow, int digits, bool named);
 
     const HexGeometry& geometry() const { return geometry_; }
     int rowHeight() const { return rowHeight_; }
 
     /// Paints the rows [first, first + count); `left` is what is scrolled away at the left.
     void paint(QPainter& painter, const QRect& dirty, const HexLayout& layout, const std::vector<QString>& titles,
-               HexCache& cache, const HexMarks& marks, std::uint64_t top, double left);
+               HexCache& cache, const HexMarks& marks, std::span<const MarginNote> notes, std::uint64_t top,
+               double left);
 
 private:
     struct Line { // a row on its way to the screen
@@ -51,16 +64,19 @@ private:
     void paintBytes(QPainter& painter, const Line& line, HexCache& cache, const HexMarks& marks);
     void paintTitle(QPainter& painter, const Line& line, const HexLayout& layout, const std::vector<QString>& titles,
                     const HexMarks& marks);
+    void paintNote(QPainter& painter, const MarginNote& note, const HexMarks& marks) const;
     void fillSpan(QPainter& painter, const Line& line, const ByteSpan& span, const QColor& color, bool hatched) const;
     void frame(QPainter& painter, const std::vector<Line>& lines, const ByteSpan& span, bool text) const;
     void addAddress(std::uint64_t pos, double y);
-    void addGlyph(QChar character, double x, double y, bool faint);
+    enum Ink { Plain, Faint, Inverse };
+    void addGlyph(QChar character, double x, double y, Ink ink);
     void drawGlyphs(QPainter& painter);
     QRectF cells(const Line& line, int first, int last, bool text) const;
 
     HexGeometry geometry_;
     Tints tints_{false};
     bool colored_ = true;
+    bool characters_ = false;
     QFont titleFont_;
     QRawFont raw_;
     std::array<quint32, 128> glyphs_{}; // of ASCII
@@ -71,8 +87,7 @@ private:
         QList<quint32> glyphs;
         QList<QPointF> places;
     };
-    Run text_;
-    Run faint_;
+    std::array<Run, 3> runs_; // by Ink
     QPixmap hatch_;
 };
 

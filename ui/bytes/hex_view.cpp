@@ -57,7 +57,14 @@ HexView::HexView(HexCache& cache, QWidget* parent)
 void HexView::restyle()
 {
     painter_.restyle(devicePixelRatioF());
-    refresh();
+    arrange();
+}
+
+void HexView::arrange()
+{
+    painter_.fit(viewport()->width(), perRow_, addressDigits(cache_.size()), named_);
+    geometry().perRow != layout_.perRow() ? rebuild(layout_.ranges()) : refresh();
+    emit arranged();
 }
 
 void HexView::resetContent()
@@ -71,14 +78,14 @@ void HexView::resetContent()
     minimap_->setFile(cache_.size(), {});
     minimap_->setSelected(0);
     rebuild({});
+    arrange();
 }
 
 void HexView::rebuild(std::vector<HexRange> ranges)
 {
     const bool kept = top_ < layout_.rows() && layout_.bytes() == cache_.size();
     const std::uint64_t topByte = kept ? layout_.rowAt(top_).from : 0;
-    layout_ = HexLayout(cache_.size(), perRow_, std::move(ranges));
-    painter_.setGeometry(perRow_, addressDigits(cache_.size()));
+    layout_ = HexLayout(cache_.size(), geometry().perRow, std::move(ranges));
     top_ = kept && topByte < cache_.size() ? layout_.rowOf(topByte) : 0;
     refresh();
 }
@@ -107,12 +114,31 @@ void HexView::setMapMarks(std::vector<MapMark> marks)
     minimap_->setFile(cache_.size(), std::move(marks));
 }
 
-void HexView::setPerRow(int bytes)
+void HexView::setPerRow(int bytes, bool named)
 {
-    if (bytes != perRow_) {
-        perRow_ = bytes;
-        rebuild(layout_.ranges());
+    perRow_ = bytes;
+    named_ = named;
+    arrange();
+}
+
+void HexView::setCharacters(bool characters)
+{
+    painter_.setCharacters(characters);
+    viewport()->update();
+}
+
+std::vector<MarginNote> HexView::notes() const
+{
+    const auto heightOf = [this](std::uint64_t pos, int more) {
+        const double row = static_cast<double>(layout_.rowOf(pos)) - static_cast<double>(top_);
+        const double share = static_cast<double>(layout_.columnOf(pos) + more) / layout_.perRow();
+        return std::clamp<double>((row + share) * rowHeight(), 0, viewport()->height());
+    };
+    std::vector<MarginNote> notes;
+    for (const core::BatchPart& part : cache_.partsIn(shownSpans())) {
+        notes.push_back({part, heightOf(part.pos, 0), heightOf(part.end() - 1, 1)});
     }
+    return notes;
 }
 
 void HexView::setColored(bool colored)
@@ -188,8 +214,7 @@ void HexView::refresh()
     const std::uint64_t rows = std::min(layout_.rows(), static_cast<std::uint64_t>(visibleRows()));
     top_ = std::min(top_, layout_.rows() - rows);
     horizontalScrollBar()->setPageStep(viewport()->width());
-    horizontalScrollBar()->setRange(0,
-                                    std::max(0, static_cast<int>(std::ceil(geometry().width())) - viewport()->width()));
+    horizontalScrollBar()->setRange(0, std::max(0, static_cast<int>(geometry().width()) - viewport()->width()));
     cache_.want(shownSpans());
     if (rows > 0) {
         const HexRow end = layout_.rowAt(top_ + rows - 1);
@@ -206,7 +231,8 @@ void HexView::paintEvent(QPaintEvent* event)
     if (hasFocus() && layout_.bytes() > 0) {
         marks.caret = caret_;
     }
-    painter_.paint(painter, event->rect(), layout_, titles_, cache_, marks, top_, horizontalScrollBar()->value());
+    painter_.paint(painter, event->rect(), layout_, titles_, cache_, marks, notes(), top_,
+                   horizontalScrollBar()->value());
     if (!message_.isEmpty()) {
         painter.setPen(Tints::current().color(Tint::Text2));
         painter.setFont(QApplication::font());
@@ -223,7 +249,7 @@ void HexView::resizeEvent(QResizeEvent* event)
     QAbstractScrollArea::resizeEvent(event);
     const QRect port = viewport()->geometry();
     minimap_->setGeometry(port.right() + 1, port.top(), kMapWidth, port.height());
-    refresh();
+    arrange();
 }
 
 void HexView::setSelected(const ByteSpan& span, bool filled, std::vector<ByteSpan> parents)
@@ -273,7 +299,7 @@ void HexView::reveal(const ByteSpan& span)
     } else if (from < top_ && top_ - from <= 2) {
         setTop(from);
     } else { // with some rows before it, for the context
-        setTop(from - std::min(from, rows / 4));
+        setTop(from - std::min({from, rows / 4, to - from < rows ? rows - (to - from) - 1 : rows}));
     }
 }
 
@@ -322,7 +348,8 @@ std::optional<QRect> HexView::cellRect(std::uint64_t pos) const
 
 std::optional<HexView::Hit> HexView::hitAt(const QPointF& place, bool nearest) const
 {
-    if (layout_.rows() == 0 || (!nearest && place.y() < 0)) {
+    if (layout_.rows() == 0 ||
+        (!nearest && (place.y() < 0 || (geometry().margin > 0 && place.x() >= geometry().marginX())))) {
         return std::nullopt;
     }
     const double shown = std::floor(place.y() / painter_.rowHeight());
@@ -445,6 +472,15 @@ void HexView::moveCaret(std::uint64_t pos, bool extend)
 
 void HexView::mousePressEvent(QMouseEvent* event)
 {
+    inMargin_ = geometry().margin > 0 && event->position().x() >= geometry().marginX();
+    if (inMargin_) {
+        for (const MarginNote& note : notes()) {
+            if (event->position().y() >= note.top && event->position().y() < note.bottom) {
+                emit titleSelected(note.part.pos, note.part.length);
+            }
+        }
+        return;
+    }
     const auto hit = hitAt(event->position(), false);
     // A right click inside the selection keeps it for the context menu.
     const bool outside = hit && hit->pos - marks_.selected.from >= marks_.selected.length;
@@ -480,6 +516,9 @@ void HexView::mouseMoveEvent(QMouseEvent* event)
 {
     if (!(event->buttons() & Qt::LeftButton)) {
         hoverAt(event->position());
+        return;
+    }
+    if (inMargin_) {
         return;
     }
     dragPlace_ = event->position();

@@ -1,6 +1,7 @@
 #pragma once
-// Bytes in rows: addresses, hexadecimal cells, text, a minimap. Colours by field, frames for what is selected, a caret
-// that the keys move, ranges that fold. It shows what its cache holds and asks it for more; it reads nothing itself.
+// Bytes in rows: addresses, hexadecimal cells, text, a margin with the names of records, a minimap. Colours by field,
+// frames for what is selected, a caret that the keys move, ranges that fold. It shows what its cache holds and asks it
+// for more; it reads nothing itself.
 
 #include <QAbstractScrollArea>
 #include <QTimer>
@@ -34,7 +35,9 @@ public:
     void setRanges(std::vector<NamedRange> ranges);
     void setChanged(std::vector<ByteSpan> spans) { marks_.changed = std::move(spans); }
     void setMapMarks(std::vector<MapMark> marks);
-    void setPerRow(int bytes);
+    /// 0: as many as fit. `named`: the bytes are batches or records, and get a margin.
+    void setPerRow(int bytes, bool named = false);
+    void setCharacters(bool characters);
     void setColored(bool colored);
     /// Shown in place of rows; empty: none.
     void setMessage(const QString& message);
@@ -66,6 +69,7 @@ public:
     /// Where a byte's cell is in the viewport; nothing when it is not shown.
     std::optional<QRect> cellRect(std::uint64_t pos) const;
     QString spokenValue() const;
+    std::vector<MarginNote> notes() const;
 
 signals:
     /// The user put the caret on a byte.
@@ -79,6 +83,7 @@ signals:
     void hovered(quint64 from, quint64 length);
     void foldsChanged();
     void scrolled();
+    void arranged(); // geometry() has changed
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -100,6 +105,7 @@ private:
     void rebuild(std::vector<HexRange> ranges);
     void setTop(std::uint64_t row);
     void restyle();
+    void arrange();
     void refresh();
     void dragOn();
     std::vector<ByteSpan> shownSpans() const;
@@ -115,6 +121,7 @@ private:
     std::vector<QString> titles_;
     bool foldsAll_ = true;
     int perRow_ = 16;
+    bool named_ = false;
     std::uint64_t top_ = 0;
     HexMarks marks_;
     std::uint64_t caret_ = 0;
@@ -122,6 +129,7 @@ private:
     int column_ = 0;   // where Up and Down stay
     QTimer dragTimer_; // scrolls on while the pointer is outside
     QPointF dragPlace_;
+    bool inMargin_ = false; // the last press
     int wheelRest_ = 0;
     QString message_;
     QString spoken_;

@@ -21,6 +21,12 @@ std::uint64_t rounded(double value, std::uint64_t most)
     return value >= static_cast<double>(most) ? most : std::min(most, static_cast<std::uint64_t>(value + 0.5));
 }
 
+double signedDistance(std::int64_t from, std::int64_t to)
+{
+    return to >= from ? static_cast<double>(ValueRange{from, to}.span())
+                      : -static_cast<double>(ValueRange{to, from}.span());
+}
+
 /// `span` values from about `from`, moved inside `whole`.
 ValueRange placed(std::int64_t from, std::uint64_t span, const ValueRange& whole)
 {
@@ -57,7 +63,7 @@ std::uint64_t stepOf(std::uint64_t least, const std::vector<std::int64_t>& steps
 
 } // namespace
 
-TimelineScale::TimelineScale(const ValueRange& range, double left, double width)
+TimelineScale::TimelineScale(const FineRange& range, double left, double width)
     : range_(range)
     , left_(left)
     , width_(std::max(width, 1.0))
@@ -70,20 +76,46 @@ TimelineScale::TimelineScale(const ValueRange& range, double left, double width)
 
 double TimelineScale::pixelOf(std::int64_t value) const
 {
-    const auto span = static_cast<double>(range_.span());
-    const auto unsignedFrom = static_cast<std::uint64_t>(range_.from);
-    if (value >= range_.from) {
-        const auto distance = static_cast<double>(static_cast<std::uint64_t>(value) - unsignedFrom);
-        return left_ + std::min(distance / span, 2.0) * width_;
+    return std::clamp(exactPixel(value), left_ - width_, left_ + 2 * width_);
+}
+
+double TimelineScale::exactPixel(std::int64_t value, double fraction) const
+{
+    return left_ + (signedDistance(range_.from, value) + fraction - range_.head) / range_.length() * width_;
+}
+
+double TimelineScale::valuesAfter(std::int64_t origin, double pixel) const
+{
+    return signedDistance(origin, range_.from) + range_.head + (pixel - left_) / width_ * range_.length();
+}
+
+FineRange rangeBetween(const TimelineScale& scale, double left, double right, const ValueRange& whole)
+{
+    constexpr double kCoarse = 1e6;  // values, beyond which a fraction of one cannot be seen
+    constexpr double kFinest = 1e-9; // and below which rounding errors must not count as one
+    const double length = std::max((right - left) / scale.width() * scale.fineRange().length(), 10 * kFinest);
+    const std::int64_t origin = std::clamp(scale.range().from, whole.from, whole.to);
+    const double lowest = signedDistance(origin, whole.from);
+    const double highest = signedDistance(origin, whole.to) - length;
+    if (highest <= lowest + kFinest) {
+        return whole;
     }
-    const auto distance = static_cast<double>(unsignedFrom - static_cast<std::uint64_t>(value));
-    return left_ - std::min(distance / span, 1.0) * width_;
+    const double start = std::clamp(scale.valuesAfter(origin, left), lowest, highest);
+    const double first = std::floor(start + kFinest);
+    const std::int64_t from = first < 0 ? plus(origin, ~rounded(-first, ValueRange{whole.from, origin}.span()) + 1)
+                                        : plus(origin, rounded(first, ValueRange{origin, whole.to}.span()));
+    const double head = length < kCoarse ? std::max(0.0, start - first) : 0;
+    const double span = std::ceil(head + length - kFinest);
+    FineRange range = placed(from, rounded(span, whole.span()), whole);
+    range.head = head;
+    range.tail = length < kCoarse ? std::max(0.0, span - head - length) : 0;
+    return range;
 }
 
 std::int64_t TimelineScale::valueAt(double pixel) const
 {
     const double fraction = std::clamp((pixel - left_) / width_, 0.0, 1.0);
-    return plus(range_.from, rounded(fraction * static_cast<double>(range_.span()), range_.span()));
+    return plus(range_.from, rounded(range_.head + fraction * range_.length(), range_.span()));
 }
 
 ValueRange zoomed(const TimelineScale& scale, double pixel, double factor, const ValueRange& whole, std::uint64_t least)

@@ -15,12 +15,30 @@ struct ValueRange { // to > from
     friend bool operator==(const ValueRange&, const ValueRange&) = default;
 };
 
+/// A range that leaves out a fraction of its first and of its last value, so that a zoom can go into a single value.
+struct FineRange : ValueRange {
+    FineRange() = default;
+    FineRange(std::int64_t first, std::int64_t end)
+        : ValueRange{first, end}
+    {
+    }
+    FineRange(const ValueRange& range)
+        : ValueRange(range)
+    {
+    }
+    double head = 0;
+    double tail = 0;
+    double length() const { return static_cast<double>(span()) - head - tail; }
+    bool isSame(const FineRange& other) const { return *this == other && head == other.head && tail == other.tail; }
+};
+
 class TimelineScale {
 public:
     TimelineScale() = default;
-    TimelineScale(const ValueRange& range, double left, double width);
+    TimelineScale(const FineRange& range, double left, double width);
 
     const ValueRange& range() const { return range_; }
+    const FineRange& fineRange() const { return range_; }
     double left() const { return left_; }
     double right() const { return left_ + width_; }
     double width() const { return width_; }
@@ -29,9 +47,13 @@ public:
     double pixelOf(std::int64_t value) const;
     /// Pixels outside stand for the ends of the range.
     std::int64_t valueAt(double pixel) const;
+    /// Of `value + fraction`, however far outside.
+    double exactPixel(std::int64_t value, double fraction = 0) const;
+    /// How far `pixel` lies after `origin`, in values.
+    double valuesAfter(std::int64_t origin, double pixel) const;
 
 private:
-    ValueRange range_;
+    FineRange range_;
     double left_ = 0;
     double width_ = 1;
 };
@@ -42,6 +64,9 @@ ValueRange zoomed(const TimelineScale& scale, double pixel, double factor, const
                   std::uint64_t least);
 /// The range moved by so many pixels to higher values, inside `whole`.
 ValueRange panned(const TimelineScale& scale, double pixels, const ValueRange& whole);
+
+/// What lies between two pixels, which may be outside the scale, moved inside `whole`.
+FineRange rangeBetween(const TimelineScale& scale, double left, double right, const ValueRange& whole);
 
 /// A range as wide, with the value in its middle as far as `whole` allows.
 ValueRange centred(const ValueRange& range, std::int64_t value, const ValueRange& whole);

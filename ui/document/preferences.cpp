@@ -17,7 +17,7 @@ int intValue(const QSettings& settings, const char* key, int fallback, int least
 
 int roundBytesPerRow(int bytes)
 {
-    return bytes <= 8 ? 8 : bytes <= 16 ? 16 : 32;
+    return bytes == 0 ? 0 : bytes <= 8 ? 8 : bytes <= 16 ? 16 : 32;
 }
 
 } // namespace
@@ -35,7 +35,7 @@ void Preferences::load()
     theme_ = static_cast<Theme>(intValue(settings, "theme", 0, 0, 2));
     zone_ = static_cast<ZoneChoice>(intValue(settings, "zone", 0, 0, 1));
     textPercent_ = intValue(settings, "textPercent", 100, kLeastTextPercent, kMostTextPercent);
-    bytesPerRow_ = roundBytesPerRow(intValue(settings, "bytesPerRow", 16, 8, 32));
+    bytesPerRow_ = roundBytesPerRow(intValue(settings, "bytesPerRow", 0, -1, 32));
     fieldTints_ = settings.value(QStringLiteral("fieldTints"), true).toBool();
     showNormal_ = settings.value(QStringLiteral("showNormal"), true).toBool();
     historySteps_ = intValue(settings, "historySteps", 200, kLeastHistorySteps, kMostHistorySteps);

@@ -24,7 +24,7 @@ public:
     Theme theme() const { return theme_; }
     ZoneChoice zone() const { return zone_; }
     int textPercent() const { return textPercent_; } // 100 is the system's size
-    int bytesPerRow() const { return bytesPerRow_; } // 8, 16, 32
+    int bytesPerRow() const { return bytesPerRow_; } // 8, 16, 32; 0: as many as fit
     bool fieldTints() const { return fieldTints_; }  // bytes coloured by field kind
     bool showNormal() const { return showNormal_; }  // findings that are normal
     int historySteps() const { return historySteps_; }
@@ -57,7 +57,7 @@ private:
     Theme theme_ = Theme::System;
     ZoneChoice zone_ = ZoneChoice::Utc;
     int textPercent_ = 100;
-    int bytesPerRow_ = 16;
+    int bytesPerRow_ = 0;
     bool fieldTints_ = true;
     bool showNormal_ = true;
     int historySteps_ = 200;

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
 
 #include "core/base/id.h"
@@ -26,6 +27,17 @@ struct Selection {
     std::optional<core::TimestampMs> time = {};
     QString finding = {}; // id of the finding that led here
     friend bool operator==(const Selection&, const Selection&) = default;
+};
+
+/// What the timeline shows, for a chart on its axis. Pixels are x coordinates of the window.
+struct TimelineSight {
+    std::int64_t from = 0; // offsets
+    std::int64_t to = 0;   // exclusive
+    double left = 0;
+    double right = 0;
+    /// On whichever axis is chosen. Empty before the timeline has a partition.
+    std::function<double(std::int64_t offset)> pixelOf = {};
+    std::function<std::int64_t(double pixel)> offsetAt = {};
 };
 
 class SelectionModel : public QObject {
@@ -56,7 +68,20 @@ public:
     /// One step to `page` of any place. With an empty selection, the window chooses one.
     void visit(const QString& place, const Selection& selection, const QString& page);
 
+    const TimelineSight& sight() const { return sight_; }
+    /// Only the timeline calls this; other views emit the requests below.
+    void setSight(TimelineSight sight)
+    {
+        sight_ = std::move(sight);
+        emit sightChanged();
+    }
+
 signals:
+    void sightChanged();
+    void sightRequested(qint64 fromOffset, qint64 toOffset);
+    /// A factor below 1 zooms in around `pixel`.
+    void zoomRequested(double pixel, double factor);
+    void panRequested(double pixels); // to higher offsets
     void changed(const ui::Selection& current, QObject* origin);
     void historyChanged();
     /// Back or Forward leads to another page, or to another partition; enter() answers the latter.
@@ -78,6 +103,7 @@ private:
 
     std::size_t mostSteps_ = 200;
     Selection current_;
+    TimelineSight sight_;
     QString place_;
     QString page_;
     std::optional<Selection> pending_; // while place_ is being opened

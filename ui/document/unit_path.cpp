@@ -39,6 +39,14 @@ bool isRecordField(const core::Field& field)
     return field.spec == &core::kRecordGroup || field.spec == &core::kMessageGroup;
 }
 
+bool hasCrcMismatch(const Unit& unit)
+{
+    return unit.batch && unit.stored != nullptr &&
+           std::ranges::any_of(unit.stored->children, [](const core::Field& field) {
+               return field.damaged && field.spec->kind == core::FieldKind::Crc;
+           });
+}
+
 QStringList fieldPath(const Unit& unit)
 {
     QStringList names;

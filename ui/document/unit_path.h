@@ -15,6 +15,8 @@ std::vector<const core::Field*> fieldsTo(const core::Field& root, std::uint64_t 
 /// The field is a record of a batch: "record 12", "message 3".
 bool isRecordField(const core::Field& field);
 
+bool hasCrcMismatch(const Unit& unit);
+
 /// Names of the fields that hold the place of the unit, without the root: "header", "crc"; "record 371,128", "value".
 QStringList fieldPath(const Unit& unit);
 

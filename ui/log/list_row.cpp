@@ -63,7 +63,36 @@ void addContent(ListRow& row, const core::Record& record, const core::InternalDe
     }
     if (record.value) {
         const QString text = textOf(core::RecordPart::Value, *record.value, kValuePreviewBytes);
-        row.value = decodes ? summaryOfJson(text) : ValueSummary{text};
+        row.value = decodes ? summaryOfJson(text) : MarkedText{text};
+    }
+}
+
+/// The mark is where the row would read differently with the bit restored, however the bytes are decoded.
+void markFlip(ListRow& row, const core::ListEntry& entry, PayloadForm form, const core::BitFlip& flip)
+{
+    row.hasFlip = !row.selection.decompressed && flip.byte - row.selection.pos < row.selection.length;
+    if (!row.hasFlip) {
+        return;
+    }
+    core::Record record = *entry.record;
+    std::vector<std::byte> copy;
+    for (std::optional<core::Bytes>* const part : {&record.key, &record.value}) {
+        const core::Bytes bytes = part->value_or(core::Bytes());
+        if (const std::uint64_t at =
+                bytes.empty() ? 0 : flip.byte - static_cast<std::uint64_t>(bytes.data() - entry.log.data());
+            at < bytes.size()) {
+            copy.assign(bytes.begin(), bytes.end());
+            copy[at] ^= std::byte{1} << flip.bit;
+            *part = copy;
+        }
+    }
+    ListRow restored{.batch = row.batch};
+    addContent(restored, record, entry.partition->decoder, form);
+    MarkedText key{row.key.value_or(QString())};
+    key.markAgainst(restored.key.value_or(QString()));
+    row.keyFlip = key.flipped;
+    if (row.value && restored.value) {
+        row.value->markAgainst(restored.value->text);
     }
 }
 
@@ -101,12 +130,12 @@ Selection selectionOfEntry(const core::ListEntry& entry)
 
 } // namespace
 
-ValueSummary summaryOfJson(const QString& json)
+MarkedText summaryOfJson(const QString& json)
 {
     if (!json.startsWith(u"{\"")) {
         return {json};
     }
-    ValueSummary summary;
+    MarkedText summary;
     QString& text = summary.text;
     int depth = 0; // below the members
     bool inString = false;
@@ -135,7 +164,8 @@ ValueSummary summaryOfJson(const QString& json)
     return summary;
 }
 
-ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form)
+ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form,
+                const std::optional<core::BitFlip>& flip)
 {
     ListRow row{entry.kind, entry.place, list.shareOf(entry), entry.batch};
     row.partition = QString::fromStdString(list.names().at(entry.place.partition));
@@ -152,6 +182,9 @@ ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, Payl
     }
     if (entry.record != nullptr && entry.problem.empty()) {
         addContent(row, *entry.record, entry.partition->decoder, form);
+        if (flip && entry.kind == ListRow::Kind::Record) {
+            markFlip(row, entry, form, *flip);
+        }
     }
     return row;
 }

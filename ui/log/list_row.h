@@ -5,20 +5,16 @@
 
 #include <vector>
 
+#include "core/health/log/bit_flip.h"
 #include "core/query/record_list.h"
 #include "ui/document/selection.h"
+#include "ui/look/marked_text.h"
 #include "ui/look/payload_text.h"
 
 namespace ui {
 
-/// A value in one line. Of a JSON object, `names` are the stretches of `text` that name its members.
-struct ValueSummary {
-    QString text = {};
-    std::vector<std::pair<qsizetype, qsizetype>> names = {};
-};
-
 /// `json` is compact, and may end anywhere.
-ValueSummary summaryOfJson(const QString& json);
+MarkedText summaryOfJson(const QString& json);
 
 struct ListRow {
     using Kind = core::ListEntry::Kind;
@@ -31,10 +27,12 @@ struct ListRow {
     Selection selection = {};
     std::optional<core::Offset> lastOffset = {}; // of a row that stands for several offsets
     std::optional<QString> key = {};             // nothing: null
-    std::optional<ValueSummary> value = {};
+    std::optional<MarkedText> value = {};
     std::int64_t valueBytes = -1;
     QString headers = {};
     bool hasRecord = false;
+    bool hasFlip = false; // the flipped bit that explains a CRC mismatch is in this record
+    MarkedText::Stretch keyFlip = {};
     bool mismatch = false; // the value does not fit its schema
     core::Text problem = {};
     core::Text meaning = {}; // of a record of an internal topic, or why a value is not decoded
@@ -47,6 +45,7 @@ struct ListRow {
 };
 
 /// For jobs: it may read schemas.
-ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form);
+ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form,
+                const std::optional<core::BitFlip>& flip = {});
 
 } // namespace ui

@@ -4,6 +4,8 @@
 #include <QHeaderView>
 #include <QScrollBar>
 
+#include "core/query/find_query.h"
+#include "core/segment/record_scan.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -30,6 +32,28 @@ using ListRows = core::ListQuery::Rows;
 
 constexpr int kTypingPauseMs = 250;
 constexpr std::uint64_t kAlwaysCountedBytes = std::uint64_t{64} << 20;
+constexpr std::size_t kMostMarkedMatches = 50'000;
+
+struct Tally {
+    std::int64_t rows = 0;
+    bool hasGaps = false;
+    std::vector<std::int64_t> offsets = {}; // of matches, for the timeline
+    HitPositions positions = {};            // and for the bytes
+
+    void add(const core::ListEntry& entry, ListRow::Kind counted, bool marked)
+    {
+        using Kind = ListRow::Kind;
+        rows += entry.kind == counted ? 1 : 0;
+        hasGaps =
+            hasGaps || entry.kind == Kind::Damage || entry.kind == Kind::Unreadable || entry.kind == Kind::Undecodable;
+        if (marked && entry.kind == counted && entry.record != nullptr && offsets.size() < kMostMarkedMatches) {
+            const core::RecordPlace place = core::placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
+            offsets.push_back(place.offset.value);
+            positions[place.segment.value].push_back(place.batch.codec() == core::CodecId::None ? place.recordPos
+                                                                                                : entry.place.pos);
+        }
+    }
+};
 
 } // namespace
 
@@ -68,6 +92,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
         filter_->setText(text);
         applyListing(true);
     });
+    connect(&context.pages, &Pages::findRequested, this, &LogView::find);
     connect(rows_, &ChoiceButtons::chose, this, [this] { applyListing(true); });
     connect(help_, &QAction::triggered, this, [this] { showHelp(this, helpTopicOf(filter_)); });
     connect(&context.document, &Document::glanceReady, this, &LogView::restart);
@@ -82,6 +107,8 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     });
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection& place, QObject* origin) {
         selectionMoved_ = origin != this;
+        keeping_ = false;
+        choosesFirst_ = choosesFirst_ && origin == nullptr;
         mustShow_ = qobject_cast<Navigator*>(origin) != nullptr && place.length > 0 && place.finding.isEmpty();
     });
     // Queued, because the unit may change before the slot above has heard who moved the selection.
@@ -147,6 +174,11 @@ void LogView::registerActions()
         actions.handle(
             QString::fromLatin1(id), this, [this, by = direction, whole = batches] { step(by, whole); }, hasRows);
     }
+    const auto hasMatches = [this] { return model_->rowCount() > 0 && !model_->listing().query.filter.empty(); };
+    actions.handle(
+        QStringLiteral("edit.findNext"), this, [this] { stepMatch(1); }, hasMatches);
+    actions.handle(
+        QStringLiteral("edit.findPrevious"), this, [this] { stepMatch(-1); }, hasMatches);
     const auto focused = [this] { return table_->hasFocus(); };
     actions.handle(
         QStringLiteral("go.first"), this, [this] { goToEnd(-1); }, focused);
@@ -155,16 +187,34 @@ void LogView::registerActions()
     actions.handle(
         QStringLiteral("edit.copy"), this, [this] { copyRows(); }, focused);
     actions.handle(QStringLiteral("file.export"), this, [this] { showExportMenu(); });
-    actions.handle(QStringLiteral("edit.filter"), this, [this] {
-        filter_->setFocus(Qt::ShortcutFocusReason);
-        filter_->selectAll();
-    });
+    actions.handle(QStringLiteral("edit.filter"), this, [this] { find({}); });
+}
+
+/// A word from elsewhere is text, even if it is also a filter.
+void LogView::find(const QString& query)
+{
+    if (!query.isEmpty()) {
+        filter_->setText(core::parseFindQuery(query.toStdString()) ? query : u'"' + query + u'"');
+        rows_->setChosen(0);
+        applyListing(false);
+        choosesFirst_ = true;
+    }
+    filter_->setFocus(Qt::ShortcutFocusReason);
+    filter_->selectAll();
+}
+
+void LogView::stepMatch(int direction)
+{
+    const int row = table_->currentIndex().row();
+    const bool atEnd =
+        direction > 0 ? model_->hasEnd() && row == model_->rowCount() - 1 : model_->hasStart() && row == 0;
+    row < 0 || atEnd ? goToEnd(-direction) : table_->step(direction, false);
 }
 
 bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
-           !later_.isActive() && !counting_ && table_->isLoaded();
+           !later_.isActive() && !counting_ && !keeping_ && table_->isLoaded();
 }
 
 QString LogView::countText() const
@@ -191,6 +241,7 @@ void LogView::changeReplicas()
     if (!partition || !was.offset) {
         return;
     }
+    keeping_ = true;
     context_.document.run<Selection>(
         this, QStringLiteral("kept"), QString(),
         [list = records.list(), number = *partition,
@@ -201,16 +252,17 @@ void LogView::changeReplicas()
             return place ? selectionOf(*place, opened.value()->dir, opened.value()->path) : Selection();
         },
         [this](const core::Result<Selection>& kept) {
-            if (kept && !kept.value().file.isEmpty()) {
+            if (std::exchange(keeping_, false) && kept && !kept.value().file.isEmpty()) {
                 context_.selection.replace(kept.value());
             }
+            followSelection();
         });
 }
 
 void LogView::applyListing(bool keepSelection)
 {
     typing_.stop();
-    const core::ParsedBatchFilter parsed = core::parseBatchFilter(filter_->text().toStdString());
+    const core::ParsedBatchFilter parsed = core::parseSearch(filter_->text().toStdString());
     fault_ = parsed.fault.value_or(core::Text());
     filter_->setState(parsed.fault            ? FilterField::State::Faulty
                       : parsed.filter.empty() ? FilterField::State::Empty
@@ -218,7 +270,7 @@ void LogView::applyListing(bool keepSelection)
     model_->reset(
         {{parsed.filter, static_cast<ListRows>(rows_->chosen())}, form_, table_->sortColumn(), table_->isDescending()});
     selectionMoved_ = keepSelection;
-    mustShow_ = false;
+    mustShow_ = choosesFirst_ = false;
     count();
     later_.start(); // after a move, the workspace has yet to set the selection
 }
@@ -232,22 +284,30 @@ void LogView::count()
     const bool wanted = small || (!query.filter.empty() && !document.isFollowing());
     counted_.reset();
     counting_ = true;
-    using Count = std::optional<std::int64_t>;
-    context_.document.run<Count>(
+    countStopped_ = false;
+    emit context_.pages.hitsChanged({}, {});
+    context_.document.run<Tally>(
         this, QStringLiteral("count"), wanted && !small ? tr("Counting matches") : QString(),
-        [list = ScopeRecords::of(context_.document).list(), query,
-         wanted](const core::RunContext& context) -> core::Result<Count> {
-            const auto kind = query.rows == ListRows::Batches ? ListRow::Kind::Batch : ListRow::Kind::Record;
-            std::int64_t rows = 0;
+        [list = ScopeRecords::of(context_.document).list(), query, wanted,
+         marked = !query.filter.empty() &&
+                  document.partition() != nullptr](const core::RunContext& context) -> core::Result<Tally> {
+            Tally tally;
             const auto add = [&](const core::ListEntry& entry) {
-                rows += entry.kind == kind ? 1 : 0;
+                tally.add(entry, query.rows == ListRows::Batches ? ListRow::Kind::Batch : ListRow::Kind::Record,
+                          marked);
                 return true;
             };
-            return wanted && list->read(query, {}, list->end(), context, add) ? Count(rows) : Count();
+            const auto read = wanted ? list->read(query, {}, list->end(), context, add) : core::ListEdge();
+            return read ? core::Result<Tally>(std::move(tally)) : read.error();
         },
-        [this](const core::Result<Count>& result) {
+        [this, wanted](const core::Result<Tally>& result) {
             counting_ = false;
-            counted_ = result ? result.value() : Count();
+            countStopped_ = !result;
+            if (result && wanted) {
+                counted_ = result.value().rows;
+                hasGaps_ = result.value().hasGaps;
+                emit context_.pages.hitsChanged(result.value().offsets, result.value().positions);
+            }
             showState();
         });
     showState();
@@ -257,26 +317,30 @@ void LogView::showState()
 {
     const RecordListModel::Listing& listing = model_->listing();
     const bool filtered = !listing.query.filter.empty();
-    // An empty sorted list may only mean that the user stopped the sorting.
-    const bool busy = model_->isReading() || !model_->isPositioned() || (listing.sortColumn >= 0 && counted_ != 0);
+    const bool complete = !model_->isReading() && model_->hasStart() && model_->hasEnd();
     QString words;
     if (!fault_.empty()) {
         words = localized(fault_);
+    } else if (model_->isStopped() || countStopped_) {
+        words = tr("Stopped before all records were read");
     } else if (listing.sortColumn >= 0 && std::cmp_equal(model_->rowCount(), RecordListModel::kMaxRows)) {
         words = tr("The first %1 in this order").arg(formatCount(model_->rowCount()));
     } else if (counted_ && std::in_range<int>(*counted_)) {
         const auto number = static_cast<int>(*counted_);
         words = listing.query.rows == ListRows::Batches ? tr("%Ln batch(es)", nullptr, number)
-                : filtered                              ? tr("%Ln match(es)", nullptr, number)
-                                                        : tr("%Ln record(s)", nullptr, number);
+                : filtered && hasGaps_ ? tr("%Ln match(es); some data could not be read", nullptr, number)
+                : filtered             ? tr("%Ln match(es)", nullptr, number)
+                                       : tr("%Ln record(s)", nullptr, number);
     } else if (filtered && counting_) {
         words = tr("Filtering…");
     }
     setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text2) : Tints::current().foreground(Look::Loss));
     count_->setText(words);
-    table_->setPlaceholder(busy       ? QString()
-                           : filtered ? tr("No record matches the filter.")
-                                      : tr("There are no records."));
+    table_->setPlaceholder(model_->isStopped()
+                               ? tr("Stopped before all records were read. Press Enter in the filter to start again.")
+                           : !complete ? QString()
+                           : filtered  ? tr("No record matches the filter.")
+                                       : tr("There are no records."));
     context_.actions.refresh();
     emit loadedChanged();
 }
@@ -319,7 +383,10 @@ void LogView::followSelection()
     if (!model_->isPositioned()) {
         arrival_ = Arrival::Scroll;
         model_->seek(core::ListPlace());
-    } else if (isVisible() && context_.document.isLogDir() && context_.selection.current() == Selection{} &&
+    } else if (model_->rowCount() > 0 && std::exchange(choosesFirst_, false)) {
+        goToEnd(-1);
+    } else if (isVisible() && !keeping_ && context_.document.isLogDir() &&
+               context_.selection.current() == Selection{} &&
                model_->rowCount() > 0) { // in a replica, the workspace chooses
         context_.selection.replace(model_->at(0).selection, this);
     }
@@ -418,7 +485,7 @@ void LogView::goToEnd(int direction)
 
 void LogView::retranslate()
 {
-    filter_->setPlaceholderText(tr("Filter: key = A-17, aborted, value contains refund…"));
+    filter_->setPlaceholderText(tr("Search or filter: refund, key = A-17, aborted…"));
     filter_->setAccessibleName(tr("Filter records"));
     help_->setText(tr("Fields and examples (F1)"));
     rows_->setTexts({tr("All records"), tr("As read_committed"), tr("Batches")},

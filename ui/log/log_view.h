@@ -4,6 +4,8 @@
 
 #include <QTimer>
 
+#include <array>
+
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
 #include "ui/log/record_list_model.h"
@@ -20,6 +22,24 @@ class FollowBar;
 class LogSteps;
 class RecordActions;
 class RecordTable;
+
+inline constexpr auto kFindActions = std::to_array<ActionSpec>({
+    {.id = "edit.find",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "F&ind…"),
+     .shortcut = "Ctrl+F",
+     .needs = Needs::Document,
+     .separator = true},
+    {.id = "edit.findNext",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Find &Next"),
+     .shortcut = "F3",
+     .needs = Needs::Document,
+     .whileHidden = true},
+    {.id = "edit.findPrevious",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Find &Previous"),
+     .shortcut = "Shift+F3",
+     .needs = Needs::Document,
+     .whileHidden = true},
+});
 
 class LogView : public View {
     Q_OBJECT
@@ -43,6 +63,8 @@ private:
     void restart();
     void changeReplicas();
     void applyListing(bool keepSelection);
+    void find(const QString& query);
+    void stepMatch(int direction);
     void count();
     void showState();
     std::optional<core::ListPlace> selectedPlace() const;
@@ -81,6 +103,10 @@ private:
     core::Text fault_; // of the filter
     std::optional<std::int64_t> counted_;
     bool counting_ = false;
+    bool countStopped_ = false;
+    bool hasGaps_ = false;      // corrupt or unreadable parts may hide matches
+    bool choosesFirst_ = false; // as soon as there is a match
+    bool keeping_ = false;      // the selected record is being looked up in another replica
     Arrival arrival_ = Arrival::Scroll;
     bool selectionMoved_ = true; // by someone else, and the list has not followed yet
     bool mustShow_ = false;      // the user went to this record, so no filter may hide it

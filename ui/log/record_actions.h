@@ -38,10 +38,10 @@ public:
     void copyAsJson(const RecordAddress& record);
     /// Adds an entry that asks for a file and writes the records to it.
     QAction* addExport(QMenu& menu, const QString& title, const ExportScope& scope);
-    /// Empty if everything was read.
-    static QString describeGaps(const core::SearchGaps& gaps);
 
 private:
+    /// Empty if everything was read.
+    static QString describeGaps(const core::SearchGaps& gaps);
     using Format = std::function<QString(const core::SearchHit&, const core::ListedPartition&)>;
     void read(const RecordAddress& record, const Format& format, const std::function<void(const QString&)>& use);
     void copy(const RecordAddress& record, const Format& format);

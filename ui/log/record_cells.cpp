@@ -107,7 +107,8 @@ QFont fontOfCell(const ListRow& row, int column)
     QFont font = words ? QFont() : fixedFont();
     const bool problem = column == Columns::Value && !row.problem.empty();
     const bool undelivered = isAborted(row) || row.batch.transaction == core::TxnOutcome::Open;
-    font.setBold(problem || (column == Columns::Transaction && undelivered));
+    font.setBold(problem || (column == Columns::Batch && row.hasFlip) ||
+                 (column == Columns::Transaction && undelivered));
     font.setItalic(isRemark(row, column) && !problem);
     font.setStrikeOut(column == Columns::Key && isAborted(row));
     return font;
@@ -117,7 +118,7 @@ QColor inkOfCell(const ListRow& row, int column)
 {
     const Tints tints = Tints::current();
     const std::optional<Look> look = lookOfRow(row);
-    if (look && column == Columns::Value && !row.problem.empty()) {
+    if (look && (column == Columns::Value ? !row.problem.empty() : column == Columns::Batch && row.isCorrupt())) {
         return tints.foreground(*look);
     }
     if (column == Columns::Transaction && !row.batch.header.isControl()) {
@@ -176,8 +177,13 @@ QString RecordListModel::text(int number, int column) const
         return row.selection.segment ? formatOffset(row.selection.segment->value) : QString();
     case Position:
         return formatCount(row.place.pos);
+    case Batch:
+        if (row.kind == ListRow::Kind::Record && row.isCorrupt()) {
+            return row.hasFlip ? tr("flipped bit here") : tr("unverified");
+        }
+        return row.isBatch() && !continues(number, -1) ? batchCell(row, column) : QString();
     default:
-        return row.isBatch() && (column != Batch || !continues(number, -1)) ? batchCell(row, column) : QString();
+        return row.isBatch() ? batchCell(row, column) : QString();
     }
 }
 

@@ -47,29 +47,6 @@ void paintOutcome(QPainter& painter, const QRect& cell, const core::BatchRow& ba
     }
 }
 
-void paintSummary(QPainter& painter, QRect area, const ValueSummary& summary, const QColor& ink)
-{
-    const QFontMetrics metrics = painter.fontMetrics();
-    const auto draw = [&](qsizetype from, qsizetype to, const QColor& color) {
-        if (area.width() > 0) {
-            const QString part = summary.text.mid(from, to - from);
-            const int width = metrics.horizontalAdvance(part);
-            painter.setPen(color);
-            painter.drawText(area, Qt::AlignAbsolute | Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
-                             width > area.width() ? metrics.elidedText(part, Qt::ElideRight, area.width()) : part);
-            area.setLeft(area.left() + width);
-        }
-    };
-    const QColor quiet = Tints::current().color(Tint::Disabled);
-    qsizetype done = 0;
-    for (const auto& [from, to] : summary.names) {
-        draw(done, from, ink);
-        draw(from, to, quiet);
-        done = to;
-    }
-    draw(done, summary.text.size(), ink);
-}
-
 } // namespace
 
 QRect RecordDelegate::linkRect(const QModelIndex& index, QRect cell) const
@@ -100,7 +77,8 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     cell.palette.setColor(QPalette::HighlightedText, ink);
     const bool outcome = index.column() == RecordListModel::Transaction && !cell.text.isEmpty();
     const bool summary = index.column() == RecordListModel::Value && row.value && row.meaning.empty();
-    const QString text = outcome || summary ? std::exchange(cell.text, {}) : QString();
+    const bool key = index.column() == RecordListModel::Key && row.keyFlip.second > 0;
+    const QString text = outcome || summary || key ? std::exchange(cell.text, {}) : QString();
     const QRect link = linkRect(index, cell.rect);
     if (!link.isEmpty()) {
         const int room = link.left() - cell.rect.left() - scaled(2 * kSignWidth);
@@ -116,9 +94,11 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     painter->setFont(cell.font);
     const QRect area = cell.rect.adjusted(kTextMargin, 0, -kTextMargin, 0);
     if (summary) {
-        paintSummary(*painter, area, *row.value, ink);
+        row.value->paint(*painter, area, ink);
+    } else if (key) {
+        MarkedText{text, {}, row.keyFlip}.paint(*painter, area, ink);
     } else if (outcome) {
-        paintSummary(*painter, area.adjusted(scaled(kSignWidth), 0, 0, 0), {text}, ink);
+        MarkedText{text}.paint(*painter, area.adjusted(scaled(kSignWidth), 0, 0, 0), ink);
         paintOutcome(*painter, cell.rect, row.batch, ink);
     } else if (index.column() == RecordListModel::Bracket && row.isBatch()) {
         paintBracket(*painter, cell.rect, !model_.continues(index.row(), -1), !model_.continues(index.row(), 1));

@@ -60,6 +60,8 @@ public:
     const Listing& listing;
     const core::RunContext& context;
     Stretch found = {};
+    std::optional<core::ListPlace> searched = {}; // the last corrupt batch
+    std::optional<core::BitFlip> flip = {};
 
     void between(const core::ListPlace& from, const core::ListPlace& to) { read(from, to, kMaxRows, UINT64_MAX); }
 
@@ -81,7 +83,7 @@ public:
         std::ignore = list.read(listing.query, {}, list.end(), context, [&](const core::ListEntry& entry) {
             const std::pair key(sortKeyOf(entry, listing.sortColumn), entry.place);
             if (first.size() < kMaxRows || precedes(key, first.rbegin()->first)) {
-                first.emplace(key, listRow(list, entry, listing.form));
+                first.emplace(key, rowOf(entry));
             }
             if (first.size() > kMaxRows) {
                 first.erase(std::prev(first.end()));
@@ -95,10 +97,22 @@ public:
     }
 
 private:
+    ListRow rowOf(const core::ListEntry& entry)
+    {
+        const core::BatchHeader& header = entry.batch.header;
+        const bool corrupt = entry.kind == ListRow::Kind::Record && !entry.batch.crcValid;
+        if (corrupt && !(searched && searched->isInBatchOf(entry.place))) {
+            searched = entry.place;
+            flip = core::findBitFlip(
+                {header, core::computeBatchCrc(entry.log.subspan(entry.place.pos, header.size), header.magic)});
+        }
+        return listRow(list, entry, listing.form, corrupt ? flip : std::nullopt);
+    }
+
     void read(const core::ListPlace& from, const core::ListPlace& to, std::size_t rows, std::uint64_t bytes)
     {
         const auto take = [&](const core::ListEntry& entry) {
-            found.rows.push_back(listRow(list, entry, listing.form));
+            found.rows.push_back(rowOf(entry));
             return --rows > 0;
         };
         if (const auto edge = list.read(listing.query, from, to, context, take, bytes)) {
@@ -123,7 +137,7 @@ void RecordListModel::reset(Listing listing)
     front_ = back_ = {};
     target_ = nullptr;
     stale_.reset();
-    positioned_ = reading_ = false;
+    positioned_ = reading_ = stopped_ = false;
     endResetModel();
 }
 
@@ -149,7 +163,7 @@ void RecordListModel::run(const QString& title, const std::function<void(Reader&
             if (result) {
                 use(result.value());
             } else {
-                front_.last = back_.last = true; // or it would be tried again at once
+                stopped_ = true;
             }
             emit readFinished();
         });
@@ -163,6 +177,7 @@ void RecordListModel::seek(const core::ListPlace& place)
 void RecordListModel::seek(const Target& target)
 {
     positioned_ = true;
+    stopped_ = false;
     target_ = target;
     const bool sorted = listing_.sortColumn >= 0;
     run(
@@ -189,7 +204,7 @@ void RecordListModel::seek(const Target& target)
 
 void RecordListModel::keepAround(int first, int last)
 {
-    if (reading_ || !positioned_) {
+    if (reading_ || stopped_ || !positioned_) {
         return;
     }
     if (rows_.size() > kMaxRows && first > rowCount() - last) {

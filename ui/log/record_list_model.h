@@ -72,6 +72,8 @@ public:
     bool covers(const core::ListPlace& place) const;
     bool isPositioned() const { return positioned_; }
     bool isReading() const { return reading_; }
+    /// A read was stopped, so the list has more rows than it shows.
+    bool isStopped() const { return stopped_; }
     bool isSeeking() const { return target_ != nullptr; }
     bool hasStart() const { return front_.last; }
     bool hasEnd() const { return back_.last; }
@@ -116,6 +118,7 @@ private:
     Target target_; // while seeking
     bool positioned_ = false;
     bool reading_ = false;
+    bool stopped_ = false;
     std::optional<std::size_t> stale_; // the first row that is being read again
 };
 

@@ -8,6 +8,7 @@
 #include "core/format/field_builder.h"
 #include "core/format/layout.h"
 #include "core/schema/schema_decoder.h"
+#include "core/segment/batch_parts.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
 
@@ -96,6 +97,29 @@ QString numberText(const core::Field& field, std::int64_t value)
 }
 
 } // namespace
+
+QString partName(const core::BatchPart& part)
+{
+    switch (part.kind) {
+    case core::BatchPart::Kind::Header:
+        return Words::tr("Batch header");
+    case core::BatchPart::Kind::Record:
+        return Words::tr("Record %1").arg(formatOffset(part.offset.value));
+    case core::BatchPart::Kind::Records:
+        return Words::tr("Records");
+    case core::BatchPart::Kind::Compressed:
+        return Words::tr("Compressed");
+    case core::BatchPart::Kind::Undecodable:
+        break;
+    }
+    return Words::tr("Undecodable");
+}
+
+QString byteText(unsigned value)
+{
+    return value > 0x20 && value < 0x7F ? QStringLiteral("%1 (“%2”)").arg(formatHex(value, 2), QChar(value))
+                                        : formatHex(value, 2);
+}
 
 QString fieldNameText(const std::string& name)
 {

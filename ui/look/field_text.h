@@ -5,8 +5,14 @@
 
 #include "core/format/field.h"
 
+namespace core {
+struct BatchPart;
+}
+
 namespace ui {
 
+QString partName(const core::BatchPart& part); // "Batch header", "Record 3,200"
+QString byteText(unsigned value);              // "31 (“1”)"
 /// "entry 2" or "offset index" in the window's language.
 QString fieldNameText(const std::string& name);
 QString fieldNameText(const core::Field& field); // a name from a schema is not translated

@@ -2,6 +2,7 @@
 
 #include <QAccessible>
 #include <QContextMenuEvent>
+#include <QGesture>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QWheelEvent>
@@ -9,6 +10,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/health/catalogue/check_row.h"
+#include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -17,13 +20,11 @@ namespace ui {
 
 namespace {
 
-constexpr double kRightMargin = 22;
-constexpr double kZoomStep = 2;
-constexpr std::size_t kMostHistory = 100;
+constexpr double kRightMargin = 14;
 constexpr int kPercent = 100;
 
 constexpr double kWheelStep = 120;
-constexpr double kWheelFactor = 1.25;
+constexpr double kWheelFactor = 1.4;
 constexpr double kPanPart = 0.125; // of the width, a wheel step
 constexpr double kDragPixels = 4;
 
@@ -33,20 +34,27 @@ TimelineCanvas::TimelineCanvas(QWidget* parent)
     : QWidget(parent)
 {
     setSpokenValue(this, QAccessible::Chart, [this] { return spokenValue(); });
-    setFocusPolicy(Qt::StrongFocus);
+    setFocusPolicy(Qt::WheelFocus);
     setMouseTracking(true);
+    grabGesture(Qt::PinchGesture);
     setAttribute(Qt::WA_OpaquePaintEvent);
     onToolTip(this, [this](const QPoint& place) { return lineAt(place); });
     onEvent(this, {QEvent::Resize, QEvent::FontChange}, [this] { refresh(); });
 }
 
-void TimelineCanvas::setData(TimelineData data)
+void TimelineCanvas::setData(TimelineData data, bool grown)
 {
     data_ = std::move(data);
     axis_ = TimelineAxis(data_, axis_.kind());
     range_ = axis_.range();
     history_.clear();
     sentences_.clear();
+    titles_.clear();
+    if (!grown) {
+        closeUp_.reset();
+        opened_.clear();
+    }
+    goal_.reset();
     current_.reset();
     choice_ = {};
     selected_.reset();
@@ -61,8 +69,10 @@ void TimelineCanvas::setFindings(std::span<const core::Finding> findings, bool w
         std::erase_if(data_.marks, [](const TimelineMark& mark) { return mark.look == Look::Ok; });
     }
     sentences_.clear();
+    titles_.clear();
     for (const core::Finding& finding : findings) {
         sentences_.push_back(finding.sentence);
+        titles_.push_back(core::findingTitle(finding));
     }
     choice_.mark.reset();
     refresh();
@@ -79,7 +89,15 @@ void TimelineCanvas::setHarms(core::TimelineRow log)
     const bool zoomed = isZoomed();
     addHarms(data_, std::move(log));
     axis_ = TimelineAxis(data_, axis_.kind());
-    setRange(zoomed ? range_ : axis_.range());
+    range_ = zoomed ? range_ : axis_.range();
+    refresh();
+}
+
+void TimelineCanvas::setRolls(std::span<const core::SegmentRoll> rolls)
+{
+    for (std::size_t row = 0; row < std::min(rolls.size(), data_.segments.size()); ++row) {
+        data_.segments[row].roll = rolls[row];
+    }
     update();
 }
 
@@ -92,11 +110,9 @@ void TimelineCanvas::select(const std::optional<ValueRange>& offsets)
 
 void TimelineCanvas::zoomToSelected()
 {
-    if (selected_) {
-        const ValueRange wanted = axis_.placesOf(*selected_);
-        const ValueRange least{0, static_cast<std::int64_t>(kLeastSpan)};
+    if (const std::optional<ValueRange> wanted = selected_) {
         select(std::nullopt);
-        show(wanted.span() >= least.span() ? wanted : centred(least, wanted.from, axis_.range()));
+        showOffsets(*wanted);
     }
 }
 
@@ -122,9 +138,11 @@ void TimelineCanvas::selectCurrent(bool extend)
 const core::HarmedRange* TimelineCanvas::harmAt(const QPointF& place) const
 {
     const TimelineScene now = scene();
-    return now.lanes.laneAt(static_cast<int>(place.y())) == TimelineLane::Segments
-               ? TimelinePainter::harmLane(now).rangeAt(data_.harms, place.x())
-               : nullptr;
+    const TimelineBand& band = now.lanes.band(TimelineLane::Segments);
+    const core::HarmedRange* const harm = band.contains(static_cast<int>(place.y()))
+                                              ? TimelinePainter::harmLane(now, band).rangeAt(data_.harms, place.x())
+                                              : nullptr;
+    return harm != nullptr && harm->harm != core::Harm::BadIndex ? harm : nullptr;
 }
 
 void TimelineCanvas::setTransactions(std::vector<core::TransactionSpan> spans,
@@ -149,22 +167,22 @@ void TimelineCanvas::setAxis(TimelineAxisKind kind)
     }
     // The same offsets stay in sight.
     const bool zoomed = isZoomed();
-    const ValueRange offsets{axis_.offsetAt(range_.from), axis_.offsetAt(range_.to)};
+    const ValueRange shown = offsets();
     axis_ = TimelineAxis(data_, kind);
-    const ValueRange same = axis_.placesOf(offsets);
-    range_ = zoomed && same.to > same.from ? same : axis_.range();
+    range_ = axis_.range();
+    if (zoomed) {
+        showOffsets(shown);
+    }
     history_.clear();
     refresh();
 }
 
 void TimelineCanvas::setChoice(const TimelineChoice& choice)
 {
-    choice_ = choice;
-    if (choice.offset) { // what was chosen elsewhere is brought into sight
-        const std::int64_t place = axis_.placeOf(*choice.offset);
-        if (isZoomed() && !range_.contains(place) && axis_.range().contains(place)) {
-            setRange(centred(range_, place, axis_.range()));
-        }
+    const TimelineChoice before = std::exchange(choice_, choice);
+    if (std::tie(before.offset, before.pos, before.estimated) !=
+        std::tie(choice.offset, choice.pos, choice.estimated)) {
+        reveal();
     }
     update();
 }
@@ -186,7 +204,12 @@ TimelineScene TimelineCanvas::scene() const
             .current = hasFocus() ? current_ : std::nullopt,
             .rubber = selected_ ? std::optional(axis_.placesOf(*selected_)) : std::nullopt,
             .width = width(),
-            .height = height()};
+            .height = height(),
+            .level = level_,
+            .bricks = bricks_,
+            .rates = closeUp_ ? closeUp_->rates : std::span<const core::WriteRate>(),
+            .opened = opened_,
+            .titles = titles_};
 }
 
 /// After a change of the data, the range or the size.
@@ -197,56 +220,9 @@ void TimelineCanvas::refresh()
     }
     // A glyph must not lie on another one.
     merged_ = mergeMarks(data_.marks, axis_, scale(), scaled(TimelinePainter::kGlyph) + 1);
+    findLevel();
     update();
     emit rangeChanged();
-}
-
-void TimelineCanvas::setRange(const ValueRange& range)
-{
-    if (std::exchange(range_, range) != range) {
-        refresh();
-    }
-}
-
-void TimelineCanvas::show(const ValueRange& range)
-{
-    if (range == range_ || range.to <= range.from) {
-        return;
-    }
-    history_.push_back(range_);
-    if (history_.size() > kMostHistory) {
-        history_.erase(history_.begin());
-    }
-    setRange(range);
-}
-
-void TimelineCanvas::zoomBack()
-{
-    if (!history_.empty()) {
-        const ValueRange range = history_.back();
-        history_.pop_back();
-        setRange(range);
-    }
-}
-
-void TimelineCanvas::zoomAt(double pixel, double factor)
-{
-    show(zoomed(scale(), pixel, factor, axis_.range(), kLeastSpan));
-}
-
-void TimelineCanvas::zoomIn()
-{
-    // Around what is chosen where that is in sight, else around the middle.
-    const TimelineScale now = scale();
-    const std::int64_t place = choice_.offset ? axis_.placeOf(*choice_.offset) : 0;
-    const bool inSight = choice_.offset && range_.contains(place);
-    zoomAt(inSight ? now.pixelOf(place) : now.left() + now.width() / 2, 1 / kZoomStep);
-}
-
-void TimelineCanvas::zoomOut()
-{
-    const TimelineScale now = scale();
-    zoomAt(now.left() + now.width() / 2, kZoomStep);
 }
 
 std::optional<TimelineItem> TimelineCanvas::itemAt(const QPointF& place) const
@@ -265,7 +241,7 @@ std::optional<TimelineItem> TimelineCanvas::itemAt(const QPointF& place) const
         return mark == merged_.end() ? std::nullopt : std::optional(TimelineItem{*lane, mark->mark});
     }
     if (*lane == TimelineLane::Segments || *lane == TimelineLane::Indexes) {
-        const auto row = data_.segmentAt(axis_.offsetAt(now.scale.valueAt(place.x())));
+        const auto row = data_.segmentAt(axis_.offsetAt(now.scale, place.x()));
         const auto kind = static_cast<std::size_t>((place.y() - band.top) / band.height * kIndexKinds);
         return row ? std::optional(
                          TimelineItem{*lane, *lane == TimelineLane::Segments ? *row : *row * kIndexKinds + kind})
@@ -284,6 +260,70 @@ std::optional<TimelineItem> TimelineCanvas::itemAt(const QPointF& place) const
         }
     }
     return found;
+}
+
+std::optional<TimelineCanvas::Target> TimelineCanvas::targetAt(const QPointF& place) const
+{
+    const TimelineScene now = scene();
+    const int y = static_cast<int>(place.y());
+    const core::Brick* const brick = now.lanes.laneAt(y) == TimelineLane::Segments ? now.brickAt(place.x()) : nullptr;
+    if (brick == nullptr) {
+        return std::nullopt;
+    }
+    Target target{brick, brick->pos(), brick->batch.header.size, brick->from, timelineWords::brick(*brick)};
+    const OpenBatch* const inside = now.insideOf(*brick);
+    if (inside == nullptr) {
+        return target;
+    }
+    const BrickPlace bytes = now.placeOf(*brick);
+    const std::uint64_t pos = bytes.posAt(place.x());
+    const auto holds = [pos](const auto& each) { return pos >= each.pos && pos < each.end(); };
+    if (const auto part = std::ranges::find_if(inside->parts, holds); part != inside->parts.end()) {
+        target = {brick, part->pos, part->length, part->offset.value, partName(*part)};
+    }
+    if (const auto leaf = std::ranges::find_if(inside->fields, holds);
+        leaf != inside->fields.end() && y >= now.fields().top) {
+        const bool single = bytes.perByte() >= scaled(TimelinePainter::kHexCell);
+        target.pos = single ? pos : leaf->pos;
+        target.length = single ? 1 : leaf->length;
+        target.words += QStringLiteral(" › ") + fieldNameText(leaf->spec->name);
+    }
+    target.words = tr("%1 · position %2, %3").arg(target.words, formatCount(target.pos), formatBytes(target.length));
+    return target;
+}
+
+/// Selects the batch beside the selection, or of an open batch the next part.
+bool TimelineCanvas::stepBrick(int step)
+{
+    if (bricks_.empty() || !closeUp_ || (current_ && current_->lane != TimelineLane::Segments)) {
+        return false;
+    }
+    const std::vector<core::Brick>& all = closeUp_->bricks;
+    auto at = std::ranges::find_if(all, [this](const core::Brick& each) {
+        return choice_.length > 0
+                   ? data_.segmentOf(each.segment.value) == choice_.segment && choice_.pos < each.batch.header.end()
+                   : each.to > choice_.offset;
+    });
+    const bool inView = at != all.end() && &*at >= bricks_.data() && &*at <= &bricks_.back();
+    const OpenBatch* const inside = inView && level_ == TimelineLevel::Batch ? scene().insideOf(*at) : nullptr;
+    if (inside != nullptr) {
+        const std::vector<core::BatchPart>& parts = inside->parts;
+        const auto here = std::ranges::upper_bound(parts, choice_.pos, {}, &core::BatchPart::end) - parts.begin();
+        if (const std::ptrdiff_t next = here + step; next >= 0 && next < std::ssize(parts)) {
+            const core::BatchPart part = parts[static_cast<std::size_t>(next)];
+            emit hovered(partName(part));
+            emit bytesChosen(core::Brick(*at), part.pos, part.length, part.offset.value);
+            return true;
+        }
+    }
+    at = !inView ? all.begin() + (bricks_.data() - all.data())
+                 : std::clamp(at - all.begin() + step, std::ptrdiff_t{0}, std::ssize(all) - 1) + all.begin();
+    const core::Brick brick = *at;
+    emit hovered(timelineWords::brick(brick));
+    emit bytesChosen(brick, brick.pos(), brick.batch.header.size, brick.from);
+    QAccessibleValueChangeEvent changed(this, timelineWords::brick(brick));
+    QAccessible::updateAccessibility(&changed);
+    return true;
 }
 
 std::optional<QRectF> TimelineCanvas::itemRect(const TimelineItem& item) const
@@ -345,8 +385,9 @@ void TimelineCanvas::setCurrent(const TimelineItem& item)
         return;
     }
     current_ = item;
-    if (const std::int64_t place = placesOf(data_, axis_, item).from; !range_.contains(place)) {
-        setRange(centred(range_, place, axis_.range()));
+    if (!itemRect(item)) {
+        const TimelineScale now = scale();
+        pan(now.exactPixel(placesOf(data_, axis_, item).from) - (now.left() + now.right()) / 2);
     }
     update();
     emit hovered(itemText(item));
@@ -357,8 +398,9 @@ void TimelineCanvas::setCurrent(const TimelineItem& item)
 void TimelineCanvas::moveItem(int step)
 {
     if (!current_) {
-        if (const auto first = nearestIn(TimelineLane::Segments)) {
-            setCurrent(*first);
+        const auto first = nearestIn(TimelineLane::Segments);
+        if (const auto row = first && itemRect(*first) ? first->row : data_.segmentAt(offsets().from)) {
+            setCurrent({TimelineLane::Segments, *row});
         }
         return;
     }
@@ -387,7 +429,7 @@ void TimelineCanvas::moveLane(int step)
     }
     const TimelineLanes lanes = scene().lanes;
     for (int lane = static_cast<int>(current_->lane) + step;
-         lane >= 0 && lane <= static_cast<int>(TimelineLane::Findings); lane += step) {
+         lane >= 0 && lane <= static_cast<int>(TimelineLane::Transactions); lane += step) {
         auto next = nearestIn(static_cast<TimelineLane>(lane));
         if (next && lanes.band(next->lane).height > 0) {
             if (next->lane == TimelineLane::Indexes) {
@@ -427,20 +469,34 @@ void TimelineCanvas::paintHits(QPainter& painter) const
     }
 }
 
+bool TimelineCanvas::event(QEvent* event)
+{
+    if (event->type() == QEvent::NativeGesture) { // of a touchpad
+        if (const auto* gesture = static_cast<QNativeGestureEvent*>(event);
+            gesture->gestureType() == Qt::ZoomNativeGesture) {
+            zoomAt(gesture->position().x(), std::exp(-gesture->value()));
+            return true;
+        }
+    } else if (event->type() == QEvent::Gesture) { // of a touch screen
+        if (const auto* pinch =
+                qobject_cast<QPinchGesture*>(static_cast<QGestureEvent*>(event)->gesture(Qt::PinchGesture))) {
+            pressed_.reset();
+            zoomAt(mapFromGlobal(pinch->centerPoint()).x(), 1 / std::max(pinch->scaleFactor(), 0.1));
+            return true;
+        }
+    }
+    return QWidget::event(event);
+}
+
 void TimelineCanvas::wheelEvent(QWheelEvent* event)
 {
     const QPoint angle = event->angleDelta();
-    const bool sideways = std::abs(angle.x()) > std::abs(angle.y()) || (event->modifiers() & Qt::ShiftModifier);
-    wheelRest_ += angle.y() != 0 ? angle.y() : angle.x();
-    const double steps = std::trunc(wheelRest_ / kWheelStep);
-    if (steps != 0) {
-        wheelRest_ -= steps * kWheelStep;
-        const TimelineScale now = scale();
-        if (sideways) {
-            setRange(panned(now, -steps * now.width() * kPanPart, axis_.range()));
-        } else {
-            zoomAt(event->position().x(), std::pow(kWheelFactor, -steps));
-        }
+    const bool across = std::abs(angle.x()) > std::abs(angle.y());
+    const double steps = (across ? angle.x() : angle.y()) / kWheelStep;
+    if (across || (event->modifiers() & Qt::ShiftModifier)) {
+        pan(-steps * scale().width() * kPanPart);
+    } else {
+        zoomAt(event->position().x(), std::pow(kWheelFactor, -steps));
     }
     event->accept();
 }
@@ -470,7 +526,8 @@ void TimelineCanvas::mouseMoveEvent(QMouseEvent* event)
     }
     const TimelineScale now = scale();
     if (panning_) {
-        setRange(panned(TimelineScale(panStart_, now.left(), now.width()), -distance, axis_.range()));
+        setRange(rangeBetween({panStart_, now.left(), now.width()}, now.left() - distance, now.right() - distance,
+                              axis_.range()));
         return;
     }
     const auto [from, to] =
@@ -489,6 +546,11 @@ void TimelineCanvas::mouseReleaseEvent(QMouseEvent* event)
         return;
     }
     select(std::nullopt);
+    if (const std::optional<Target> target = targetAt(from)) {
+        current_ = itemAt(from);
+        emit bytesChosen(core::Brick(*target->brick), target->pos, target->length, target->offset);
+        return;
+    }
     const auto item = itemAt(from);
     if (!item) {
         return;
@@ -496,7 +558,7 @@ void TimelineCanvas::mouseReleaseEvent(QMouseEvent* event)
     setCurrent(*item);
     if (item->lane == TimelineLane::Segments || item->lane == TimelineLane::Epochs) {
         // A small range is painted wider than it is.
-        const std::int64_t offset = axis_.offsetAt(scale().valueAt(from.x()));
+        const std::int64_t offset = axis_.offsetAt(scale(), from.x());
         const core::HarmedRange* const harm = harmAt(from);
         emit offsetChosen(harm != nullptr ? std::clamp(offset, harm->from, harm->to - 1) : offset);
     } else {
@@ -507,8 +569,17 @@ void TimelineCanvas::mouseReleaseEvent(QMouseEvent* event)
 void TimelineCanvas::mouseDoubleClickEvent(QMouseEvent* event)
 {
     pressed_.reset();
-    if (const auto row = data_.segmentAt(axis_.offsetAt(scale().valueAt(event->position().x())))) {
+    const double x = event->position().x();
+    const core::HarmedRange* const harm = harmAt(event->position());
+    const std::int64_t under = axis_.offsetAt(scale(), x);
+    const std::int64_t offset = harm != nullptr ? std::clamp(under, harm->from, harm->to - 1) : under;
+    const auto row = data_.segmentAt(offset);
+    if (level_ == TimelineLevel::Batch) {
+        zoomAt(x, 0);
+    } else if (level_ == TimelineLevel::Segments && row && axis_.segmentRange(*row).span() < range_.span()) {
         show(axis_.segmentRange(*row));
+    } else {
+        zoomTo(static_cast<TimelineLevel>(static_cast<int>(level_) + 1), offset);
     }
 }
 
@@ -519,9 +590,8 @@ void TimelineCanvas::contextMenuEvent(QContextMenuEvent* event)
     }
     const bool byMouse = event->reason() == QContextMenuEvent::Mouse;
     const std::optional<TimelineItem> item = byMouse ? itemAt(event->pos()) : current_;
-    const bool atPointer =
-        !item || (byMouse && item->lane >= TimelineLane::Epochs && item->lane <= TimelineLane::Indexes);
-    const std::int64_t offset = atPointer ? axis_.offsetAt(scale().valueAt(event->x())) : offsetsOf(data_, *item).from;
+    const bool atPointer = !item || (byMouse && (item->segment() || item->lane == TimelineLane::Epochs));
+    const std::int64_t offset = atPointer ? axis_.offsetAt(scale(), event->x()) : offsetsOf(data_, *item).from;
     emit menuRequested(event->globalPos(), offset, item ? itemText(*item) : timelineWords::summary(data_));
 }
 
@@ -541,10 +611,24 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
     switch (event->key()) {
     case Qt::Key_Left:
     case Qt::Key_Right:
-        moveItem(event->key() == Qt::Key_Left ? -1 : 1);
-        if (event->modifiers() & Qt::ShiftModifier) {
+        if (const int step = event->key() == Qt::Key_Left ? -1 : 1; event->modifiers() & Qt::ShiftModifier) {
+            moveItem(step);
             selectCurrent(true);
+        } else if (!stepBrick(step)) {
+            moveItem(step);
         }
+        break;
+    case Qt::Key_PageUp:
+    case Qt::Key_PageDown:
+        pan((event->key() == Qt::Key_PageUp ? -1 : 1) * scale().width() * (1 - kPanPart));
+        break;
+    case Qt::Key_1:
+    case Qt::Key_2:
+    case Qt::Key_3:
+    case Qt::Key_4:
+        zoomTo(static_cast<TimelineLevel>(event->key() - Qt::Key_1),
+               choice_.offset && offsets().contains(*choice_.offset) ? *choice_.offset
+                                                                     : axis_.offsetAt(scale(), focusPixel()));
         break;
     case Qt::Key_Space:
         selectCurrent(false);
@@ -575,7 +659,7 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
         break;
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        if (current_) {
+        if (!stepBrick(0) && current_) {
             emit itemChosen(*current_);
         }
         break;
@@ -600,6 +684,9 @@ void TimelineCanvas::focusOutEvent(QFocusEvent* event)
 
 QString TimelineCanvas::lineAt(const QPointF& place) const
 {
+    if (const std::optional<Target> target = targetAt(place)) {
+        return target->words;
+    }
     if (const core::HarmedRange* const harm = harmAt(place)) {
         return harmText(*harm);
     }
@@ -611,7 +698,7 @@ QString TimelineCanvas::lineAt(const QPointF& place) const
         return {};
     }
     const std::int64_t value = now.valueAt(place.x());
-    const QString offset = formatOffset(axis_.offsetAt(value));
+    const QString offset = formatOffset(axis_.offsetAt(now, place.x()));
     switch (axis_.kind()) {
     case TimelineAxisKind::Offset:
         return tr("Offset %1").arg(offset);

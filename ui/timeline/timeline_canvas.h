@@ -14,18 +14,17 @@ namespace ui {
 class TimelineCanvas : public QWidget {
     Q_OBJECT
 public:
-    static constexpr std::uint64_t kLeastSpan = 8; // values that are shown at the closest
-
     explicit TimelineCanvas(QWidget* parent);
 
-    /// Other values: shows them as a whole.
-    void setData(TimelineData data);
+    /// Other values: shows them as a whole. If the log has only `grown`, its batches stay until they are read again.
+    void setData(TimelineData data, bool grown = false);
     void setFindings(std::span<const core::Finding> findings, bool withNormal);
     /// What the next start would discard; null: not known.
     void setStart(const core::StartLoss* loss);
     void setHarms(core::TimelineRow log);
     /// Once after setData().
     void setTransactions(std::vector<core::TransactionSpan> spans, const std::vector<TimelineMarker>& groups = {});
+    void setRolls(std::span<const core::SegmentRoll> rolls);
     /// The offsets of search matches, drawn as ticks on the segments.
     void setHits(const std::vector<std::int64_t>& offsets);
     const std::vector<std::int64_t>& hits() const { return hits_; }
@@ -43,13 +42,32 @@ public:
     void zoomToSelected();
 
     TimelineScale scale() const;
-    bool isZoomed() const { return range_ != axis_.range(); }
-    bool canZoomIn() const { return range_.span() > std::min(kLeastSpan, axis_.range().span()); }
+    TimelineScene scene() const;
+    TimelineLevel level() const { return level_; }
+    /// The offsets in view; `to` is exclusive.
+    ValueRange offsets() const;
+    bool isZoomed() const { return !range_.isSame(axis_.range()); }
+    bool canZoomIn() const { return leastFactor(focusPixel()) < 0.99; }
     void zoomIn();
     void zoomOut();
+    /// A factor below 1 zooms in.
+    void zoomAt(double pixel, double factor);
+    /// The two lower levels are reached once their batches have been read.
+    void zoomTo(TimelineLevel level, std::int64_t offset);
+    void pan(double pixels);
     void fit() { show(axis_.range()); }
     /// Shows these places; the ones shown before are a step of the zoom history.
-    void show(const ValueRange& range);
+    void show(const FineRange& range);
+    void showOffsets(const ValueRange& offsets);
+
+    /// What should be read for the present zoom, unless it is here already.
+    std::optional<ValueRange> wantedCloseUp() const;
+    void setCloseUp(core::CloseUp closeUp);
+    /// Takes over the transaction outcomes, if the stretch is still the same.
+    void setOutcomes(const core::CloseUp& completed);
+    /// All that should be open, each with the bytes to read; empty if they are here already.
+    std::vector<core::BatchInside> wantedInsides() const;
+    void setInsides(std::vector<OpenBatch> insides);
 
     std::optional<QRectF> itemRect(const TimelineItem& item) const;
     const std::optional<TimelineItem>& currentItem() const { return current_; }
@@ -59,11 +77,14 @@ signals:
     void itemChosen(const ui::TimelineItem& item);
     /// A click into a segment: about the offset there.
     void offsetChosen(qint64 offset);
+    /// Bytes of a brick. `offset` is that of the record which holds them, or else the brick's first.
+    void bytesChosen(const core::Brick& brick, quint64 pos, quint64 length, qint64 offset);
     void menuRequested(const QPoint& globalPos, qint64 offset, const QString& description);
     void rangeChanged(); // what is shown, or what is selected
     void hovered(const QString& line);
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -77,15 +98,30 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    TimelineScene scene() const;
-    void setRange(const ValueRange& range);
+    void setRange(const FineRange& range);
+    void showPixels(double left, double right);
+    void reveal();
+    void reachGoal();
+    void findLevel();
+    bool isNear() const;
+    double focusPixel() const;
+    double leastFactor(double pixel) const;
+    /// What a click at this place means.
+    struct Target {
+        const core::Brick* brick = nullptr;
+        std::uint64_t pos = 0;
+        std::uint64_t length = 0;
+        std::int64_t offset = 0;
+        QString words = {};
+    };
+    std::optional<Target> targetAt(const QPointF& place) const;
+    bool stepBrick(int step);
     void paintHits(QPainter& painter) const;
     void refresh();
     void zoomBack();
     std::optional<TimelineItem> itemAt(const QPointF& place) const;
     QString itemText(const TimelineItem& item) const;
     QString spokenValue() const;
-    void zoomAt(double pixel, double factor);
     std::optional<TimelineItem> nearestIn(TimelineLane lane) const;
     const core::HarmedRange* harmAt(const QPointF& place) const;
     void selectCurrent(bool extend);
@@ -96,9 +132,15 @@ private:
 
     TimelineData data_;
     TimelineAxis axis_;
-    ValueRange range_;
-    std::vector<ValueRange> history_;
-    std::vector<core::Text> sentences_; // of the findings
+    FineRange range_;
+    std::vector<FineRange> history_;
+    TimelineLevel level_ = TimelineLevel::Segments;
+    std::optional<core::CloseUp> closeUp_;
+    std::span<const core::Brick> bricks_; // those of closeUp_ that are drawn
+    std::vector<OpenBatch> opened_;
+    std::optional<std::pair<TimelineLevel, std::int64_t>> goal_; // of zoomTo()
+    std::vector<core::Text> sentences_;                          // of the findings
+    std::vector<core::Text> titles_;
     std::vector<MergedMark> merged_;
     std::vector<std::int64_t> hits_;
     TimelineChoice choice_;
@@ -107,8 +149,7 @@ private:
     std::optional<QPointF> pressed_;
     bool dragging_ = false; // the pointer has left the place of the press
     bool panning_ = false;
-    ValueRange panStart_;
-    double wheelRest_ = 0;
+    FineRange panStart_;
 };
 
 } // namespace ui

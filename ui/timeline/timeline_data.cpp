@@ -149,6 +149,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
     data.marks.clear();
     for (TimelineSegment& segment : data.segments) {
         segment.worst.reset();
+        segment.indexFinding.reset();
         for (IndexState& index : segment.indexes) {
             if (index.form == IndexState::Form::Broken) {
                 index.form = IndexState::Form::Fine;
@@ -160,9 +161,12 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
         const Look look = lookOf(finding.severity, finding.harmless);
         const auto at = finding.segment ? data.segmentOf(finding.segment->value) : std::nullopt;
         TimelineSegment* segment = at ? &data.segments[*at] : nullptr;
+        IndexState* const index = segment != nullptr ? indexOf(*segment, finding.file) : nullptr;
         if (segment != nullptr && look < Look::Ok) {
             segment->worst = std::min(segment->worst.value_or(look), look);
-            IndexState* index = indexOf(*segment, finding.file);
+            if (index != nullptr && !segment->indexFinding) {
+                segment->indexFinding = i;
+            }
             if (index != nullptr && index->form == IndexState::Form::Fine) {
                 index->form = IndexState::Form::Broken;
             }
@@ -175,7 +179,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
         const std::uint64_t unlisted = finding.count > places ? finding.count - places : 0;
         for (std::size_t place = 0; place < places; ++place) {
             const std::uint64_t count = 1 + (place + 1 == places ? unlisted : 0);
-            TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id)};
+            TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id), index != nullptr};
             if (place < finding.places.size()) {
                 const core::FindingPlace& where = finding.places[place];
                 if (where.offset) {
@@ -319,6 +323,35 @@ std::int64_t TimelineAxis::along(std::int64_t x, std::int64_t Knot::*given, std:
         return (after == knots_.begin() ? knots_.front() : knots_.back()).*wanted;
     }
     return between(x, after[-1].*given, (*after).*given, after[-1].*wanted, (*after).*wanted);
+}
+
+double TimelineAxis::pixelOf(const TimelineScale& scale, std::int64_t offset, bool asEnd) const
+{
+    const auto after = asEnd ? std::ranges::lower_bound(knots_, offset, {}, &Knot::offset)
+                             : std::ranges::upper_bound(knots_, offset, {}, &Knot::offset);
+    if (kind_ == TimelineAxisKind::Offset || after == knots_.begin() || after == knots_.end()) {
+        return scale.exactPixel(placeOf(offset));
+    }
+    const Knot& before = after[-1];
+    return scale.exactPixel(before.place, static_cast<double>(offset - before.offset) /
+                                              static_cast<double>(after->offset - before.offset) *
+                                              static_cast<double>(after->place - before.place));
+}
+
+std::int64_t TimelineAxis::offsetAt(const TimelineScale& scale, double pixel) const
+{
+    const std::int64_t nearest = scale.valueAt(pixel);
+    const bool before = nearest > scale.range().from && scale.exactPixel(nearest) > pixel;
+    const std::int64_t place = before ? nearest - 1 : nearest;
+    const auto after = std::ranges::upper_bound(knots_, place, {}, &Knot::place);
+    if (kind_ == TimelineAxisKind::Offset || after == knots_.begin() || after == knots_.end()) {
+        return offsetAt(place);
+    }
+    const double share =
+        scale.valuesAfter(after[-1].place, pixel) / static_cast<double>(after->place - after[-1].place);
+    const std::int64_t offsets = std::min(after->offset - after[-1].offset, kMost);
+    return after[-1].offset +
+           std::min(offsets, static_cast<std::int64_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(offsets)));
 }
 
 std::int64_t TimelineAxis::valueAt(std::int64_t place) const

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/health/catalogue/finding.h"
+#include "core/insight/segment_roll.h"
 #include "core/report/sheets/transaction_spans.h"
 #include "core/report/ticket/report_timeline.h"
 #include "core/segment/partition.h"
@@ -39,7 +40,9 @@ struct TimelineSegment {
     std::optional<std::int64_t> lastTime = {};
     bool active = false;
     std::array<IndexState, kIndexKinds> indexes = {};
-    std::optional<Look> worst = {}; // of its findings, harmless ones left out
+    std::optional<Look> worst = {};               // of its findings, harmless ones left out
+    std::optional<std::size_t> indexFinding = {}; // the worst about one of its indexes
+    std::optional<core::SegmentRoll> roll = {};
 };
 
 struct TimelineEpoch {
@@ -65,6 +68,7 @@ struct TimelineMark {
     std::size_t place = 0;
     std::uint64_t count = 1; // places that it stands for
     std::size_t kind = 0;    // the same for findings with one id
+    bool ofIndex = false;
 };
 
 struct TimelineData {
@@ -110,6 +114,10 @@ public:
     const ValueRange& range() const { return range_; }
     std::int64_t placeOf(std::int64_t offset) const { return along(offset, &Knot::offset, &Knot::place); }
     std::int64_t offsetAt(std::int64_t place) const { return along(place, &Knot::place, &Knot::offset); }
+    /// However far outside the scale. An offset between two segments has two places: `asEnd` chooses the earlier.
+    double pixelOf(const TimelineScale& scale, std::int64_t offset, bool asEnd = false) const;
+    /// The offset that covers the pixel.
+    std::int64_t offsetAt(const TimelineScale& scale, double pixel) const;
     ValueRange placesOf(const ValueRange& offsets) const { return {placeOf(offsets.from), placeOf(offsets.to)}; }
     ValueRange segmentRange(std::size_t row) const { return {knots_[row * 2].place, knots_[row * 2 + 1].place}; }
     /// Time: milliseconds at a place; the others: the place itself.

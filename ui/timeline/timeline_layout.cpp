@@ -14,8 +14,8 @@ namespace {
 void addTicks(std::vector<RulerTick>& ticks, const TimelineAxis& axis, const TimelineScale& scale,
               const ValueRange& places, double pixelsEach)
 {
-    const double left = scale.pixelOf(places.from);
-    const double width = scale.pixelOf(places.to) - left;
+    const double left = scale.exactPixel(places.from);
+    const double width = scale.exactPixel(places.to) - left;
     const ValueRange values{axis.valueAt(places.from), axis.valueAt(places.to)};
     if (width < pixelsEach || values.to <= values.from) {
         return;
@@ -88,22 +88,29 @@ ValueRange placesOf(const TimelineData& data, const TimelineAxis& axis, const Ti
 TimelineLanes::TimelineLanes(int height, int textPercent, bool withTransactions)
     : full_(height >= kFullHeight * textPercent / 100)
 {
-    // Markers, Ruler, Epochs, Segments, Indexes, Transactions, Findings
-    static constexpr std::array<TimelineBand, 7> kFull = {
-        {{0, 17}, {17, 16}, {37, 17}, {57, 44}, {107, 15}, {0, 0}, {128, 24}}};
-    static constexpr std::array<TimelineBand, 7> kTransactional = {
-        {{0, 17}, {17, 16}, {37, 17}, {57, 36}, {97, 15}, {115, 18}, {134, 22}}};
-    static constexpr std::array<TimelineBand, 7> kCollapsed = {
-        {{2, 17}, {0, 0}, {0, 0}, {22, 20}, {0, 0}, {0, 0}, {44, 18}}};
-    const auto& places = !full_ ? kCollapsed : withTransactions ? kTransactional : kFull;
-    for (std::size_t lane = 0; lane < places.size(); ++lane) {
-        bands_[lane] = {places[lane].top * textPercent / 100, places[lane].height * textPercent / 100};
+    const auto set = [&](TimelineLane lane, int top, int size) {
+        bands_[static_cast<std::size_t>(lane)] = {top * textPercent / 100, size * textPercent / 100};
+    };
+    int bottom = std::max(height * 100 / textPercent, 60) - 5;
+    if (full_) {
+        for (const auto& [lane, size] :
+             {std::pair(TimelineLane::Transactions, withTransactions ? 18 : 0), std::pair(TimelineLane::Indexes, 15),
+              std::pair(TimelineLane::Epochs, 16), std::pair(TimelineLane::Findings, 20)}) {
+            set(lane, bottom - size, size);
+            bottom -= size > 0 ? size + 3 : 0;
+        }
+        set(TimelineLane::Markers, 0, 17);
+    } else {
+        set(TimelineLane::Findings, 0, 17);
     }
+    const int ruler = full_ ? 17 : 0;
+    set(TimelineLane::Ruler, ruler, 18);
+    set(TimelineLane::Segments, ruler + 20, bottom - ruler - 20);
 }
 
 std::optional<TimelineLane> TimelineLanes::laneAt(int y) const
 {
-    for (std::size_t lane = 0; lane < std::size(bands_); ++lane) {
+    for (std::size_t lane = std::size(bands_); lane-- > 0;) {
         if (bands_[lane].contains(y)) {
             return static_cast<TimelineLane>(lane);
         }
@@ -123,12 +130,13 @@ std::vector<MergedMark> mergeMarks(std::span<const TimelineMark> marks, const Ti
     std::vector<Shown> harm;
     std::vector<Shown> normal;
     for (auto at = begin; at != marks.end(); ++at) {
-        const std::int64_t place = axis.placeOf(at->offset);
-        if (place > scale.range().to) {
+        const double pixel = axis.pixelOf(scale, at->offset);
+        if (pixel > scale.right() + 0.5) {
             break;
         }
-        (at->look < Look::Ok ? harm : normal)
-            .push_back({scale.pixelOf(place), static_cast<std::size_t>(at - marks.begin())});
+        if (pixel > scale.left() - 0.5) {
+            (at->look < Look::Ok ? harm : normal).push_back({pixel, static_cast<std::size_t>(at - marks.begin())});
+        }
     }
     std::vector<MergedMark> merged;
     double groupStart = 0;
@@ -262,27 +270,62 @@ SegmentRows shownSegments(const TimelineData& data, const TimelineAxis& axis, co
             firstWithout([&](std::size_t row) { return axis.segmentRange(row).from <= scale.range().to; })};
 }
 
-bool drawsDensity(const SegmentRows& rows, const TimelineScale& scale)
+double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
 {
-    const std::size_t count = rows.last - rows.first;
-    return count > kMostBoxes || (count > 0 && scale.width() / static_cast<double>(count) < kMergePixels);
+    const SegmentRows rows = shownSegments(data, axis, scale);
+    if (rows.first >= rows.last) {
+        return 0;
+    }
+    const auto hidden = [&](std::size_t row, double pixel) { // the share of the segment before the pixel
+        const ValueRange range = axis.segmentRange(row);
+        return std::clamp(scale.valuesAfter(range.from, pixel) / std::max(1.0, static_cast<double>(range.span())), 0.0,
+                          1.0);
+    };
+    return static_cast<double>(rows.last - rows.first - 1) + hidden(rows.last - 1, scale.right()) -
+           hidden(rows.first, scale.left());
 }
 
-std::vector<DensityColumn> densityColumns(const TimelineData& data, const TimelineAxis& axis,
-                                          const TimelineScale& scale, double columnPixels)
+std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
 {
-    std::vector<DensityColumn> columns(
-        static_cast<std::size_t>(std::max(1.0, std::ceil(scale.width() / columnPixels))));
+    std::vector<RateBar> bars;
+    double offsets = 0;
+    double ms = 0;
     const SegmentRows rows = shownSegments(data, axis, scale);
     for (std::size_t row = rows.first; row < rows.last; ++row) {
-        const double pixel = std::max(0.0, scale.pixelOf(axis.segmentRange(row).from) - scale.left());
-        const auto at = std::min(columns.size() - 1, static_cast<std::size_t>(pixel / columnPixels));
-        ++columns[at].segments;
-        if (const auto& worst = data.segments[row].worst) {
-            columns[at].worst = std::min(columns[at].worst.value_or(*worst), *worst);
+        const TimelineSegment& segment = data.segments[row];
+        if (bars.empty() || bars.back().right - bars.back().left >= RateBar::kBarPixels) {
+            bars.push_back({scale.pixelOf(axis.segmentRange(row).from)});
+            offsets = ms = 0;
+        }
+        RateBar& bar = bars.back();
+        bar.right = scale.pixelOf(axis.segmentRange(row).to);
+        // The pause before the next segment counts too.
+        const auto until = std::max(segment.lastTime,
+                                    row + 1 == data.segments.size() ? std::nullopt : data.segments[row + 1].firstTime);
+        if (segment.firstTime && until && *until > *segment.firstTime) {
+            offsets += static_cast<double>(segment.end - segment.base);
+            ms += static_cast<double>(*until - *segment.firstTime);
+            bar.perSecond = 1000 * offsets / ms;
+        }
+        if (segment.worst) {
+            bar.worst = std::min(bar.worst.value_or(Look::Info), *segment.worst);
         }
     }
-    return columns;
+    return bars;
+}
+
+BrickPlace::BrickPlace(const core::Brick& brick, const TimelineAxis& axis, const TimelineScale& scale)
+    : left(axis.pixelOf(scale, brick.from, brick.from == brick.to))
+    , right(std::max(left, axis.pixelOf(scale, brick.to, true)))
+    , pos(brick.pos())
+    , size(std::max<std::uint64_t>(brick.batch.header.size, 1))
+{
+}
+
+std::uint64_t BrickPlace::posAt(double pixel) const
+{
+    const double bytes = width() > 0 ? (pixel - left) / perByte() : 0;
+    return pos + static_cast<std::uint64_t>(std::clamp(bytes, 0.0, static_cast<double>(size - 1)));
 }
 
 } // namespace ui

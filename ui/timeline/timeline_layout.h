@@ -1,17 +1,20 @@
 #pragma once
 // Where things of the timeline stand: lanes from top to bottom, marks that lie too close merged into one, labels that
-// don't cover each other, round values of the ruler, segments too narrow for a box counted into columns.
+// don't cover each other, round values of the ruler, segments too narrow for a box gathered into bars.
 
 #include <cstdint>
 #include <optional>
 #include <span>
 #include <vector>
 
+#include "core/query/close_up.h"
 #include "ui/timeline/timeline_data.h"
 
 namespace ui {
 
-enum class TimelineLane { Markers, Ruler, Epochs, Segments, Indexes, Transactions, Findings };
+enum class TimelineLane { Markers, Ruler, Segments, Findings, Epochs, Indexes, Transactions };
+/// What the lane of the segments shows at a zoom.
+enum class TimelineLevel { Partition, Segments, Batches, Batch };
 
 /// Something of the timeline that keys walk and a click selects. Rows: of groupMarkers(), of the epochs, of the
 /// segments, of the segments times kIndexKinds, of the transactions, of the marks.
@@ -40,10 +43,10 @@ struct TimelineBand {
     bool contains(int y) const { return y >= top && y < bottom(); }
 };
 
-/// Lanes in so many pixels. Below kFullHeight only markers, segments and findings are shown.
+/// Lanes in so many pixels. Below kFullHeight there are only the segments and the ruler, which findings share.
 class TimelineLanes {
 public:
-    static constexpr int kFullHeight = 130; // at a text size of 100 %
+    static constexpr int kFullHeight = 150; // at a text size of 100 %
 
     TimelineLanes(int height, int textPercent, bool withTransactions = false);
 
@@ -108,16 +111,36 @@ struct SegmentRows {
 };
 SegmentRows shownSegments(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
-inline constexpr std::size_t kMostBoxes = 2000;
-/// So many and so narrow that a strip of columns says more than boxes.
-bool drawsDensity(const SegmentRows& rows, const TimelineScale& scale);
+/// How many segments are in view; those at the edges count in part.
+double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
-struct DensityColumn {
-    std::uint64_t segments = 0;
+/// Neighbouring segments, at least kBarPixels wide together.
+struct RateBar {
+    static constexpr double kBarPixels = 2;
+    double left = 0;
+    double right = 0;
+    double perSecond = 0; // offsets; 0: their timestamps do not tell
     std::optional<Look> worst = {};
 };
-/// How many of the segments begin in each column of `columnPixels`, from the left edge of the scale.
-std::vector<DensityColumn> densityColumns(const TimelineData& data, const TimelineAxis& axis,
-                                          const TimelineScale& scale, double columnPixels);
+std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
+
+/// Within a brick, equal distances stand for equal numbers of bytes.
+struct BrickPlace {
+    BrickPlace(const core::Brick& brick, const TimelineAxis& axis, const TimelineScale& scale);
+
+    double width() const { return right - left; }
+    double perByte() const { return width() / static_cast<double>(size); }
+    double pixelOf(std::uint64_t at) const
+    {
+        return left + (static_cast<double>(at) - static_cast<double>(pos)) * perByte();
+    }
+    /// Always a byte of the brick.
+    std::uint64_t posAt(double pixel) const;
+
+    double left;
+    double right;
+    std::uint64_t pos;
+    std::uint64_t size;
+};
 
 } // namespace ui

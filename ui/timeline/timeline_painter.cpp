@@ -1,6 +1,5 @@
 #include "ui/timeline/timeline_painter.h"
 
-#include <QCoreApplication>
 #include <QFontMetricsF>
 #include <QPolygonF>
 
@@ -8,7 +7,6 @@
 #include <array>
 #include <cmath>
 
-#include "ui/document/step_changes.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
@@ -24,12 +22,8 @@ constexpr double kLabelInset = 4;
 constexpr int kIndexLine = 4;
 constexpr int kIndexStep = 5;
 
-constexpr std::array kNamedLanes = {TimelineLane::Epochs, TimelineLane::Segments, TimelineLane::Indexes,
-                                    TimelineLane::Transactions, TimelineLane::Findings};
-
-class PaintedWords { // the context of translations
-    Q_DECLARE_TR_FUNCTIONS(ui::TimelineView)
-};
+constexpr std::array kNamedLanes = {TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Indexes,
+                                    TimelineLane::Transactions};
 
 QRectF indexLineIn(const QRectF& box, std::size_t kind)
 {
@@ -60,7 +54,7 @@ Qt::PenStyle penOf(TimelineMarkerKind kind)
 
 int TimelinePainter::gutter()
 {
-    double widest = 0;
+    double widest = scaled(62);
     const QFontMetricsF metrics(bold(smallFont()));
     for (const TimelineLane lane : kNamedLanes) {
         widest = std::max(widest, metrics.horizontalAdvance(timelineWords::laneName(lane)));
@@ -71,36 +65,46 @@ int TimelinePainter::gutter()
 void TimelinePainter::paint(const QRectF& exposed)
 {
     painter_.fillRect(exposed, tints_.color(Tint::Base));
-    for (const TimelineLane lane : kNamedLanes) {
-        if (const TimelineBand& band = scene_.lanes.band(lane); band.height > 0) {
-            drawElided(&painter_, QRectF(scaled(12), band.top, scene_.scale.left(), band.height),
-                       timelineWords::laneName(lane), boldFont_, tints_.color(Tint::Text2));
-        }
-    }
     painter_.setFont(font_);
     if (scene_.data.segments.empty()) {
-        const QString sentence =
-            scene_.data.logStart ? PaintedWords::tr("No segments: the broker would start an empty log at offset %1.")
-                                       .arg(formatOffset(*scene_.data.logStart))
-                                 : PaintedWords::tr("No segments: the broker would start an empty log.");
+        const QString sentence = scene_.data.logStart
+                                     ? tr("No segments: the broker would start an empty log at offset %1.")
+                                           .arg(formatOffset(*scene_.data.logStart))
+                                     : tr("No segments: the broker would start an empty log.");
         drawElided(&painter_, QRectF(scene_.scale.left(), 0, scene_.scale.width(), scene_.height), sentence, font_,
                    tints_.color(Tint::Text2), Qt::AlignHCenter);
         return;
     }
-    painter_.save();
-    painter_.setClipRect(QRectF(scene_.scale.left() - 1, 0, scene_.scale.width() + 2, scene_.height),
-                         Qt::IntersectClip);
-    ruler();
-    epochs();
-    segments();
-    indexes();
-    transactions();
+    // The notes on a corrupt batch take the room of the lanes, which say little about a single batch.
+    const core::Brick* const middle = scene_.brickAt((scene_.scale.left() + scene_.scale.right()) / 2);
+    const OpenBatch* const noted =
+        scene_.level == TimelineLevel::Batch && scene_.lanes.isFull() && middle != nullptr && !middle->batch.crcValid
+            ? scene_.insideOf(*middle)
+            : nullptr;
+    painter_.setClipRect(QRectF(scene_.scale.left() - 1, 0, scene_.scale.width() + 2, scene_.height));
+    stage();
+    if (noted != nullptr) {
+        batchNotes(*noted);
+    } else if (scene_.lanes.isFull()) {
+        epochs();
+        indexes();
+        transactions();
+        for (const TimelineLane lane : kNamedLanes) {
+            name(timelineWords::laneName(lane), scene_.lanes.band(lane));
+        }
+    }
     belowLogStart();
     cuts();
-    painter_.restore();
+    painter_.setClipping(false);
+    if (noted == nullptr) {
+        findings();
+    }
     markers();
+    ruler();
+    if (scene_.level == TimelineLevel::Batches && scene_.lanes.isFull()) {
+        legend();
+    }
     caret();
-    findings();
     if (scene_.rubber) {
         QRectF rect = places(*scene_.rubber, {0, scene_.height});
         QColor fill = tints_.color(Tint::Accent);
@@ -110,7 +114,11 @@ void TimelinePainter::paint(const QRectF& exposed)
         painter_.drawLine(rect.topLeft(), rect.bottomLeft());
         painter_.drawLine(rect.topRight(), rect.bottomRight());
     }
-    if (const auto box = scene_.current ? itemRect(scene_, *scene_.current) : std::nullopt) {
+    const bool framesItself =
+        scene_.level >= TimelineLevel::Batches && scene_.current && scene_.current->lane == TimelineLane::Segments;
+    if (framesItself) { // the keys move the selection
+        drawFocus(&painter_, QRect(0, 0, scene_.width, scene_.height), false);
+    } else if (const auto box = scene_.current ? itemRect(scene_, *scene_.current) : std::nullopt) {
         drawRounded(&painter_, box->adjusted(-2, -2, 2, 2), QPen(tints_.color(Tint::Base), 4), Qt::NoBrush, 3);
         drawRounded(&painter_, box->adjusted(-2, -2, 2, 2), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 3);
     }
@@ -118,49 +126,125 @@ void TimelinePainter::paint(const QRectF& exposed)
 
 QRectF TimelinePainter::places(const ValueRange& range, const TimelineBand& band) const
 {
-    const double left = std::max(scene_.scale.pixelOf(range.from), scene_.scale.left() - 3);
-    const double right = std::min(scene_.scale.pixelOf(range.to), scene_.scale.right() + 3);
-    return {left, static_cast<double>(band.top), right - left, static_cast<double>(band.height)};
+    return between(scene_.scale.pixelOf(range.from), scene_.scale.pixelOf(range.to), band);
+}
+
+QRectF TimelinePainter::between(double left, double right, const TimelineBand& band) const
+{
+    return {QPointF(std::max(left, scene_.scale.left() - 4), band.top),
+            QPointF(std::min(right, scene_.scale.right() + 4), band.bottom())};
+}
+
+QFont TimelinePainter::sized(QFont font)
+{
+    font.setPixelSize(QFontInfo(smallFont()).pixelSize());
+    return font;
+}
+
+void TimelinePainter::name(const QString& words, const TimelineBand& band)
+{
+    painter_.save();
+    painter_.setClipping(false);
+    painter_.setFont(boldFont_);
+    painter_.setPen(tints_.color(Tint::Text2));
+    painter_.drawText(QRectF(scaled(12), band.top, scene_.scale.left(), band.height),
+                      Qt::AlignVCenter | Qt::TextDontClip, band.height > 0 ? words : QString());
+    painter_.restore();
+}
+
+bool TimelinePainter::write(const QRectF& box, const QString& text, const QFont& font, const QColor& ink,
+                            Qt::Alignment alignment)
+{
+    const bool fits = box.width() > 4 && QFontMetricsF(font).horizontalAdvance(text) <= box.width();
+    if (fits) {
+        painter_.setFont(font);
+        painter_.setPen(ink);
+        painter_.drawText(box, static_cast<int>(alignment | Qt::AlignVCenter) | Qt::TextDontClip, text);
+    }
+    return fits;
+}
+
+bool TimelinePainter::take(double left, double right)
+{
+    const bool free = left >= 0 && right <= scene_.width && std::ranges::none_of(taken_, [&](const auto& other) {
+                          return left < other.second + kLabelGap && other.first < right + kLabelGap;
+                      });
+    if (free) {
+        taken_.emplace_back(left, right);
+    }
+    return free;
+}
+
+/// Inside a segment the axis only interpolates times and bytes, so batches give their own values.
+std::vector<RulerTick> TimelinePainter::ticks() const
+{
+    const double each = scaled(kLeastTickPixels);
+    const TimelineAxisKind kind = scene_.axis.kind();
+    if (scene_.level < (kind == TimelineAxisKind::Offset ? TimelineLevel::Batch : TimelineLevel::Batches)) {
+        return rulerTicks(scene_.axis, scene_.scale, each);
+    }
+    std::vector<RulerTick> ticks;
+    for (const core::Brick& brick : scene_.bricks) {
+        const BrickPlace place = scene_.placeOf(brick);
+        if (scene_.level == TimelineLevel::Batch && place.width() > each) {
+            const auto first = static_cast<std::int64_t>(place.posAt(scene_.scale.left()));
+            const auto last = static_cast<std::int64_t>(place.posAt(scene_.scale.right()));
+            const TimelineScale bytes({first, last}, 0, static_cast<double>(last - first) * place.perByte());
+            for (const std::int64_t pos : roundValues(bytes, each)) {
+                ticks.push_back({place.pixelOf(static_cast<std::uint64_t>(pos)) + place.perByte() / 2, pos});
+            }
+        } else if (scene_.level == TimelineLevel::Batches &&
+                   (ticks.empty() || place.left > ticks.back().pixel + each)) {
+            const std::int64_t value =
+                kind == TimelineAxisKind::Time ? brick.batch.header.maxTimestamp.value : brick.batch.header.pos.value;
+            if (value >= 0 && place.left >= scene_.scale.left()) {
+                ticks.push_back({place.left, value});
+            }
+        }
+    }
+    return ticks;
 }
 
 void TimelinePainter::ruler()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Ruler);
-    if (band.height == 0) {
-        return;
-    }
-    const std::vector<RulerTick> ticks = rulerTicks(scene_.axis, scene_.scale, scaled(kLeastTickPixels));
-    const std::int64_t distance = tickDistance(ticks);
+    const bool positions = scene_.level == TimelineLevel::Batch ||
+                           (scene_.level == TimelineLevel::Batches && scene_.axis.kind() == TimelineAxisKind::Bytes);
+    const TimelineAxisKind kind = positions ? TimelineAxisKind::Offset : scene_.axis.kind();
+    const QString title = positions
+                              ? tr("Position")
+                              : std::array{tr("Offset"), tr("Time"), tr("Bytes")}.at(static_cast<std::size_t>(kind));
+    name(title, band);
+    const std::vector<RulerTick> shown = ticks();
+    const std::int64_t distance =
+        std::min(tickDistance(shown), scene_.level == TimelineLevel::Batches ? 1000 : INT64_MAX);
     const QFontMetricsF metrics(font_);
-    const double right = scene_.scale.right();
-    double free = scene_.scale.left();
+    const auto markers = scene_.lanes.isFull() ? std::exchange(taken_, {}) : taken_;
+    take(0, scaled(12) + QFontMetricsF(boldFont_).horizontalAdvance(title));
     std::optional<std::int64_t> labelled;
-    for (const RulerTick& tick : ticks) {
-        painter_.setPen(QPen(tints_.color(Tint::LineStrong), 1));
-        const double x = std::floor(tick.pixel) + 0.5;
-        painter_.drawLine(QPointF(x, band.bottom() - 4), QPointF(x, band.bottom()));
-        painter_.setPen(tints_.color(Tint::Text2));
-        const QString words = timelineWords::tick(scene_.axis.kind(), tick.value, distance, labelled);
-        const double width = metrics.horizontalAdvance(words);
-        // A label is whole or not there.
-        if (tick.pixel + width / 2 <= right && tick.pixel - width / 2 >= free) {
-            free = tick.pixel + width / 2 + kLabelGap;
+    painter_.setFont(font_);
+    for (const RulerTick& tick : shown) {
+        if (tick.pixel < scene_.scale.left() - 1 || tick.pixel > scene_.scale.right() + 1) {
+            continue;
+        }
+        painter_.fillRect(QRectF(std::floor(tick.pixel), band.bottom() - 3, 1, 3), tints_.color(Tint::LineStrong));
+        const QString words = timelineWords::tick(kind, tick.value, distance, labelled);
+        const double half = metrics.horizontalAdvance(words) / 2;
+        if (take(tick.pixel - half, tick.pixel + half)) {
             labelled = tick.value;
-            painter_.drawText(QPointF(tick.pixel - width / 2, band.bottom() - 5), words);
+            painter_.setPen(tints_.color(Tint::Text2));
+            painter_.drawText(QPointF(tick.pixel - half, band.bottom() - scaled(6)), words);
         }
     }
-    painter_.setPen(QPen(tints_.color(Tint::Line), 1));
-    painter_.drawLine(QPointF(scene_.scale.left(), band.bottom() + 0.5), QPointF(right, band.bottom() + 0.5));
+    taken_ = markers;
+    painter_.fillRect(QRectF(scene_.scale.left(), band.bottom(), scene_.scale.width(), 1), tints_.color(Tint::Line));
 }
 
 void TimelinePainter::epochs()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Epochs);
-    if (band.height == 0) {
-        return;
-    }
     if (scene_.data.epochs.empty()) {
-        drawElided(&painter_, places(scene_.scale.range(), band), PaintedWords::tr("No leader-epoch-checkpoint"), font_,
+        drawElided(&painter_, places(scene_.scale.range(), band), tr("No leader-epoch-checkpoint"), font_,
                    tints_.color(Tint::Text2));
         return;
     }
@@ -176,7 +260,7 @@ void TimelinePainter::epochs()
         rect.setLeft(std::max(rect.left(), scene_.scale.left()) + kTextInset);
         const QFontMetricsF metrics(font_);
         const QString number = QString::number(epoch.epoch);
-        const QString words = PaintedWords::tr("epoch %1").arg(number);
+        const QString words = tr("epoch %1").arg(number);
         if (metrics.horizontalAdvance(number) <= rect.width()) {
             drawElided(&painter_, rect, metrics.horizontalAdvance(words) <= rect.width() ? words : number, font_,
                        tints_.color(Tint::Text));
@@ -184,106 +268,10 @@ void TimelinePainter::epochs()
     }
 }
 
-HarmLane TimelinePainter::harmLane(const TimelineScene& scene)
+HarmLane TimelinePainter::harmLane(const TimelineScene& scene, const TimelineBand& band)
 {
-    const TimelineBand& band = scene.lanes.band(TimelineLane::Segments);
-    return {
-        QRectF(scene.scale.left(), band.top, scene.scale.width(), band.height),
-        [&axis = scene.axis, scale = scene.scale](std::int64_t offset) { return scale.pixelOf(axis.placeOf(offset)); }};
-}
-
-void TimelinePainter::segments()
-{
-    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
-    const bool dense = drawsDensity(rows, scene_.scale);
-    if (dense) {
-        density(rows);
-    }
-    for (std::size_t row = rows.first; !dense && row < rows.last; ++row) {
-        if (scene_.choice.segment != row) {
-            segmentBox(row);
-        }
-    }
-    if (!dense && scene_.choice.segment) { // its frame lies over its neighbours
-        segmentBox(*scene_.choice.segment);
-    }
-    HarmLane lane = harmLane(scene_);
-    lane.paint(painter_, scene_.data.harms);
-    for (std::size_t row = rows.first; !dense && row < rows.last; ++row) {
-        segmentLabel(lane, row);
-    }
-}
-
-void TimelinePainter::segmentBox(std::size_t row)
-{
-    const TimelineSegment& segment = scene_.data.segments[row];
-    QRectF rect = places(scene_.axis.segmentRange(row), scene_.lanes.band(TimelineLane::Segments));
-    if (rect.right() < scene_.scale.left() - 1 || rect.left() > scene_.scale.right() + 1) {
-        return;
-    }
-    const bool chosen = scene_.choice.segment == row;
-    if (rect.width() > 4) {
-        rect.adjust(0.5, 0, -0.5, 0); // a line of the ground between two segments
-    }
-    rect.setWidth(std::max(rect.width(), 1.5));
-    const double pen = chosen ? 2 : 1;
-    const QPen outline(tints_.color(chosen ? Tint::Accent : Tint::SegmentOutline), pen);
-    const QColor fill = scene_.choice.changed.contains(segment.base)
-                            ? tints_.background(kChangedLook)
-                            : tints_.color(segment.active ? Tint::SegmentActive : Tint::Segment);
-    drawRounded(&painter_, rect.adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2),
-                rect.width() < 4 && !chosen ? Qt::NoPen : outline, fill, rect.width() > 8 ? 3 : 0);
-}
-
-void TimelinePainter::segmentLabel(HarmLane& lane, std::size_t row)
-{
-    const TimelineSegment& segment = scene_.data.segments[row];
-    QRectF rect = places(scene_.axis.segmentRange(row), scene_.lanes.band(TimelineLane::Segments));
-    const QString base = formatOffset(segment.base);
-    const bool full = scene_.lanes.isFull();
-    // Without a ruler, a label may run over the narrow segments after it.
-    if (full && QFontMetricsF(boldFont_).horizontalAdvance(base) + 2 * kTextInset + 1 > rect.width()) {
-        return;
-    }
-    const bool harmed = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& harm) {
-        return harm.from < segment.end && harm.to > segment.base;
-    });
-    const bool twoLines = full && !harmed;
-    rect.setHeight(twoLines ? rect.height() / 2 + 4 : rect.height());
-    if (!lane.label(painter_, rect, base) || !twoLines) {
-        return;
-    }
-    rect.translate(0, rect.height() - 8);
-    rect.setLeft(std::max(rect.left(), scene_.scale.left()) + kTextInset + 2);
-    const QString size = formatBytes(segment.bytes);
-    //: size of the active segment in the timeline
-    const QString active = PaintedWords::tr("%1 · active").arg(size);
-    const bool saysActive = segment.active && QFontMetricsF(font_).horizontalAdvance(active) <= rect.width();
-    drawElided(&painter_, rect, saysActive ? active : size, font_, tints_.color(Tint::Text));
-}
-
-void TimelinePainter::density(const SegmentRows& rows)
-{
-    constexpr double kColumn = 3;
-    const TimelineBand& band = scene_.lanes.band(TimelineLane::Segments);
-    const auto columns = densityColumns(scene_.data, scene_.axis, scene_.scale, kColumn);
-    const std::uint64_t most =
-        std::max<std::uint64_t>(1, std::ranges::max(columns, {}, &DensityColumn::segments).segments);
-    painter_.fillRect(QRectF(scene_.scale.left(), band.top, scene_.scale.width(), band.height),
-                      tints_.color(Tint::SegmentActive));
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-        const double height = band.height * static_cast<double>(columns[i].segments) / static_cast<double>(most);
-        const QRectF bar(scene_.scale.left() + kColumn * static_cast<double>(i), band.bottom() - height, kColumn,
-                         height);
-        painter_.fillRect(bar, columns[i].worst && *columns[i].worst < Look::Ok ? tints_.foreground(*columns[i].worst)
-                                                                                : tints_.color(Tint::SegmentOutline));
-    }
-    const int segments = static_cast<int>(rows.last - rows.first);
-    const QString words = PaintedWords::tr("%Ln segment(s), zoom in to see each", nullptr, segments);
-    const QFontMetricsF metrics(boldFont_);
-    QRectF label(scene_.scale.left() + 6, band.top + 4, metrics.horizontalAdvance(words) + 10, metrics.height() + 2);
-    painter_.fillRect(label, tints_.color(Tint::Base));
-    drawElided(&painter_, label.adjusted(5, 0, 0, 0), words, boldFont_, tints_.color(Tint::Text));
+    return {QRectF(scene.scale.left(), band.top, scene.scale.width(), band.height),
+            [&scene](std::int64_t offset) { return scene.pixelOf(offset); }};
 }
 
 void TimelinePainter::cuts()
@@ -297,9 +285,8 @@ void TimelinePainter::cuts()
         // A zigzag through the middle of the stretch: time runs faster here than its length says.
         const double x = (scene_.scale.pixelOf(cut.from) + scene_.scale.pixelOf(cut.to)) / 2;
         QPolygonF zigzag;
-        const double top = ruler.height > 0 ? ruler.top : segments.top;
         int turn = 0;
-        for (double y = top; y <= segments.bottom(); y += scaled(4), ++turn) {
+        for (double y = ruler.top; y <= segments.bottom(); y += scaled(4), ++turn) {
             zigzag.push_back({x + (turn % 2 == 0 ? -3 : 3), y});
         }
         painter_.setRenderHint(QPainter::Antialiasing);
@@ -311,41 +298,53 @@ void TimelinePainter::cuts()
     }
 }
 
+/// Beside the ruler there is room only for the end and for what the next startup cuts.
 void TimelinePainter::markers()
 {
-    const TimelineBand& band = scene_.lanes.band(TimelineLane::Markers);
-    const std::vector<MarkerGroup> groups = groupMarkers(scene_.data.markers);
+    const bool full = scene_.lanes.isFull();
+    const TimelineBand& band = scene_.lanes.band(full ? TimelineLane::Markers : TimelineLane::Ruler);
     const QFontMetricsF metrics(boldFont_);
     std::vector<WantedLabel> wanted;
     std::vector<Look> looks;
     QStringList words;
-    for (const MarkerGroup& group : groups) {
-        const double x = scene_.pixelOf(group.offset);
-        const bool shown = x >= scene_.scale.left() - 1 && x <= scene_.scale.right() + 1;
-        if (shown) {
-            words.push_back(timelineWords::markerLabel(group));
-            wanted.push_back({x - kLabelInset, metrics.horizontalAdvance(words.back()) + 2 * kLabelInset});
-            const bool solid =
-                std::ranges::any_of(group.kinds, [](TimelineMarkerKind kind) { return penOf(kind) == Qt::SolidLine; });
-            const bool cut = std::ranges::count(group.kinds, TimelineMarkerKind::Cut) > 0;
-            looks.push_back(cut ? Look::Loss : group.group.empty() ? Look::Info : Look::Ok);
-            painter_.setPen(looks.back() == Look::Info
-                                ? QPen(tints_.color(Tint::Text), 1, solid ? Qt::SolidLine : penOf(group.kinds.front()))
-                                : QPen(tints_.foreground(looks.back()), 1.6, cut ? Qt::DashLine : Qt::SolidLine));
-            const double at = std::floor(std::min(x, scene_.scale.right() - 1)) + 0.5;
-            const TimelineLane lowest = cut                     ? TimelineLane::Findings
-                                        : scene_.lanes.isFull() ? TimelineLane::Indexes
-                                                                : TimelineLane::Segments;
-            painter_.drawLine(QPointF(at, band.top), QPointF(at, scene_.lanes.band(lowest).bottom() + 2));
-        }
+    if (full) {
+        taken_.clear();
     }
-    const auto starts = placeLabels(wanted, scene_.scale.left() - kLabelInset, scene_.width - 6, kLabelGap);
+    for (MarkerGroup& group : groupMarkers(scene_.data.markers)) {
+        std::erase_if(group.kinds, [full](TimelineMarkerKind kind) {
+            return !full && kind != TimelineMarkerKind::End && kind != TimelineMarkerKind::Cut &&
+                   kind != TimelineMarkerKind::LastStable;
+        });
+        const double x = scene_.pixelOf(group.offset);
+        if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
+            continue;
+        }
+        words.push_back(timelineWords::markerLabel(group));
+        wanted.push_back({x - kLabelInset, metrics.horizontalAdvance(words.back()) + 2 * kLabelInset});
+        const bool solid =
+            std::ranges::any_of(group.kinds, [](TimelineMarkerKind kind) { return penOf(kind) == Qt::SolidLine; });
+        const bool cut = std::ranges::count(group.kinds, TimelineMarkerKind::Cut) > 0;
+        looks.push_back(cut ? Look::Loss : group.group.empty() || !full ? Look::Info : Look::Ok);
+        painter_.setPen(looks.back() == Look::Info
+                            ? QPen(tints_.color(Tint::Text2), 1, solid ? Qt::SolidLine : penOf(group.kinds.front()))
+                            : QPen(tints_.foreground(looks.back()), 1.6, cut ? Qt::DashLine : Qt::SolidLine));
+        const double at = std::floor(std::min(x, scene_.scale.right() - 1)) + 0.5;
+        painter_.drawLine(QPointF(at, scene_.lanes.band(TimelineLane::Ruler).bottom() - scaled(4)),
+                          QPointF(at, scene_.lanes.band(TimelineLane::Segments).bottom()));
+    }
+    const auto starts = placeLabels(wanted, scene_.scale.left() - kLabelInset, scene_.scale.right() + 1, kLabelGap + 1);
     for (std::size_t i = 0; i < starts.size(); ++i) {
-        if (const std::optional<double> start = starts[i]) {
-            const QRectF label(*start, band.top, wanted[i].width, band.height - 1);
-            drawRounded(&painter_, label, Qt::NoPen, tints_.background(looks[i]), 3);
-            drawElided(&painter_, label.adjusted(kLabelInset, 0, 2, 0), words[static_cast<qsizetype>(i)], boldFont_,
-                       looks[i] == Look::Info ? tints_.color(Tint::Text) : tints_.foreground(looks[i]));
+        const double width = wanted[i].width;
+        const double start = starts[i].value_or(-1);
+        for (const double left : {start, start - width - scaled(kGlyph)}) {
+            if (left > scene_.scale.left() - kLabelGap && take(left, left + width)) {
+                const QRectF label(left, band.top, width, scaled(16));
+                drawRounded(&painter_, label, Qt::NoPen, tints_.background(looks[i]), 3);
+                write(label, words[static_cast<qsizetype>(i)], boldFont_,
+                      looks[i] == Look::Info ? tints_.color(Tint::Text) : tints_.foreground(looks[i]),
+                      Qt::AlignHCenter);
+                break;
+            }
         }
     }
 }
@@ -355,22 +354,27 @@ void TimelinePainter::caret()
     if (!scene_.choice.offset) {
         return;
     }
-    const double x = scene_.pixelOf(*scene_.choice.offset);
+    const std::int64_t offset = *scene_.choice.offset;
+    const double start = scene_.axis.pixelOf(scene_.scale, offset);
+    double x = offset < scene_.data.to ? (start + scene_.axis.pixelOf(scene_.scale, offset + 1, true)) / 2 : start;
+    const auto chosen = std::ranges::find_if(
+        scene_.bricks, [offset](const core::Brick& each) { return each.from <= offset && offset < each.to; });
+    if (chosen != scene_.bricks.end() && scene_.insideOf(*chosen) != nullptr) {
+        return; // its bytes have a frame
+    }
     if (x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
         return;
     }
+    x = std::round(x);
     const TimelineBand& segments = scene_.lanes.band(TimelineLane::Segments);
-    const TimelineBand& ruler = scene_.lanes.band(TimelineLane::Ruler);
-    const double top = ruler.height > 0 ? ruler.bottom() - 2 : segments.top - 5;
-    const double bottom =
-        scene_.lanes.isFull() ? scene_.lanes.band(TimelineLane::Indexes).bottom() + 2 : segments.bottom() + 2;
+    const double top = segments.top - 4;
+    const double reach = scaled(5);
+    painter_.fillRect(QRectF(x - 1, top, 2, scaled(scene_.level == TimelineLevel::Segments ? 12 : 16)),
+                      tints_.color(Tint::Accent));
     painter_.setRenderHint(QPainter::Antialiasing);
-    painter_.setPen(QPen(tints_.color(Tint::Accent), 2));
-    painter_.drawLine(QPointF(x, top), QPointF(x, bottom));
     painter_.setPen(Qt::NoPen);
     painter_.setBrush(tints_.color(Tint::Accent));
-    const double reach = scaled(5);
-    painter_.drawPolygon(QPolygonF({{x - reach, top - 1}, {x + reach, top - 1}, {x, top + reach + 2}}));
+    painter_.drawPolygon(QPolygonF({{x - reach, top}, {x + reach, top}, {x, top + reach + 2}}));
     painter_.setRenderHint(QPainter::Antialiasing, false);
 }
 
@@ -378,53 +382,61 @@ void TimelinePainter::findings()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Findings);
     const int size = std::min(scaled(kGlyph), band.height);
-    const double dpr = painter_.device()->devicePixelRatioF();
-    // The words for something wrong may run over what is normal, which is left out there.
-    const auto isWrong = [](const MergedMark& mark) { return mark.worst < Look::Ok; };
-    double written = 0; // up to here
-    std::set<Look> explained;
-    for (auto at = scene_.marks.begin(); at != scene_.marks.end(); ++at) {
-        const MergedMark& mark = *at;
-        const double left = mark.pixel - size / 2.0;
-        const QRectF place(left, band.middle() - size / 2.0, size, size);
-        const bool chosen = scene_.choice.mark && *scene_.choice.mark >= mark.first && *scene_.choice.mark <= mark.last;
-        if (!isWrong(mark) && !chosen && left < written) {
-            continue;
-        }
-        if (chosen) {
+    const bool full = scene_.lanes.isFull();
+    const auto isChosen = [this](const MergedMark& mark) {
+        return scene_.choice.mark >= mark.first && scene_.choice.mark <= mark.last;
+    };
+    // The ruler keeps its numbers where the box of a segment already tells of an index.
+    const auto isWrong = [&](const MergedMark& mark) {
+        return mark.worst < Look::Ok &&
+               (full || scene_.level != TimelineLevel::Segments || !scene_.data.marks[mark.mark].ofIndex);
+    };
+    const auto drawGlyph = [&](const MergedMark& mark) {
+        const QRectF place(mark.pixel - size / 2.0, band.middle() - size / 2.0, size, size);
+        if (isChosen(mark) && full) {
             drawRounded(&painter_, place.adjusted(-3, -3, 3, 3), QPen(tints_.color(Tint::Accent), 1.5),
                         tints_.color(Tint::Selected), 4);
         }
-        painter_.drawPixmap(place.topLeft(), glyph(mark.worst, size, dpr));
-        const auto other = isWrong(mark) ? std::find_if(at + 1, scene_.marks.end(), isWrong) : at + 1;
-        const double next = other != scene_.marks.end() ? other->pixel - size / 2.0 - 6 : scene_.width - 6.0;
-        QRectF room(place.right() + 7, band.top, next - place.right() - 7, band.height);
+        painter_.drawPixmap(place.topLeft(), glyph(mark.worst, size, painter_.device()->devicePixelRatioF()));
+        taken_.emplace_back(place.left() + kLabelInset, place.right() - kLabelInset);
+    };
+    std::vector<MergedMark> wrong;
+    std::ranges::copy_if(scene_.marks, std::back_inserter(wrong), isWrong);
+    std::ranges::for_each(wrong, drawGlyph);
+    std::ranges::stable_sort(wrong, {}, &MergedMark::worst);
+    constexpr std::size_t kMostLabels = 4; // the ruler needs the rest of its row
+    std::size_t labels = 0;
+    for (const MergedMark& mark : wrong) {
+        const std::size_t finding = scene_.data.marks[mark.mark].finding;
+        const QString title =
+            finding < scene_.titles.size() ? localized(scene_.titles[finding]) : timelineWords::lookName(mark.worst);
+        const QString more = mark.count > 1 ? u'+' + formatCount(mark.count - 1) : QString();
         const QColor ink = tints_.foreground(mark.worst);
-        if (mark.count > 1) {
-            const QString count = formatCount(mark.count);
-            const double width = QFontMetricsF(boldFont_).horizontalAdvance(count);
-            if (width > room.width()) {
-                continue;
-            }
-            drawElided(&painter_, room, count, boldFont_, ink);
-            room.adjust(width + 6, 0, 0, 0);
+        double end = mark.pixel + size / 2.0;
+        const auto label = [&](const QString& words, bool after) {
+            const double width = QFontMetricsF(boldFont_).horizontalAdvance(words);
+            const double left = after ? end + kLabelGap + 1 : mark.pixel - size / 2.0 - kLabelGap - width;
+            const bool placed = width > 0 && left >= scene_.scale.left() && take(left, left + width) &&
+                                write(QRectF(left, band.top, width + 1, band.height), words, boldFont_, ink);
+            end = placed && after ? left + width : end;
+            return placed;
+        };
+        const QString words = QStringList{title, more}.join(u' ').trimmed();
+        if ((full || labels < kMostLabels) && (label(words, true) || label(words, false))) {
+            ++labels;
+        } else {
+            label(more, true);
         }
-        // The first mark of each look says what its letter means.
-        const QString meaning = timelineWords::lookName(mark.worst);
-        const double width = QFontMetricsF(font_).horizontalAdvance(meaning);
-        if (isWrong(mark) && width < room.width() && explained.insert(mark.worst).second) {
-            drawElided(&painter_, room, meaning, font_, ink);
-            room.adjust(width + 6, 0, 0, 0);
-        } else if (isWrong(mark) && left - width - 6 > std::max(written, scene_.scale.left()) &&
-                   explained.insert(mark.worst).second) {
-            drawElided(&painter_, QRectF(left - width - 6, band.top, width + 1, band.height), meaning, font_, ink);
+        if (mark.until > end + kLabelGap) {
+            const double y = full ? band.middle() : band.bottom();
+            painter_.fillRect(QRectF(end + kLabelInset, y, mark.until - end - kLabelInset, 1), ink);
+            painter_.fillRect(QRectF(mark.until, y - 4, 1, 9), ink);
         }
-        if (mark.until > room.left()) {
-            painter_.setPen(ink);
-            painter_.drawLine(QPointF(room.left(), band.middle()), QPointF(mark.until, band.middle()));
-            painter_.drawLine(QPointF(mark.until, place.top() + 3), QPointF(mark.until, place.bottom() - 3));
+    }
+    for (const MergedMark& mark : scene_.marks) {
+        if (full && !isWrong(mark) && (isChosen(mark) || take(mark.pixel - 2, mark.pixel + 2))) {
+            drawGlyph(mark);
         }
-        written = std::max(room.left(), mark.until);
     }
 }
 
@@ -454,9 +466,6 @@ std::optional<QRectF> TimelinePainter::itemRect(const TimelineScene& scene, cons
 void TimelinePainter::indexes()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Indexes);
-    if (band.height == 0) {
-        return;
-    }
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
     double drawnTo = -1e9;
     for (std::size_t row = rows.first; row < rows.last; ++row) {

@@ -1,14 +1,17 @@
 #pragma once
 // Draws a timeline: one call a lane, only what the exposed part shows.
 
+#include <QCoreApplication>
 #include <QFont>
 #include <QPainter>
 #include <QRectF>
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <span>
 
+#include "core/health/log/bit_flip.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_words.h"
@@ -21,6 +24,14 @@ struct TimelineChoice {
     std::optional<std::size_t> segment = {};
     std::optional<std::size_t> mark = {};
     std::set<std::int64_t> changed = {}; // segments that a step of a lesson changed
+    std::uint64_t pos = 0;               // bytes in the log of `segment`
+    std::uint64_t length = 0;
+    bool estimated = false; // `offset` is only interpolated
+};
+
+/// A batch that is wide enough to show what it consists of.
+struct OpenBatch : core::BatchInside {
+    std::optional<core::BitFlip> flip = {};
 };
 
 struct TimelineScene {
@@ -34,11 +45,26 @@ struct TimelineScene {
     std::optional<ValueRange> rubber = {};    // places that are selected
     int width = 0;
     int height = 0;
+    TimelineLevel level = TimelineLevel::Segments;
+    std::span<const core::Brick> bricks = {}; // in view; none above the level of batches
+    std::span<const core::WriteRate> rates = {};
+    std::span<const OpenBatch> opened = {};
+    std::span<const core::Text> titles = {}; // of the findings
 
-    double pixelOf(std::int64_t offset) const { return scale.pixelOf(axis.placeOf(offset)); }
+    double pixelOf(std::int64_t offset) const { return bounded(axis.pixelOf(scale, offset)); }
+    double bounded(double pixel) const { return std::clamp(pixel, scale.left() - 40, scale.right() + 40); }
+    BrickPlace placeOf(const core::Brick& brick) const { return {brick, axis, scale}; }
+    const core::Brick* brickAt(double pixel) const;
+    /// Null unless the brick is drawn with its parts.
+    const OpenBatch* insideOf(const core::Brick& brick) const;
+    /// The rows of an open batch.
+    TimelineBand parts() const;
+    TimelineBand fields() const;
 };
 
 class TimelinePainter {
+    Q_DECLARE_TR_FUNCTIONS(ui::TimelineView)
+
 public:
     TimelinePainter(QPainter& painter, const TimelineScene& scene)
         : painter_(painter)
@@ -49,19 +75,45 @@ public:
     void paint(const QRectF& exposed);
     /// Where an item is drawn; nothing when it lies outside the range shown.
     static std::optional<QRectF> itemRect(const TimelineScene& scene, const TimelineItem& item);
-    static HarmLane harmLane(const TimelineScene& scene);
+    static HarmLane harmLane(const TimelineScene& scene, const TimelineBand& band);
     /// Width of the lanes' names.
     static int gutter();
 
     static constexpr int kGlyph = 15;
+    static constexpr int kOpenBrick = 300; // from this width, a brick shows its parts
+    static constexpr int kHexCell = 19;    // and from this width a byte its value
 
 private:
+    // The lane of the segments at each level: timeline_levels.cpp.
+    void stage();
+    void partition();
+    void days(const TimelineBand& band);
+    void rates(std::span<const RateBar> bars, const TimelineBand& band, bool named);
+    void segments();
+    QRectF segmentBox(std::size_t row, const TimelineBand& band);
+    void segmentLabels(std::size_t row, QRectF box);
+    void roll(const core::SegmentRoll& roll, const QRectF& room, bool doubted);
+    void harms(const TimelineBand& band);
+    void batches();
+    void brick(const core::Brick& brick, const QRectF& box);
+    void outcome(const core::Brick& brick, const QRectF& box);
+    void pin(double x, const TimelineBand& band);
+    void legend();
+    void openBatch(const OpenBatch& batch);
+    void field(const OpenBatch& batch, const core::FieldLeaf& leaf, const QRectF& box);
+    void hexCell(const QRectF& box, std::byte value, bool flipped);
+    void batchNotes(const OpenBatch& batch);
+
+    static QFont sized(QFont font);
+    void name(const QString& words, const TimelineBand& band);
+    /// Draws the text if all of it fits.
+    bool write(const QRectF& box, const QString& text, const QFont& font, const QColor& ink,
+               Qt::Alignment alignment = Qt::AlignLeft);
+    /// Reserves a stretch of the ruler's row for a label, unless a part of it is taken.
+    bool take(double left, double right);
+    std::vector<RulerTick> ticks() const;
     void ruler();
     void epochs();
-    void segments();
-    void segmentBox(std::size_t row);
-    void segmentLabel(HarmLane& lane, std::size_t row);
-    void density(const SegmentRows& rows);
     void indexes();
     void transactions();
     void transaction(const core::TransactionSpan& span, const QRectF& box);
@@ -72,12 +124,15 @@ private:
     void caret();
     void findings();
     QRectF places(const ValueRange& range, const TimelineBand& band) const;
+    QRectF between(double left, double right, const TimelineBand& band) const;
 
     QPainter& painter_;
     const TimelineScene& scene_;
     Tints tints_ = Tints::current();
     QFont font_ = smallFont();
     QFont boldFont_ = bold(font_);
+    QFont codeFont_ = sized(fixedFont());
+    std::vector<std::pair<double, double>> taken_;
 };
 
 } // namespace ui

@@ -14,23 +14,26 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
+#include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/icons.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
+#include "ui/timeline/timeline_overview.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kHeaderHeight = 36;
-constexpr int kZoomButton = 28;
+constexpr int kHeaderHeight = 30;
+constexpr int kZoomButton = 26;
 
 constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.axisTime", "view.axisBytes"};
 
@@ -38,6 +41,7 @@ constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.ax
 
 TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
+    , unit_(SelectedUnit::of(context.document, context.selection))
     , header_(new QWidget(this))
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
@@ -47,12 +51,18 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , fit_(newIconButton(header_, "fit", "timeline.fit", [this] { canvas_->fit(); }))
     , zoomIn_(newIconButton(header_, "plus", "timeline.zoomIn", [this] { canvas_->zoomIn(); }))
     , canvas_(new TimelineCanvas(this))
+    , overview_(new TimelineOverview(*canvas_, header_))
+    , expand_(newIconButton(header_, "chevron-down", "timeline.expand",
+                            [this] { context_.actions.action(QStringLiteral("view.timeline"))->trigger(); }))
     , range_(new RangeBar(context, canvas_, true))
 {
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     axis_->setObjectName(QStringLiteral("timeline.axis"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    layRow(header_, {name_, {summary_, 1}, legend_, axis_, boxGap(6), zoomOut_, fit_, zoomIn_}, {12, 0, 14, 0}, 8);
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, legend_, axis_, zoomOut_, fit_, zoomIn_, expand_},
+           {12, 2, 8, 0}, 8);
+    header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
+    header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     layColumn(this, {header_, {canvas_, 1}}, {0, 0, 0, 1});
     setFocusProxy(canvas_);
     setGround(this, Tint::Base, Qt::BottomEdge);
@@ -60,6 +70,19 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
 
     connect(axis_, &ChoiceButtons::chose, this, [this](int number) { setAxis(static_cast<TimelineAxisKind>(number)); });
     connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::refreshHeader);
+    connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::publishSight);
+    connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::read);
+    onEvent(this, {QEvent::Show, QEvent::Move}, [this] { publishSight(); });
+    connect(&context.selection, &SelectionModel::sightRequested, this, [this](qint64 from, qint64 to) {
+        canvas_->showOffsets({from, to});
+    });
+    connect(&context.selection, &SelectionModel::zoomRequested, this, [this](double pixel, double factor) {
+        canvas_->zoomAt(pixel - canvas_->mapTo(window(), QPoint()).x(), factor);
+    });
+    connect(&context.selection, &SelectionModel::panRequested, canvas_, &TimelineCanvas::pan);
+    connect(canvas_, &TimelineCanvas::bytesChosen, this, &TimelineView::chooseBytes);
+    connect(&unit_, &SelectedUnit::changed, this, &TimelineView::followSelection);
+    connect(&context.document, &Document::settingsReady, this, &TimelineView::takeRolls);
     connect(range_, &RangeBar::zoomWanted, canvas_, &TimelineCanvas::zoomToSelected);
     connect(canvas_, &TimelineCanvas::itemChosen, this, &TimelineView::choose);
     connect(canvas_, &TimelineCanvas::offsetChosen, this, &TimelineView::chooseOffset);
@@ -101,7 +124,11 @@ void TimelineView::reload()
     if (const core::PartitionDir* partition = document.partition()) {
         shown = timelineData(*partition, document.glance().segments, document.glance().logEnd);
     }
+    reading_.reset();
+    judging_ = false;
+    outcomes_.reset();
     canvas_->setData(std::move(shown));
+    takeRolls();
     transactions_ = Loading::Waiting;
     loadTransactions();
     takeStart();
@@ -119,11 +146,101 @@ void TimelineView::grow()
     auto spans = canvas_->data().transactions;
     auto groups = canvas_->data().markers;
     std::erase_if(groups, [](const TimelineMarker& marker) { return marker.kind != TimelineMarkerKind::Group; });
-    canvas_->setData(timelineData(*glance.partition, glance.segments, glance.logEnd));
+    outcomes_.reset();
+    reading_.reset();
+    canvas_->setData(timelineData(*glance.partition, glance.segments, glance.logEnd), true);
+    takeRolls();
     canvas_->setTransactions(std::move(spans), groups);
     takeStart();
     takeFindings();
     retranslate();
+}
+
+void TimelineView::takeRolls()
+{
+    const Document& document = context_.document;
+    if (document.partition() != nullptr) {
+        canvas_->setRolls(core::segmentRolls(*document.partition(), document.glance().segments, document.settings()));
+    }
+}
+
+/// A job that reads something in view is left to finish, or nothing would arrive during a fast zoom.
+void TimelineView::read()
+{
+    Document& document = context_.document;
+    const auto partition = document.sharedPartition();
+    const ValueRange shown = canvas_->offsets();
+    if (partition == nullptr || (reading_ && reading_->from <= shown.to && shown.from <= reading_->to)) {
+        return;
+    }
+    const std::optional<ValueRange> stretch = canvas_->wantedCloseUp();
+    const std::vector<core::BatchInside> insides =
+        stretch ? std::vector<core::BatchInside>() : canvas_->wantedInsides();
+    if (!stretch && insides.empty()) {
+        return;
+    }
+    using Read = std::pair<core::CloseUp, std::vector<OpenBatch>>;
+    reading_ = stretch.value_or(shown);
+    document.run<Read>(
+        this, QStringLiteral("closeUp"), QString(),
+        [partition, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
+            Read found;
+            if (stretch) {
+                core::Result<core::CloseUp> closeUp =
+                    core::readCloseUp(*partition, stretch->from, stretch->to, context);
+                if (!closeUp) {
+                    return closeUp.error();
+                }
+                found.first = std::move(closeUp).value();
+            }
+            for (const core::BatchInside& each : insides) {
+                OpenBatch batch{core::readInside(*partition, each.brick, each.from, each.to, context)};
+                if (!each.brick.batch.crcValid && !batch.parts.empty()) {
+                    batch.flip = core::findBitFlip({each.brick.batch.header, batch.computedCrc});
+                }
+                found.second.push_back(std::move(batch));
+            }
+            return found;
+        },
+        [this](const core::Result<Read>& found) {
+            if (!std::exchange(reading_, std::nullopt)) { // of the previous partition
+                return;
+            }
+            if (found && found.value().second.empty()) {
+                readOutcomes(found.value().first);
+                canvas_->setCloseUp(found.value().first);
+            } else if (found) {
+                canvas_->setInsides(found.value().second);
+            }
+            emit loadedChanged();
+        });
+}
+
+/// In a job of its own, because an open transaction has the rest of the log read.
+void TimelineView::readOutcomes(const core::CloseUp& closeUp)
+{
+    const bool wanted = std::ranges::any_of(
+        closeUp.bricks, [](const core::Brick& brick) { return brick.batch.transaction == core::TxnOutcome::Unknown; });
+    if (!wanted || context_.document.partition() == nullptr) {
+        return;
+    }
+    if (outcomes_ == nullptr) {
+        outcomes_ = std::make_shared<const core::TxnOutcomes>(*context_.document.partition());
+    }
+    judging_ = true;
+    context_.document.run<core::CloseUp>(
+        this, QStringLiteral("outcomes"), QString(),
+        [closeUp, outcomes = outcomes_](const core::RunContext& context) -> core::Result<core::CloseUp> {
+            core::CloseUp completed = closeUp;
+            core::completeOutcomes(completed, *outcomes, context);
+            return completed;
+        },
+        [this](const core::Result<core::CloseUp>& completed) {
+            if (std::exchange(judging_, false) && completed) {
+                canvas_->setOutcomes(completed.value());
+            }
+            emit loadedChanged();
+        });
 }
 
 // After the check, so that it does not delay the verdict.
@@ -173,6 +290,7 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
             canvas_->show(canvas_->axis().segmentRange(*row));
         }
     });
+    menu->addAction(tr("Zoom to the Batch"), this, [this, offset] { canvas_->zoomTo(TimelineLevel::Batch, offset); });
     menu->addAction(tr("Show the Whole Partition"), canvas_, &TimelineCanvas::fit)->setEnabled(canvas_->isZoomed());
     menu->addSeparator();
     menu->addAction(tr("Copy Offset"), this, [offset] { copyText(QString::number(offset)); });
@@ -184,7 +302,9 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
 void TimelineView::takeHarms()
 {
     canvas_->setHarms(paintedLog(context_.document));
-    legend_->setRanges(canvas_->data().harms);
+    std::vector<core::HarmedRange> painted = canvas_->data().harms;
+    std::erase_if(painted, [](const core::HarmedRange& range) { return range.harm == core::Harm::BadIndex; });
+    legend_->setRanges(painted);
 }
 
 void TimelineView::takeFindings()
@@ -224,6 +344,22 @@ void TimelineView::followSelection()
     } else if (choice.segment && selection.file.endsWith(QLatin1String(".log"))) {
         const std::uint64_t byte = selection.decompressed ? selection.batch.value_or(0) : selection.pos;
         choice.offset = offsetAtByte(shown.segments[*choice.segment], byte);
+        choice.estimated = true;
+    }
+    // The unit knows the bytes of an offset, and the offset of bytes.
+    if (const Unit& unit = unit_.unit();
+        !unit_.isLoading() && unit.file != nullptr && unit.file->segment && (unit.batch || unit.damage)) {
+        const bool packed = unit.place.decompressed && unit.stream != nullptr;
+        choice.segment = shown.segmentOf(unit.file->segment->value);
+        choice.pos = packed ? unit.stream->filePos() : unit.place.pos;
+        choice.length = packed ? unit.stream->storedBytes() : std::max<std::uint64_t>(unit.place.length, 1);
+        if (const auto exact = unit.damage ? unit.damage->expected : unit.place.offset; exact && !selection.offset) {
+            choice.offset = exact->value;
+        }
+        choice.estimated = false;
+    } else if (selection.length > 0 && !selection.decompressed && selection.file.endsWith(QLatin1String(".log"))) {
+        choice.pos = selection.pos;
+        choice.length = selection.length;
     }
     if (!selection.finding.isEmpty()) {
         choice.mark = markOf(selection);
@@ -273,6 +409,21 @@ void TimelineView::chooseOffset(std::int64_t offset)
     }
 }
 
+void TimelineView::chooseBytes(const core::Brick& brick, std::uint64_t pos, std::uint64_t length, std::int64_t offset)
+{
+    const core::PartitionDir* partition = context_.document.partition();
+    if (const core::Segment* const segment = partition != nullptr ? partition->segment(brick.segment) : nullptr) {
+        context_.selection.select({.dir = decodedName(partition->dir),
+                                   .file = decodedName(segment->log.name),
+                                   .segment = segment->base,
+                                   .pos = pos,
+                                   .length = length,
+                                   .batch = brick.damage ? std::nullopt : std::optional(brick.pos()),
+                                   .offset = core::Offset{offset}},
+                                  this);
+    }
+}
+
 void TimelineView::choose(const TimelineItem& item)
 {
     const core::PartitionDir* partition = context_.document.partition();
@@ -301,10 +452,53 @@ void TimelineView::choose(const TimelineItem& item)
     }
 }
 
+void TimelineView::publishSight()
+{
+    const TimelineScale own = canvas_->scale();
+    const TimelineScale scale(own.fineRange(), own.left() + canvas_->mapTo(window(), QPoint()).x(), own.width());
+    const auto axis = std::make_shared<const TimelineAxis>(canvas_->axis());
+    const ValueRange shown = canvas_->offsets();
+    context_.selection.setSight({shown.from, shown.to, scale.left(), scale.right(),
+                                 [axis, scale](std::int64_t offset) {
+                                     return std::clamp(axis->pixelOf(scale, offset), scale.left() - scale.width(),
+                                                       scale.right() + scale.width());
+                                 },
+                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); }});
+}
+
 void TimelineView::refreshHeader()
 {
     const std::optional<ValueRange>& selected = canvas_->selected();
     range_->setRange(selected, selected ? canvas_->scale().pixelOf(canvas_->axis().placeOf(selected->to)) : 0);
+    const TimelineScene scene = canvas_->scene();
+    const double middle = (scene.scale.left() + scene.scale.right()) / 2;
+    const core::Brick* const brick = scene.level == TimelineLevel::Batch ? scene.brickAt(middle) : nullptr;
+    const auto row = scene.data.segmentAt(scene.axis.offsetAt(scene.scale, middle));
+    if (context_.document.partition() == nullptr || scene.data.segments.empty()) {
+        name_->setText(context_.document.partition() == nullptr ? QString() : context_.document.title());
+        summary_->setText({});
+    } else if (brick != nullptr) {
+        name_->setText(tr("Batch %1").arg(rangeText(brick->from, brick->to)));
+        const QString where =
+            tr("%1 · segment %2").arg(timelineWords::brickSize(*brick), formatOffset(brick->segment.value));
+        const QString outcome = localized(core::outcomeText(brick->batch.transaction));
+        summary_->setText(outcome.isEmpty() ? where : tr("%1 · %2").arg(where, outcome));
+    } else if (row && canvas_->isZoomed() && segmentsInView(scene.data, scene.axis, scene.scale) < 2) {
+        const auto batches = static_cast<int>(std::ranges::count_if(scene.bricks, [&](const core::Brick& each) {
+            return !each.damage && each.segment.value == scene.data.segments[*row].base;
+        }));
+        const QString size = formatBytes(scene.data.segments[*row].bytes);
+        name_->setText(tr("Segment %1").arg(formatOffset(scene.data.segments[*row].base)));
+        summary_->setText(batches == 0 ? size : tr("%1 · %Ln batch(es) in view", nullptr, batches).arg(size));
+    } else {
+        name_->setText(context_.document.title());
+        summary_->setText(canvas_->isZoomed()
+                              ? tr("offsets %1").arg(rangeText(canvas_->offsets().from, canvas_->offsets().to))
+                              : timelineWords::summary(scene.data));
+    }
+    overview_->setVisible(canvas_->isZoomed());
+    overview_->update();
+    legend_->setVisible(!canvas_->isZoomed());
     zoomIn_->setEnabled(canvas_->canZoomIn());
     zoomOut_->setEnabled(canvas_->isZoomed());
     fit_->setEnabled(canvas_->isZoomed());
@@ -312,10 +506,6 @@ void TimelineView::refreshHeader()
 
 void TimelineView::retranslate()
 {
-    const core::PartitionDir* partition = context_.document.partition();
-    name_->setText(partition == nullptr ? QString() : context_.document.title());
-    summary_->setText(
-        partition == nullptr || canvas_->data().segments.empty() ? QString() : timelineWords::summary(canvas_->data()));
     QStringList tips;
     for (std::size_t i = 0; i < kAxisActions.size(); ++i) {
         const QAction* action = context_.actions.action(QString::fromLatin1(kAxisActions[i]));
@@ -331,14 +521,22 @@ void TimelineView::retranslate()
     name(zoomOut_, tr("Zoom out"), QStringLiteral("-"));
     name(fit_, tr("Show the whole partition"), QStringLiteral("0"));
     name(zoomIn_, tr("Zoom in"), QStringLiteral("+"));
+    const QAction* const expand = context_.actions.action(QStringLiteral("view.timeline"));
+    const bool full = height() >= scaled(kHeaderHeight + TimelineLanes::kFullHeight);
+    name(expand_, full ? tr("Hide the lanes") : tr("Show all lanes"),
+         expand->shortcut().toString(QKeySequence::NativeText));
+    expand_->setIcon(icon(full ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down")));
+    expand_->setVisible(parentWidget() != nullptr && parentWidget()->objectName() == u"workspace"); // not in a lesson
+    overview_->setAccessibleName(tr("The visible part of the partition"));
     setAccessibleName(tr("Timeline"));
     canvas_->setAccessibleName(tr("Timeline of %1").arg(context_.document.title()));
     refreshHeader();
     canvas_->update();
     name_->setFont(bold(bodyFont()));
-    summary_->setFont(bodyFont());
+    summary_->setFont(secondaryFont());
+    axis_->setFixedHeight(scaled(24));
     header_->setFixedHeight(scaled(kHeaderHeight));
-    for (QToolButton* button : {zoomOut_, fit_, zoomIn_}) {
+    for (QToolButton* button : {zoomOut_, fit_, zoomIn_, expand_}) {
         button->setFixedSize(scaled(kZoomButton), scaled(kZoomButton));
     }
 }
@@ -346,11 +544,9 @@ void TimelineView::retranslate()
 void TimelineView::resizeEvent(QResizeEvent* event)
 {
     View::resizeEvent(event);
-    const bool full = height() >= scaled(TimelineLanes::kFullHeight);
-    if (full == header_->isHidden()) {
-        header_->setVisible(full);
-        layout()->activate(); // at once: the canvas draws by the height that it has
-    }
+    header_->setVisible(height() >= scaled(kCompactHeight));
+    layout()->activate(); // at once: the canvas draws by the height that it has
+    retranslate();
 }
 
 } // namespace ui

@@ -1,6 +1,6 @@
 #pragma once
 // The timeline above the pages: title, axis and zoom buttons, and the canvas. It follows the document and the
-// selection, and sets the selection. When it is low it is the canvas alone.
+// selection, and sets the selection. It reads the batches that the canvas wants to show.
 
 #include "ui/document/view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -12,15 +12,20 @@ namespace ui {
 class ChoiceButtons;
 class ElidedLabel;
 class RangeBar;
+class SelectedUnit;
+class TimelineOverview;
 struct Selection;
 
 class TimelineView : public View {
     Q_OBJECT
 public:
+    static constexpr int kCompactHeight = 98; // at a text size of 100 %
+    static constexpr int kExpandedHeight = 226;
+
     TimelineView(const ViewContext& context, QWidget* parent);
     ~TimelineView() override;
 
-    bool isLoaded() const override { return transactions_ != Loading::Running; }
+    bool isLoaded() const override { return transactions_ != Loading::Running && !reading_ && !judging_; }
     TimelineCanvas* canvas() const { return canvas_; }
 
 protected:
@@ -40,9 +45,15 @@ private:
     void setAxis(TimelineAxisKind kind);
     void choose(const TimelineItem& item);
     void chooseOffset(std::int64_t offset);
+    void chooseBytes(const core::Brick& brick, std::uint64_t pos, std::uint64_t length, std::int64_t offset);
+    void read();
+    void readOutcomes(const core::CloseUp& closeUp);
+    void takeRolls();
+    void publishSight();
     void refreshHeader();
     void retranslate();
 
+    SelectedUnit& unit_;
     QWidget* header_;
     ElidedLabel* name_;
     ElidedLabel* summary_;
@@ -52,8 +63,13 @@ private:
     QToolButton* fit_;
     QToolButton* zoomIn_;
     TimelineCanvas* canvas_;
+    TimelineOverview* overview_;
+    QToolButton* expand_;
     RangeBar* range_;
     Loading transactions_ = Loading::Waiting;
+    std::optional<ValueRange> reading_; // the offsets that a job is reading
+    bool judging_ = false;              // a job is looking for transaction markers
+    std::shared_ptr<const core::TxnOutcomes> outcomes_;
 };
 
 } // namespace ui

@@ -1,10 +1,11 @@
 #include "ui/timeline/timeline_words.h"
 
+#include <QCoreApplication>
 #include <QLocale>
 #include <QMap>
 
+#include "ui/look/harm_paint.h"
 #include "ui/look/words.h"
-#include <QCoreApplication>
 
 namespace ui::timelineWords {
 
@@ -129,11 +130,57 @@ QString segment(const TimelineSegment& segment)
     if (segment.active) {
         text = Words::tr("%1 · active").arg(text);
     }
+    if (segment.roll && !roll(*segment.roll).isEmpty()) {
+        text = (segment.roll->reason == core::RollReason::Unknown
+                    ? Words::tr("%1 · rolled by %2, inferred from the other segments")
+                    : Words::tr("%1 · rolled by %2"))
+                   .arg(text, roll(*segment.roll));
+    }
     if (segment.worst) {
         //: a segment, and what its worst finding does: "loses data"
         text = Words::tr("%1 · %2").arg(text, lookName(*segment.worst));
     }
     return text;
+}
+
+QString roll(const core::SegmentRoll& roll)
+{
+    switch (roll.reason == core::RollReason::Unknown ? roll.likely : roll.reason) {
+    case core::RollReason::Size:
+        return Words::tr("size");
+    case core::RollReason::Time:
+        return Words::tr("time, %1").arg(formatDuration(roll.limitMs));
+    case core::RollReason::IndexFull:
+        return Words::tr("full index");
+    case core::RollReason::Offsets:
+        return Words::tr("offset range");
+    case core::RollReason::Unknown:
+        break;
+    }
+    return {};
+}
+
+QString brickSize(const core::Brick& brick)
+{
+    const int records = brick.batch.header.count;
+    const QString size = formatBytes(brick.batch.header.size);
+    return records < 0 ? size : Words::tr("%1 · %2").arg(Words::tr("%Ln record(s)", nullptr, records), size);
+}
+
+QString brick(const core::Brick& brick)
+{
+    const core::BatchHeader& header = brick.batch.header;
+    QStringList parts = {brick.damage
+                             ? localized(core::damageWords(*brick.damage))
+                             : Words::tr("Batch %1").arg(rangeText(header.baseOffset.value, header.nextOffset().value)),
+                         brickSize(brick),
+                         Words::tr("position %1").arg(formatCount(brick.pos())),
+                         header.isControl() ? Words::tr("control batch") : QString(),
+                         localized(core::outcomeText(brick.batch.transaction)),
+                         brick.indexed ? Words::tr("index entry") : QString(),
+                         brick.damage || brick.batch.crcValid ? QString() : Words::tr("CRC mismatch")};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
 }
 
 QString epoch(const TimelineEpoch& epoch)

@@ -120,10 +120,13 @@ void SettingsDialog::addAppearance()
 void SettingsDialog::addReading()
 {
     auto* row = addRow(QT_TR_NOOP("&Bytes per row"), "", new QComboBox(this));
-    for (const int bytes : {8, 16, 32}) {
+    for (const int bytes : {0, 8, 16, 32}) {
         row->addItem(QString::number(bytes), bytes);
     }
-    fillers_.push_back([=, this] { row->setCurrentIndex(row->findData(preferences_.bytesPerRow())); });
+    fillers_.push_back([=, this] {
+        row->setItemText(0, tr("Automatic"));
+        row->setCurrentIndex(row->findData(preferences_.bytesPerRow()));
+    });
     connect(row, &QComboBox::activated, this, [=, this] { preferences_.setBytesPerRow(row->currentData().toInt()); });
 
     auto* tints = addRow(QT_TR_NOOP("&Field colours"), "", new QCheckBox(this));

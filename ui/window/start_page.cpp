@@ -32,7 +32,7 @@ constexpr std::array<Question, 6> kQuestions = {{
     {QT_TRANSLATE_NOOP("ui::StartPage", "Why does the broker not start?"), ""},
     {QT_TRANSLATE_NOOP("ui::StartPage", "Did we lose data?"), ""},
     {QT_TRANSLATE_NOOP("ui::StartPage", "Why is a consumer stuck or behind?"), "groups"},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Was this record written?"), "find"},
+    {QT_TRANSLATE_NOOP("ui::StartPage", "Was this record written?"), "log"},
     {QT_TRANSLATE_NOOP("ui::StartPage", "Why is the disk full?"), "disk"},
     {QT_TRANSLATE_NOOP("ui::StartPage", "Why was this data deleted, or not deleted?"), "retention"},
 }};

@@ -22,12 +22,14 @@ namespace ui {
 
 namespace {
 
-constexpr int kBottomHeight = 224;
-constexpr int kBarsHeight = 330;   // everything but the page and the bottom docks, roughly
-constexpr int kBottomPercent = 48; // of the rest, at most
+constexpr int kBottomHeight = 276;
+constexpr int kLowBottomHeight = 224; // on pages that are not about records
+constexpr int kBarsHeight = 240;      // everything but the page and the bottom docks, roughly
+constexpr int kBottomPercent = 52;    // of the rest, at most
 constexpr int kFieldsWidth = 420;
-constexpr int kRoomyHeight = 900; // of the window; the bottom docks grow beyond it
-constexpr int kBytesWidth = 700;  // holds 16 bytes a row
+constexpr int kRoomyHeight = 900;  // of the window; the bottom docks grow beyond it
+constexpr int kFieldsPercent = 34; // of the width that it shares with Bytes
+constexpr int kWidestFields = 540;
 constexpr int kLowHeightForRecords = 1000;
 constexpr int kLeastBytesWidth = 380;
 constexpr int kPercent = 100;
@@ -254,7 +256,9 @@ void WindowLayout::applySizes()
     const int filesWidth = filesWidth_ > 0 ? filesWidth_ : scaled(FilesPanel::kWidth);
     const int share = std::max(1, window_->height() - scaled(kBarsHeight)) * kBottomPercent / kPercent;
     const int spare = std::max(0, window_->height() - scaled(kRoomyHeight));
-    const int height = bottomHeight_ > 0 ? bottomHeight_ : std::min(share, scaled(kBottomHeight) + spare * 2 / 3);
+    const int height = bottomHeight_ > 0
+                           ? bottomHeight_
+                           : std::min(share, scaled(page_ == u"log" ? kBottomHeight : kLowBottomHeight) + spare / 2);
     const bool folded = files_ != nullptr && files_->isFolded();
     const QString sideId = dock(detailsId())->isVisible() ? detailsId() : jobsId();
     QDockWidget* side = dock(sideId);
@@ -269,8 +273,9 @@ void WindowLayout::applySizes()
     if (!narrow_ && bytes->isVisible() && fields->isVisible()) {
         const int rest = window_->width() - (files->isVisible() ? filesWidth : 0) -
                          (side->isVisible() ? side->width() : 0) - helpWidth(*window_);
-        const int fieldsWidth =
-            fieldsWidth_ > 0 ? fieldsWidth_ : std::max(scaled(kFieldsWidth), rest - scaled(kBytesWidth));
+        const int fieldsWidth = fieldsWidth_ > 0 ? fieldsWidth_
+                                                 : std::clamp(rest * kFieldsPercent / kPercent, scaled(kFieldsWidth),
+                                                              scaled(kWidestFields));
         window_->resizeDocks({bytes, fields}, {rest - fieldsWidth, fieldsWidth}, Qt::Horizontal);
     }
     sized_.clear();
@@ -321,14 +326,15 @@ bool WindowLayout::isNarrow() const
 
 bool WindowLayout::isLow() const
 {
-    return window_->height() < scaled(page_ == u"log" ? kLowHeightForRecords : kLowHeight);
+    return window_->height() < scaled(page_ == u"log" || page_ == u"indexes" ? kLowHeightForRecords : kLowHeight);
 }
 
 void WindowLayout::fitTimeline()
 {
     if (workspace_ != nullptr) {
-        workspace_->setTimelineFull(timelineFull_ && !isLow());
+        workspace_->setTimelineFull(isTimelineFull());
     }
+    emit changed();
 }
 
 void WindowLayout::arrange()
@@ -365,10 +371,7 @@ void WindowLayout::arrange()
 void WindowLayout::setTimelineFull(bool full)
 {
     timelineFull_ = full;
-    if (workspace_ != nullptr) {
-        workspace_->setTimelineFull(full);
-    }
-    emit changed();
+    fitTimeline();
 }
 
 void WindowLayout::resized()
@@ -403,7 +406,7 @@ void WindowLayout::reset()
 {
     wishes_.clear();
     enlarged_.reset();
-    timelineFull_ = true;
+    timelineFull_.reset();
     unfolded_ = false;
     for (const QString& id : order_) {
         QDockWidget* dock = docks_.value(id);
@@ -418,7 +421,7 @@ void WindowLayout::save()
 {
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), window_->saveGeometry());
-    settings.setValue(QStringLiteral("window/timelineFull"), timelineFull_);
+    settings.setValue(QStringLiteral("window/timelineLanes"), timelineFull_ ? int{*timelineFull_} : -1);
     settings.setValue(QStringLiteral("panes/filesWidth"), filesWidth_);
     settings.setValue(QStringLiteral("panes/bottomHeight"), bottomHeight_);
     settings.setValue(QStringLiteral("panes/fieldsWidth"), fieldsWidth_);
@@ -436,7 +439,8 @@ void WindowLayout::restore()
     if (!geometry.isEmpty()) {
         window_->restoreGeometry(geometry);
     }
-    timelineFull_ = settings.value(QStringLiteral("window/timelineFull"), true).toBool();
+    const int lanes = settings.value(QStringLiteral("window/timelineLanes"), -1).toInt();
+    timelineFull_ = lanes < 0 ? std::nullopt : std::optional(lanes > 0);
     filesWidth_ = qBound(0, settings.value(QStringLiteral("panes/filesWidth")).toInt(), 800);
     bottomHeight_ = qBound(0, settings.value(QStringLiteral("panes/bottomHeight")).toInt(), 1200);
     fieldsWidth_ = qBound(0, settings.value(QStringLiteral("panes/fieldsWidth")).toInt(), 1600);

@@ -24,7 +24,7 @@ class WindowLayout : public QObject {
     Q_OBJECT
 public:
     static constexpr int kNarrowWidth = 1200;
-    static constexpr int kLowHeight = 760;
+    static constexpr int kLowHeight = 860;
 
     explicit WindowLayout(QMainWindow* window);
 
@@ -37,7 +37,7 @@ public:
     void setShown(const QString& id, bool shown);
     /// Gives the pane with the focus the room of all others, until the next call or another page.
     void toggleEnlarged();
-    bool isTimelineFull() const { return timelineFull_; }
+    bool isTimelineFull() const { return timelineFull_.value_or(!isLow()); }
     void setTimelineFull(bool full);
     void resized();
     void fontsChanged(); // sizes begin anew: they grow with the text
@@ -78,8 +78,8 @@ private:
     std::vector<QString> order_;
     QHash<QString, QSet<QString>> wishes_; // page -> docks, where they differ from the default
     QString page_;
-    std::optional<QString> enlarged_; // a dock; empty: the page
-    bool timelineFull_ = true;
+    std::optional<QString> enlarged_;  // a dock; empty: the page
+    std::optional<bool> timelineFull_; // nothing: by the height of the window
     int filesWidth_ = 0;
     int bottomHeight_ = 0;
     int fieldsWidth_ = 0;

@@ -8,7 +8,6 @@
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 #include "tests/ui/window_bench.h"
-#include "ui/find/find_view.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
 #include "ui/look/filter_field.h"
@@ -61,7 +60,7 @@ public:
         return window().findChild<T*>(name);
     }
     ui::RecordTable* records() { return child<ui::RecordTable>(); }
-    ui::FindView* finder() { return child<ui::FindView>(); }
+    QString countText() { return child<ui::LogView>()->countText(); }
     qint64 offset() { return core::valueOf(workspace().selection().current().offset).value_or(-1); }
 
     void idle()

@@ -32,31 +32,61 @@ private Q_SLOTS:
     void findsInAllSegments()
     {
         Explorer e;
+        e.press(Qt::Key_1, Qt::ControlModifier);
         e.enter(Qt::Key_F, u"K1"_s);
-        QCOMPARE(e.finder()->answer(), u"4 matches. All segments were searched."_s);
+        QCOMPARE(e.countText(), u"4 matches"_s);
         QCOMPARE(e.child<ui::TimelineCanvas>()->hits(), (std::vector<std::int64_t>{1, 3, 8, 11}));
         e.press(Qt::Key_F3, Qt::ShiftModifier);
         QCOMPARE(e.offset(), 11);
-        e.press(Qt::Key_2, Qt::ControlModifier);
+        e.press(Qt::Key_1, Qt::ControlModifier);
         e.press(Qt::Key_F3);
-        QCOMPARE(e.records()->currentIndex().siblingAtColumn(Records::LogOffset).data().toString(), u"1"_s);
+        QCOMPARE(e.offset(), 1);
+        e.press(Qt::Key_F3);
+        QCOMPARE(e.offset(), 3);
         e.enter(Qt::Key_G, u"re:^k[23]"_s);
-        e.sortBy(e.finder()->table(), ui::HitModel::Key);
-        QCOMPARE(cells(e.finder()->table(), 0), u"4 9 5"_s);
-        e.enter(Qt::Key_F, u"("_s);
-        QVERIFY(e.finder()->answer().startsWith(u"Invalid regular expression"));
+        QCOMPARE(e.offset(), 4);
+        e.sortBy(e.records(), Records::Key);
+        QCOMPARE(cells(e.records(), Records::LogOffset), u"4 9 5"_s);
+        e.enter(Qt::Key_F, u"re:("_s);
+        QVERIFY(e.countText().startsWith(u"Invalid regular expression"));
         QVERIFY(e.child<ui::TimelineCanvas>()->hits().empty());
+        e.enter(Qt::Key_G, u"data"_s); // as a filter, it would match every record
+        QCOMPARE(e.countText(), u"0 matches"_s);
+        e.press(Qt::Key_1, Qt::ControlModifier);
+        e.window().showPage(u"find"_s);
+        QCOMPARE(e.workspace().page(), u"log"_s);
     }
 
     void admitsAnIncompleteSearch()
     {
         Explorer e;
-        e.write(e.active.records(ui::FindView::kMaxHits, 1));
-        e.enter(Qt::Key_G, u"filter:data"_s);
-        QVERIFY(e.finder()->answer().startsWith(u"Stopped at the first 50,000"));
         QFile::remove(e.logPath(10));
         e.enter(Qt::Key_G, u"key:k1"_s);
-        QVERIFY(e.finder()->answer().startsWith(u"3 matches. Not all segments were read"));
+        QCOMPARE(e.countText(), u"3 matches; some data could not be read"_s);
+    }
+
+    void aStoppedFilterDoesNotDenyAMatch()
+    {
+        Explorer e;
+        e.workspace().pages().filterLog(u"key = k4"_s);
+        e.idle();
+        ui::RecordListModel& model = e.child<ui::LogView>()->model();
+        model.reset(ui::RecordListModel::Listing(model.listing()));
+        model.seek([](const core::RecordList&, const core::RunContext& context) {
+            while (!context.stopRequested()) { // a log that takes as long as the user waits
+                QThread::msleep(1);
+            }
+            return core::ListPlace();
+        });
+        e.document().stopAll();
+        e.idle();
+        QVERIFY2(e.records()->accessibleDescription().startsWith(u"Stopped before"),
+                 qPrintable(e.records()->accessibleDescription()));
+        e.press(Qt::Key_K, Qt::ControlModifier);
+        e.press(Qt::Key_Return);
+        QCOMPARE(cells(e.records(), Records::LogOffset), u"6"_s);
+        e.enter(Qt::Key_K, u"key = k5"_s);
+        QCOMPARE(e.records()->accessibleDescription(), u"No record matches the filter."_s);
     }
 
     void filtersAndSorts()
@@ -203,8 +233,7 @@ private Q_SLOTS:
         const int tabs = e.workspace().tabs()->count();
         e.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
         e.write(test::SegmentBuilder(12).records(4));
-        QTRY_COMPARE(cells(e.finder()->table(), 0), u"1 3 8 11 13"_s);
-        QCOMPARE(e.finder()->table()->currentIndex().row(), 1);
+        QTRY_COMPARE(cells(e.records(), Records::LogOffset), u"1 3 8 11 13"_s);
         QCOMPARE(e.workspace().tabs()->count(), tabs);
         QTRY_COMPARE(e.offset(), 15);
     }
@@ -245,11 +274,9 @@ private Q_SLOTS:
     void theMinimapMarksMatches()
     {
         Explorer e;
-        e.enter(Qt::Key_G, u"key:k4"_s);
-        e.press(Qt::Key_2, Qt::ControlModifier);
-        e.enter(Qt::Key_G, u"0"_s);
+        e.enter(Qt::Key_G, u"filter:offset = 0 or key = k4"_s);
         const QImage marked = e.child<ui::HexMinimap>()->grab().toImage();
-        e.workspace().closePage(u"find"_s);
+        e.workspace().pages().filterLog({});
         e.idle();
         QVERIFY(e.child<ui::HexMinimap>()->grab().toImage() != marked);
     }

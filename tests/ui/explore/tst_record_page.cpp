@@ -83,7 +83,7 @@ private Q_SLOTS:
                 copied[2].contains(u"\taborted\t"));
         QCOMPARE(p.exported(u"Export This Segment"_s, p.demo() + u".csv"_s).count(",aborted"), 2);
         p.enter(Qt::Key_G, u"key:k1"_s);
-        QCOMPARE(cells(p.finder()->table(), ui::HitModel::Transaction), u"committed aborted"_s);
+        QCOMPARE(cells(p.records(), Records::Transaction), u"committed aborted"_s);
     }
 
     void listsAsAConsumerOrByBatch()
@@ -262,8 +262,8 @@ private Q_SLOTS:
         Page p;
         p.window().resize(1366, 768);
         p.idle();
-        QTRY_VERIFY(p.records()->rowsInView() >= 12);
-        QTRY_VERIFY(p.hex().viewport()->height() >= 8 * p.hex().rowHeight());
+        QTRY_VERIFY(p.records()->rowsInView() >= 10);
+        QTRY_VERIFY(p.hex().viewport()->height() >= 10 * p.hex().rowHeight());
         QTRY_VERIFY(p.fields().viewport()->height() >= 8 * p.fields().visualRect(p.fields().currentIndex()).height());
         p.press(Qt::Key_M, Qt::ControlModifier);
         QTRY_VERIFY(p.records()->rowsInView() >= 20);
@@ -272,7 +272,7 @@ private Q_SLOTS:
         p.press(Qt::Key_M, Qt::ControlModifier);
         QTRY_VERIFY(p.hex().height() > 500 && p.hex().width() > 1300 && p.hex().hasFocus());
         p.press(Qt::Key_M, Qt::ControlModifier);
-        QTRY_VERIFY(p.records()->isVisible() && p.records()->rowsInView() >= 12);
+        QTRY_VERIFY(p.records()->isVisible() && p.records()->rowsInView() >= 10);
     }
 
     void countsLikeKafkasDump()

@@ -188,7 +188,7 @@ private Q_SLOTS:
         audit.inspect(u"record"_s);
         audit.workspace().selection().select({name + u"-0"_s, name + u".deleted"_s});
         audit.inspect(u"file"_s);
-        for (const QString& page : {u"health"_s, u"log"_s, u"find"_s}) {
+        for (const QString& page : {u"health"_s, u"log"_s}) {
             audit.inspectExport(page);
         }
         audit.workspace().showPage(u"compare"_s);

@@ -1,0 +1,67 @@
+#pragma once
+// What a timeline needs of a stretch of offsets, and of a stretch of one batch. The cost depends on the stretch, not on
+// the size of the log.
+
+#include <vector>
+
+#include "core/segment/batch_parts.h"
+#include "core/segment/txn_outcomes.h"
+
+namespace core {
+
+/// A batch, or bytes that hold none, with its place among the offsets. Whatever the headers claim, bricks are in order
+/// and inside their segment.
+struct Brick {
+    Offset segment = {};
+    std::int64_t from = 0;
+    std::int64_t to = 0;  // exclusive; `from` if no offset is left for it
+    BatchRow batch = {};  // of damage only the position and the size
+    bool indexed = false; // an entry of the offset index points to it
+    std::optional<DamageKind> damage = {};
+
+    std::uint64_t pos() const { return static_cast<std::uint64_t>(batch.header.pos.value); }
+    bool is(const Brick& other) const { return segment == other.segment && pos() == other.pos(); }
+};
+
+/// Between two entries of a time index.
+struct WriteRate {
+    std::int64_t from = 0;
+    std::int64_t to = 0;
+    double perSecond = 0;
+};
+
+struct CloseUp {
+    static constexpr std::size_t kMostBricks = 1500;
+
+    std::int64_t from = 0;
+    std::int64_t to = 0;
+    bool hasBricks = true; // false: the stretch has too many batches or bytes
+    std::vector<Brick> bricks = {};
+    std::vector<WriteRate> rates = {};
+};
+
+/// A transaction whose marker lies beyond the stretch has the outcome Unknown. The only error is Cancelled.
+Result<CloseUp> readCloseUp(const PartitionDir& partition, std::int64_t from, std::int64_t to,
+                            const RunContext& context);
+/// Finds those outcomes, which can mean reading to the end of the log.
+void completeOutcomes(CloseUp& closeUp, const TxnOutcomes& outcomes, const RunContext& context);
+
+/// The bytes [from, to) of a batch. Fields and bytes are left out where they are too many to be seen.
+struct BatchInside {
+    Brick brick = {};
+    std::uint64_t from = 0;
+    std::uint64_t to = 0;
+    std::uint32_t computedCrc = 0;
+    std::vector<BatchPart> parts = {};
+    std::vector<FieldLeaf> fields = {};
+    std::vector<std::byte> bytes = {};
+
+    /// As far as they are here.
+    Bytes bytesAt(std::uint64_t pos, std::uint64_t length) const;
+};
+
+/// Empty if the batch is no longer in the file.
+BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::uint64_t from, std::uint64_t to,
+                       const RunContext& context);
+
+} // namespace core

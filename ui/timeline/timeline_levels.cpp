@@ -1,0 +1,666 @@
+// What the lane of the segments shows at each level of the zoom: the write rate, segments, batches, and one batch.
+
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+
+#include "ui/document/step_changes.h"
+#include "ui/look/field_text.h"
+#include "ui/look/icons.h"
+#include "ui/look/payload_text.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/words.h"
+#include "ui/timeline/timeline_painter.h"
+
+namespace ui {
+
+namespace {
+
+constexpr int kPinHeight = 11;
+constexpr int kNoteRow = 18;    // below the segments, if the lane has room for it
+constexpr int kRoomyStage = 60; // from this height it has
+constexpr int kLeastDamageWidth = 9;
+constexpr int kHarmStrip = 6;
+
+/// Header fields are too narrow for their names.
+QString shortFieldName(std::string_view name)
+{
+    static const std::map<std::string_view, const char*> names = {
+        {"baseOffset", "offset"}, {"batchLength", "length"},    {"partitionLeaderEpoch", "epoch"},
+        {"attributes", "attr"},   {"lastOffsetDelta", "delta"}, {"baseTimestamp", "time"},
+        {"maxTimestamp", "max"},  {"producerId", "pid"},        {"producerEpoch", "epoch"},
+        {"baseSequence", "seq"},  {"recordsCount", "count"}};
+    const auto found = names.find(name);
+    return found != names.end() ? QString::fromLatin1(found->second) : fieldNameText(std::string(name));
+}
+
+void paintCross(QPainter& painter, QPointF centre, double reach, const QColor& ink)
+{
+    painter.setPen(QPen(ink, 1.3));
+    painter.drawLine(centre - QPointF(reach, reach), centre + QPointF(reach, reach));
+    painter.drawLine(centre - QPointF(reach, -reach), centre + QPointF(reach, -reach));
+}
+
+} // namespace
+
+const core::Brick* TimelineScene::brickAt(double pixel) const
+{
+    const core::Brick* found = nullptr;
+    for (const core::Brick& brick : bricks) {
+        const BrickPlace place = placeOf(brick);
+        const double more = brick.damage ? std::max(0.0, scaled(kLeastDamageWidth) - place.width()) / 2 : 0;
+        if (pixel >= place.left - more && pixel < place.right + more && (found == nullptr || !found->damage)) {
+            found = &brick;
+        }
+    }
+    return found;
+}
+
+const OpenBatch* TimelineScene::insideOf(const core::Brick& brick) const
+{
+    const auto found = std::ranges::find_if(opened, [&brick](const OpenBatch& each) { return each.brick.is(brick); });
+    return level != TimelineLevel::Batch || found == opened.end() || found->parts.empty() ||
+                   placeOf(brick).width() < scaled(TimelinePainter::kOpenBrick)
+               ? nullptr
+               : &*found;
+}
+
+TimelineBand TimelineScene::parts() const
+{
+    const TimelineBand& band = lanes.band(TimelineLane::Segments);
+    return {band.top + 1, scaled(band.height >= scaled(kRoomyStage) ? 22 : 17)};
+}
+
+TimelineBand TimelineScene::fields() const
+{
+    const int top = parts().bottom() + 2;
+    return {top, lanes.band(TimelineLane::Segments).bottom() - top};
+}
+
+void TimelinePainter::stage()
+{
+    if (scene_.level == TimelineLevel::Partition) {
+        partition();
+    } else if (scene_.level == TimelineLevel::Segments) {
+        segments();
+    } else {
+        batches();
+    }
+}
+
+void TimelinePainter::partition()
+{
+    TimelineBand band = scene_.lanes.band(TimelineLane::Segments);
+    if (band.height >= scaled(kRoomyStage) && scene_.axis.kind() != TimelineAxisKind::Time) {
+        band.height -= scaled(kNoteRow - 2);
+        days({band.bottom(), scaled(kNoteRow - 2)});
+    }
+    rates(rateBars(scene_.data, scene_.axis, scene_.scale), band, true);
+    harms({band.bottom() - scaled(kHarmStrip), scaled(kHarmStrip)});
+    for (const MergedMark& mark : scene_.marks) {
+        if (mark.worst < Look::Ok) {
+            painter_.fillRect(QRectF(std::round(mark.pixel) - 1, band.top - 3, 3, band.height + 3),
+                              tints_.foreground(mark.worst));
+        }
+    }
+}
+
+void TimelinePainter::days(const TimelineBand& band)
+{
+    constexpr std::int64_t kDayMs = 86'400'000;
+    constexpr std::int64_t kMostDays = 60;
+    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
+    const auto timeOf = [this](std::size_t row) { return scene_.data.segments[row].firstTime.value_or(0); };
+    if (rows.first >= rows.last || std::abs(timeOf(rows.last - 1) - timeOf(rows.first)) > kMostDays * kDayMs) {
+        return;
+    }
+    std::size_t labels = 0;
+    for (std::size_t row = rows.first; row < rows.last && std::cmp_less(labels++, kMostDays);) {
+        const QString day = formatTimeShort(timeOf(row));
+        const auto next = std::partition_point(
+            scene_.data.segments.begin() + static_cast<std::ptrdiff_t>(row) + 1,
+            scene_.data.segments.begin() + static_cast<std::ptrdiff_t>(rows.last), [&](const TimelineSegment& each) {
+                return !each.firstTime || *each.firstTime < timeOf(row) || formatTimeShort(*each.firstTime) == day;
+            });
+        const auto end = static_cast<std::size_t>(next - scene_.data.segments.begin());
+        const QRectF box = places({scene_.axis.segmentRange(row).from, scene_.axis.segmentRange(end - 1).to}, band);
+        painter_.fillRect(QRectF(std::round(box.left()), band.top, 1, scaled(4)), tints_.color(Tint::LineStrong));
+        write(box.adjusted(3, 0, -3, 0), timeOf(row) > 0 ? day : QString(), font_, tints_.color(Tint::Text2),
+              Qt::AlignHCenter);
+        row = end;
+    }
+}
+
+void TimelinePainter::rates(std::span<const RateBar> bars, const TimelineBand& band, bool named)
+{
+    std::vector<double> known;
+    for (const RateBar& bar : bars) {
+        if (bar.perSecond > 0) {
+            known.push_back(bar.perSecond);
+        }
+    }
+    std::ranges::sort(known);
+    // A single burst must not flatten the rest.
+    const double most = known.empty() ? 0 : std::min(known.back(), 3 * known[known.size() * 9 / 10]);
+    for (const RateBar& bar : bars) {
+        const double share = bar.perSecond > 0 ? std::min(1.0, bar.perSecond / most) : known.empty() ? 0.6 : 0;
+        const double height = std::max(2.0, std::round(share * (band.height - 2)));
+        const double left = std::round(bar.left);
+        const double width = std::round(bar.right) - left;
+        painter_.fillRect(QRectF(left, band.bottom() - height, std::max(1.0, width > 4 ? width - 1 : width), height),
+                          bar.worst ? tints_.foreground(*bar.worst) : tints_.color(Tint::SegmentOutline));
+    }
+    if (named && known.empty()) {
+        name(timelineWords::laneName(TimelineLane::Segments), band);
+    } else if (named) {
+        const std::size_t unit = most >= 10 ? 0 : most * 60 >= 10 ? 1 : 2;
+        const double top = std::min(most * std::pow(60, static_cast<double>(unit)), 1e15);
+        name(std::array{tr("Records/s"), tr("Records/min"), tr("Records/h")}.at(unit),
+             {band.top + scaled(10), band.height - scaled(10)});
+        painter_.fillRect(QRectF(scene_.scale.left(), band.top + 1, scene_.scale.width(), 1), tints_.color(Tint::Line));
+        painter_.save();
+        painter_.setClipping(false);
+        write(QRectF(0, band.top - 2, scene_.scale.left() - 5, scaled(12)), formatCount(std::llround(top)), font_,
+              tints_.color(Tint::Text2), Qt::AlignRight);
+        painter_.restore();
+    }
+}
+
+/// A faulty index is no damage to the records: the glyph of its segment tells of it.
+void TimelinePainter::harms(const TimelineBand& band)
+{
+    const HarmLane lane = harmLane(scene_, band);
+    const bool bricks = !scene_.bricks.empty(); // which show corruption themselves
+    QRectF last;
+    for (const core::HarmedRange& range : scene_.data.harms) {
+        const bool inView = scene_.pixelOf(range.to) > scene_.scale.left() + 0.5 &&
+                            scene_.pixelOf(range.from) < scene_.scale.right() + (bricks ? -0.5 : 1);
+        QRectF box = inView ? lane.boxOf(range) : QRectF();
+        if (box.isNull() || range.harm == core::Harm::BadIndex || (bricks && range.harm == core::Harm::Corrupt) ||
+            std::abs(box.left() - last.left()) + std::abs(box.right() - last.right()) < kMergePixels) {
+            continue;
+        }
+        last = box;
+        if (range.harm < core::Harm::Missing) { // the records are there, so they stay in sight
+            box.setHeight(scaled(kHarmStrip));
+        }
+        paintHarm(painter_, box, range.harm);
+    }
+}
+
+void TimelinePainter::segments()
+{
+    const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
+    const bool roomy = lane.height >= scaled(kRoomyStage);
+    const TimelineBand band{lane.top + 3, lane.height - 3 - (roomy ? scaled(kNoteRow) : 0)};
+    const TimelineBand notes{band.bottom() + 1, scaled(kNoteRow)};
+    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
+    std::vector<QRectF> boxes;
+    for (std::size_t row = rows.first; row < rows.last; ++row) {
+        boxes.push_back(segmentBox(row, band));
+    }
+    // Between a segment and its batches, the write rate tells where one is.
+    std::vector<RateBar> bars;
+    for (const core::WriteRate& rate :
+         segmentsInView(scene_.data, scene_.axis, scene_.scale) < 3 ? scene_.rates : scene_.rates.first(0)) {
+        bars.push_back({scene_.pixelOf(rate.from), scene_.pixelOf(rate.to), rate.perSecond});
+    }
+    rates(bars, {band.top + 1, band.height - 2}, false);
+    harms(band);
+    bool inferred = false;
+    for (std::size_t row = rows.first; row < rows.last; ++row) {
+        const QRectF& box = boxes[row - rows.first];
+        const std::optional<core::SegmentRoll>& rolled = scene_.data.segments[row].roll;
+        painter_.fillRect(QRectF(std::round(box.left()) - 1, band.top, 1, band.height), tints_.color(Tint::Base));
+        if (scene_.choice.segment == row) {
+            drawRounded(&painter_, box.adjusted(1, 1, -1, -1), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 3);
+        }
+        segmentLabels(row, box);
+        if (roomy && rolled && box.width() > 8 && box.right() <= scene_.scale.right() + 1) {
+            inferred = inferred || rolled->likely != core::RollReason::Unknown;
+            painter_.fillRect(QRectF(std::round(box.right()) - 1, notes.top + 1, 1, notes.height - 4),
+                              tints_.color(Tint::LineStrong));
+            roll(*rolled, QRectF(box.left() + 2, notes.top, box.width() - 8, notes.height), false);
+        }
+    }
+    name(timelineWords::laneName(TimelineLane::Segments), band);
+    if (roomy) {
+        name(inferred ? tr("Likely roll") : tr("Rolled by"), notes);
+    }
+}
+
+QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
+{
+    const TimelineSegment& segment = scene_.data.segments[row];
+    QRectF box = places(scene_.axis.segmentRange(row), band);
+    box.setWidth(std::max(box.width() - 1, 1.5));
+    const QColor fill = scene_.choice.changed.contains(segment.base)
+                            ? tints_.background(kChangedLook)
+                            : tints_.color(segment.active ? Tint::SegmentActive : Tint::Segment);
+    drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(tints_.color(Tint::SegmentOutline), 1), fill,
+                box.width() > 8 ? 3 : 0);
+    return box;
+}
+
+void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
+{
+    const TimelineSegment& segment = scene_.data.segments[row];
+    const bool roomy = scene_.lanes.band(TimelineLane::Segments).height >= scaled(kRoomyStage);
+    const int size = scaled(kGlyph);
+    box = box.intersected(QRectF(scene_.scale.left(), box.top(), scene_.scale.width(), box.height()));
+    QRectF first(box.left() + 6, box.center().y() - scaled(14), box.width() - 9, scaled(16));
+    QRectF second = first.translated(0, scaled(14));
+    if (segment.worst && box.width() < size + 4) {
+        painter_.fillRect(box, tints_.foreground(*segment.worst));
+    } else if (segment.worst) {
+        const double left = std::max(box.left() + 2, box.right() - size - 5);
+        painter_.drawPixmap(QPointF(left, first.top() + 1),
+                            glyph(*segment.worst, size, painter_.device()->devicePixelRatioF()));
+        first.setRight(left - 2);
+    }
+    // A label gets a plain ground over damage, unless it would hide all of it.
+    const HarmLane lane = harmLane(scene_, {0, scene_.height});
+    const auto label = [&](const QRectF& room, const QString& text, const QFont& font) {
+        const QRectF place(room.left() - 2, room.top() + 1, QFontMetricsF(font).horizontalAdvance(text) + 4,
+                           room.height() - 2);
+        if (place.width() - 4 <= room.width() &&
+            std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& harm) {
+                return harm.harm >= core::Harm::Missing && harm.from < segment.end && harm.to > segment.base &&
+                       lane.boxOf(harm).intersects(place);
+            })) {
+            drawRounded(&painter_, place, Qt::NoPen, tints_.color(Tint::Segment), 2);
+        }
+        return write(room, text, font, tints_.color(Tint::Text));
+    };
+    if (box.width() < size || !label(first, formatOffset(segment.base), boldFont_)) {
+        return;
+    }
+    const QString bytes = formatBytes(segment.bytes);
+    //: size of the active segment in the timeline
+    if (!segment.active || !label(second, tr("%1 · active").arg(bytes), font_)) {
+        label(second, bytes, font_);
+    }
+    if (segment.roll && !roomy && !segment.worst && !timelineWords::roll(*segment.roll).isEmpty()) {
+        second.setLeft(second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
+        roll(*segment.roll, second.adjusted(0, 0, -2, 0), segment.roll->reason == core::RollReason::Unknown);
+    }
+}
+
+/// A roll by size is the usual one, so the others stand out.
+void TimelinePainter::roll(const core::SegmentRoll& roll, const QRectF& room, bool doubted)
+{
+    const core::RollReason reason = roll.reason == core::RollReason::Unknown ? roll.likely : roll.reason;
+    const bool usual = reason == core::RollReason::Size || reason == core::RollReason::Unknown;
+    const QFont& font = usual ? font_ : boldFont_;
+    const QString words = reason == core::RollReason::Unknown
+                              ? tr("unknown")
+                              : timelineWords::roll(roll) + QLatin1String(doubted ? "?" : "");
+    const int side = scaled(12);
+    const double left = room.right() - QFontMetricsF(font).horizontalAdvance(words) - side - 3;
+    write(room, words, font, tints_.color(usual ? Tint::Text2 : Tint::Text), Qt::AlignRight);
+    if (left >= room.left() && reason != core::RollReason::Unknown) {
+        icon(reason == core::RollReason::Time ? QStringLiteral("time-index") : QStringLiteral("log"), Tint::Text2)
+            .paint(&painter_, QRectF(left, room.center().y() - side / 2.0, side, side).toRect());
+    }
+}
+
+void TimelinePainter::batches()
+{
+    const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
+    const TimelineBand pins{lane.top, scaled(kPinHeight) + (lane.height >= scaled(kRoomyStage) ? scaled(5) : 0)};
+    const TimelineBand band{pins.bottom(), lane.bottom() - pins.bottom() - 1};
+    const bool single = scene_.level == TimelineLevel::Batch;
+    name(single ? tr("Parts") : tr("Index"), single ? scene_.parts() : pins);
+    name(single ? tr("Fields") : tr("Batches"), single ? scene_.fields() : band);
+    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
+    for (std::size_t row = rows.first; row < rows.last && !single; ++row) {
+        const TimelineSegment& segment = scene_.data.segments[row];
+        QRectF box = places(scene_.axis.segmentRange(row), pins);
+        painter_.fillRect(QRectF(box.left(), band.top + band.height / 3, box.width(), band.height / 3),
+                          tints_.color(Tint::Alternate));
+        if (segment.indexFinding && *segment.indexFinding < scene_.titles.size()) {
+            const Look look = segment.worst.value_or(Look::Wrong);
+            painter_.fillRect(box, tints_.background(look));
+            write(box.adjusted(10, 0, -10, 0), localized(scene_.titles[*segment.indexFinding]), boldFont_,
+                  tints_.foreground(look), Qt::AlignHCenter);
+        }
+        if (row > 0) {
+            painter_.fillRect(QRectF(std::round(box.left()) - 1, lane.top, 1, lane.height), tints_.color(Tint::Text2));
+        }
+    }
+    const auto boxOf = [&](const core::Brick& each) {
+        const BrickPlace place = scene_.placeOf(each);
+        const double more = each.batch.crcValid ? 0 : std::max(0.0, scaled(kLeastDamageWidth) - place.width()) / 2;
+        const double shift = std::max(0.0, place.right + more - scene_.scale.right()) * (more > 0 ? 1 : 0);
+        return between(std::round(place.left - more - shift), std::round(place.right + more - shift) - 1, band);
+    };
+    for (const bool intact : {true, false}) {
+        for (const core::Brick& each : scene_.bricks) {
+            if (const OpenBatch* const inside = scene_.insideOf(each); inside != nullptr && intact) {
+                openBatch(*inside);
+            } else if (inside == nullptr && each.batch.crcValid == intact) {
+                brick(each, boxOf(each));
+            }
+        }
+    }
+    if (!single) {
+        harms(band);
+    }
+    for (const core::Brick& each : scene_.bricks) {
+        if (scene_.insideOf(each) != nullptr) {
+            continue;
+        }
+        const QRectF box = boxOf(each);
+        outcome(each, box);
+        if (each.indexed) {
+            pin(box.left(), pins);
+        }
+        const bool chosen = scene_.choice.length > 0
+                                ? scene_.choice.pos - each.pos() < each.batch.header.size &&
+                                      scene_.data.segmentOf(each.segment.value) == scene_.choice.segment
+                                : scene_.choice.offset >= each.from && scene_.choice.offset < each.to;
+        if (chosen) {
+            drawRounded(&painter_, box.adjusted(-1, 0, 1, 0), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 2);
+        }
+    }
+}
+
+void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
+{
+    const bool corrupt =
+        !brick.batch.crcValid || std::ranges::any_of(scene_.data.harms, [&brick](const core::HarmedRange& harm) {
+            return harm.harm == core::Harm::Corrupt && harm.endKnown && harm.from <= brick.from && brick.to <= harm.to;
+        });
+    if (corrupt) {
+        paintHarm(painter_, box, core::Harm::Corrupt);
+        for (const QString& words :
+             {brick.damage ? localized(core::damageWords(*brick.damage)) : harmName(core::Harm::Corrupt),
+              formatBytes(brick.batch.header.size)}) {
+            const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 10;
+            if (width + 4 < box.width()) {
+                const QRectF label(box.center().x() - width / 2, box.center().y() - scaled(8), width, scaled(16));
+                drawRounded(&painter_, label, Qt::NoPen, tints_.color(Tint::Base), 3);
+                write(label, words, boldFont_, tints_.foreground(lookOf(core::Harm::Corrupt)), Qt::AlignHCenter);
+                break;
+            }
+        }
+        return;
+    }
+    const bool control = brick.batch.header.isControl();
+    const bool aborted = !control && brick.batch.transaction == core::TxnOutcome::Aborted;
+    const QColor fill = aborted || control ? tints_.background(Look::Info) : tints_.color(Tint::Segment);
+    const QColor line = tints_.color(aborted || control ? Tint::LineStrong : Tint::SegmentOutline);
+    if (box.width() < 10) { // plain rectangles keep a frame with hundreds of them fast
+        painter_.fillRect(QRectF(box.topLeft(), QSizeF(std::max(box.width(), 1.0), box.height())),
+                          aborted || control ? tints_.color(Tint::Line) : line);
+        if (box.width() > 3) {
+            painter_.fillRect(box.adjusted(1, 1, -1, -1), fill);
+        }
+        return;
+    }
+    drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(line, 1), fill, 2);
+    const QRectF first(box.left() + 5, box.center().y() - scaled(14), box.width() - 8, scaled(13));
+    if (box.width() > scaled(70) && !control &&
+        write(first, formatOffset(brick.from), boldFont_, tints_.color(Tint::Text))) {
+        write(first.translated(0, scaled(13)),
+              aborted ? localized(core::outcomeText(brick.batch.transaction)) : timelineWords::brickSize(brick), font_,
+              tints_.color(Tint::Text));
+    } else if (aborted) {
+        painter_.setRenderHint(QPainter::Antialiasing);
+        paintCross(painter_, box.center(), scaled(5) / 2.0, tints_.color(Tint::Text2));
+        painter_.setRenderHint(QPainter::Antialiasing, false);
+    }
+}
+
+void TimelinePainter::outcome(const core::Brick& brick, const QRectF& box)
+{
+    const core::TxnOutcome outcome = brick.batch.transaction;
+    if (outcome == core::TxnOutcome::None) {
+        return;
+    }
+    const QColor ink = outcome == core::TxnOutcome::Committed ? tints_.foreground(Look::Ok)
+                       : outcome == core::TxnOutcome::Open
+                           ? tints_.foreground(lookOf(core::Harm::Blocked))
+                           : tints_.color(outcome == core::TxnOutcome::Aborted ? Tint::Text2 : Tint::Line);
+    const double y = box.bottom() - 1.5;
+    if (!brick.batch.header.isControl()) {
+        painter_.fillRect(QRectF(box.left(), box.bottom() - 3, box.width() + 1, 3), ink);
+        return;
+    }
+    const QPointF centre(std::floor(box.center().x()) + 0.5, y);
+    const double radius = scaled(8) / 2.0;
+    painter_.fillRect(QRectF(box.left(), box.bottom() - 3, centre.x() - box.left(), 3), ink);
+    painter_.fillRect(QRectF(centre.x() - 0.5, box.top(), 1, box.height()), ink);
+    painter_.setRenderHint(QPainter::Antialiasing);
+    painter_.setPen(QPen(ink, 1.2));
+    painter_.setBrush(outcome == core::TxnOutcome::Committed ? ink : tints_.color(Tint::Base));
+    painter_.drawEllipse(centre, radius, radius);
+    if (outcome == core::TxnOutcome::Aborted) {
+        paintCross(painter_, centre, radius / 2.5, ink);
+    }
+    painter_.setRenderHint(QPainter::Antialiasing, false);
+}
+
+void TimelinePainter::pin(double x, const TimelineBand& band)
+{
+    const double top = band.bottom() - scaled(kPinHeight - 1);
+    painter_.fillRect(QRectF(x, top, 1, band.bottom() - top), tints_.color(Tint::Accent));
+    painter_.fillRect(QRectF(x - 2, top, 5, 4), tints_.color(Tint::Accent));
+}
+
+/// At the right of the markers, as far as they leave room.
+void TimelinePainter::legend()
+{
+    using core::TxnOutcome;
+    constexpr std::int16_t kControlBits = 0x30;
+    const TimelineBand& band = scene_.lanes.band(TimelineLane::Markers);
+    const bool transactional =
+        std::ranges::any_of(scene_.bricks, [](const core::Brick& each) { return each.batch.header.isTransactional(); });
+    double right = scene_.scale.right();
+    for (const auto& [words, state, marker] : {std::tuple(tr("index entry"), TxnOutcome::None, true),
+                                               std::tuple(tr("abort marker"), TxnOutcome::Aborted, true),
+                                               std::tuple(tr("aborted"), TxnOutcome::Aborted, false),
+                                               std::tuple(tr("commit marker"), TxnOutcome::Committed, true),
+                                               std::tuple(tr("committed"), TxnOutcome::Committed, false)}) {
+        const double width = QFontMetricsF(font_).horizontalAdvance(words) + 1;
+        const double swatch = scaled(marker ? 8 : 16);
+        const QRectF box(right - width - swatch - 5, band.top + 1, swatch, band.height - 4);
+        if ((state != TxnOutcome::None && !transactional) || !take(box.left(), right)) {
+            return;
+        }
+        const core::Brick sample{
+            .from = -1,
+            .to = -1,
+            .batch = {.header = {.attributes = marker ? kControlBits : std::int16_t{0}}, .transaction = state}};
+        if (state == TxnOutcome::None) {
+            pin(std::round(box.center().x()), {band.top, band.height - 3});
+        } else if (!marker) {
+            brick(sample, box);
+        }
+        outcome(sample, box);
+        write(QRectF(right - width, band.top, width, band.height), words, font_, tints_.color(Tint::Text2));
+        right = box.left() - scaled(14);
+    }
+}
+
+void TimelinePainter::openBatch(const OpenBatch& batch)
+{
+    const BrickPlace place = scene_.placeOf(batch.brick);
+    const auto boxOf = [&](std::uint64_t pos, std::uint64_t length, const TimelineBand& band) {
+        return between(std::round(scene_.bounded(place.pixelOf(pos))),
+                       std::round(scene_.bounded(place.pixelOf(pos + length))), band);
+    };
+    const Look look = lookOf(core::Harm::Corrupt);
+    for (const core::BatchPart& part : batch.parts) {
+        const QRectF box = boxOf(part.pos, part.length, scene_.parts()).adjusted(0.5, 0.5, -1.5, -0.5);
+        const bool faulty = part.kind == core::BatchPart::Kind::Undecodable ||
+                            (batch.flip ? batch.flip->byte - part.pos < part.length : !part.crcValid);
+        if (box.width() < 6) {
+            painter_.fillRect(box.adjusted(0, 0, box.width() >= 0 ? 1 : -box.width(), 0),
+                              faulty ? tints_.foreground(look) : tints_.color(Tint::Line));
+            continue;
+        }
+        drawRounded(&painter_, box, QPen(faulty ? tints_.foreground(look) : tints_.color(Tint::Line), 1),
+                    faulty ? tints_.background(look) : tints_.color(Tint::Window), 3);
+        const QRectF room = box.adjusted(8, 0, -6, 0);
+        const QString title = room.width() > scaled(20) ? partName(part) : QString();
+        const QColor ink = faulty ? tints_.foreground(look) : tints_.color(Tint::Text);
+        if (!title.isEmpty() && write(room, title, boldFont_, ink)) {
+            write(room.adjusted(QFontMetricsF(boldFont_).horizontalAdvance(title) + 8, 0, 0, 0),
+                  formatBytes(part.length), font_, tints_.color(Tint::Text2), Qt::AlignRight);
+        } else if (!title.isEmpty() && part.kind == core::BatchPart::Kind::Record) {
+            write(box, formatOffset(part.offset.value), font_, ink, Qt::AlignHCenter);
+        }
+    }
+    painter_.fillRect(boxOf(place.pos, place.size, scene_.fields()).adjusted(0, 0, -1, 0),
+                      tints_.color(Tint::Alternate));
+    for (const core::FieldLeaf& leaf : batch.fields) {
+        if (const QRectF box = boxOf(leaf.pos, leaf.length, scene_.fields()); box.width() > 0) {
+            field(batch, leaf, box.adjusted(0, 0, box.width() > 2 ? -1 : 0, 0));
+        }
+    }
+    const bool hex = place.perByte() >= scaled(kHexCell);
+    for (std::uint64_t pos = place.posAt(scene_.scale.left()); hex && pos <= place.posAt(scene_.scale.right()); ++pos) {
+        for (const std::byte value : batch.bytesAt(pos, 1)) {
+            hexCell(QRectF(place.pixelOf(pos), scene_.fields().top, place.perByte(), scene_.fields().height), value,
+                    batch.flip && batch.flip->byte == pos);
+        }
+    }
+    if (batch.flip && !hex) {
+        const QRectF box = boxOf(batch.flip->byte, 1, scene_.fields());
+        painter_.fillRect(box.adjusted(0, -2, box.width() >= 0 ? std::max(0.0, 3 - box.width()) : 0, 0),
+                          tints_.foreground(look));
+    }
+    const TimelineChoice& choice = scene_.choice;
+    if (choice.length > 0 && choice.pos - place.pos < place.size &&
+        scene_.data.segmentOf(batch.brick.segment.value) == choice.segment) {
+        const bool whole = std::ranges::any_of(batch.parts, [&](const core::BatchPart& part) {
+            return part.pos >= choice.pos && part.end() <= choice.pos + choice.length;
+        });
+        const int top = whole ? scene_.parts().top : scene_.fields().top;
+        const QRectF box = boxOf(choice.pos, choice.length, {top, scene_.fields().bottom() - top});
+        drawRounded(&painter_, box.adjusted(0, 0, -1, 0), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 2);
+    }
+}
+
+void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf, const QRectF& box)
+{
+    constexpr std::uint64_t kMostShownBytes = 240;
+    const QColor ink = leaf.damaged ? tints_.foreground(lookOf(core::Harm::Corrupt)) : tints_.color(Tint::Text);
+    painter_.fillRect(box, tints_.field(leaf.spec->kind));
+    if (leaf.damaged) {
+        drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(ink, 1.5), Qt::NoBrush, 0);
+    }
+    const BrickPlace place = scene_.placeOf(batch.brick);
+    if (box.width() < scaled(11) || (place.perByte() >= scaled(kHexCell) && !batch.bytes.empty())) {
+        return;
+    }
+    const std::uint64_t first = std::max(leaf.pos, place.posAt(scene_.scale.left()));
+    const bool packed = batch.brick.batch.header.codec() != core::CodecId::None || batch.brick.batch.header.isControl();
+    const core::Bytes bytes = leaf.spec->type == core::FieldType::Raw && !packed && first < leaf.end()
+                                  ? batch.bytesAt(first, std::min(leaf.end() - first, kMostShownBytes))
+                                  : core::Bytes();
+    if (!bytes.empty() && box.width() > scaled(70)) {
+        QRectF room = box.adjusted(5, 0, -3, 0);
+        if (const std::uint64_t flipped = batch.flip ? batch.flip->byte : 0; flipped >= first && flipped < leaf.end()) {
+            const double x = std::min(room.right(), place.pixelOf(flipped + 1) + 4);
+            drawElided(
+                &painter_, QRectF(QPointF(x, room.top()), room.bottomRight()),
+                payloadText(batch.bytesAt(flipped, std::min(leaf.end() - flipped, kMostShownBytes)), PayloadForm::Text),
+                codeFont_, ink);
+            room.setRight(std::min(room.right(), place.pixelOf(flipped) - 2));
+        }
+        drawElided(&painter_, room, payloadText(bytes, PayloadForm::Text), codeFont_, ink);
+        return;
+    }
+    const QFont& font = leaf.damaged ? boldFont_ : font_;
+    const QString brief = shortFieldName(leaf.spec->name);
+    if (write(box.adjusted(2, 0, -2, 0), fieldNameText(leaf.spec->name), font, ink, Qt::AlignHCenter) ||
+        write(box.adjusted(1, 0, -1, 0), brief, font, ink, Qt::AlignHCenter)) {
+        return;
+    }
+    painter_.save();
+    painter_.translate(box.center());
+    painter_.rotate(-90);
+    write(QRectF(-box.height() / 2, -box.width() / 2, box.height(), box.width()), brief, font, ink, Qt::AlignHCenter);
+    painter_.restore();
+}
+
+void TimelinePainter::hexCell(const QRectF& box, std::byte value, bool flipped)
+{
+    if (flipped) {
+        drawRounded(&painter_, box, Qt::NoPen, tints_.foreground(lookOf(core::Harm::Corrupt)), 3);
+    }
+    const auto code = std::to_integer<unsigned>(value);
+    const double line = std::min<double>(scaled(18), box.height() / 2);
+    const QRectF upper(box.left(), box.center().y() - line, box.width(), line);
+    write(upper, formatHex(code, 2), codeFont_, tints_.color(flipped ? Tint::Base : Tint::Text), Qt::AlignHCenter);
+    write(upper.translated(0, line), code >= 0x20 && code < 0x7F ? QChar(code) : QChar(u'·'), codeFont_,
+          tints_.color(flipped ? Tint::Base : Tint::Text2), Qt::AlignHCenter);
+}
+
+void TimelinePainter::batchNotes(const OpenBatch& batch)
+{
+    constexpr std::uint64_t kAround = 7; // bytes on each side of the flipped one
+    const BrickPlace place = scene_.placeOf(batch.brick);
+    const Look look = lookOf(core::Harm::Corrupt);
+    const QColor ink = tints_.foreground(look);
+    const double from = scene_.fields().bottom();
+    const double top = from + scaled(18);
+    const double line = scaled(19);
+    const auto note = [&](double left, double right, const QString& first, const QString& second, const QFont& font,
+                          Qt::Alignment side) {
+        return write(QRectF(left, top, right - left, line), first, bold(font), ink, side) &&
+               write(QRectF(left, top + line, right - left, line), second, font, tints_.color(Tint::Text2), side);
+    };
+    double free = scene_.scale.left();
+    const auto crc = std::ranges::find(batch.fields, core::FieldKind::Crc,
+                                       [](const core::FieldLeaf& leaf) { return leaf.spec->kind; });
+    if (const double x = crc != batch.fields.end() ? place.pixelOf(crc->pos + 2) : -1;
+        x >= free && x < scene_.scale.right()) {
+        const QString computed = tr("computed %1").arg(formatHex(batch.computedCrc, 8));
+        painter_.fillRect(QRectF(std::round(x), from, 1, top - from), ink);
+        note(x - 4, scene_.scale.right(), tr("stored %1").arg(formatHex(batch.brick.batch.header.crc, 8)), computed,
+             codeFont_, Qt::AlignLeft);
+        free = x + QFontMetricsF(codeFont_).horizontalAdvance(computed) + scaled(12);
+    }
+    const core::Bytes flipped = batch.flip ? batch.bytesAt(batch.flip->byte, 1) : core::Bytes();
+    if (flipped.empty() || !batch.flip) {
+        return;
+    }
+    const std::uint64_t at = batch.flip->byte;
+    const std::uint64_t first = std::max(batch.from, at - std::min(at, kAround));
+    const core::Bytes bytes = batch.bytesAt(first, at - first + kAround + 1);
+    const double cell = scaled(26);
+    const double width = cell * static_cast<double>(bytes.size());
+    const double x = place.pixelOf(at) + place.perByte() / 2;
+    const double left =
+        std::max(free, std::min(x - cell * (static_cast<double>(at - first) + 0.5), scene_.scale.right() - width));
+    QColor beam = tints_.color(Tint::Selected);
+    beam.setAlphaF(0.7F);
+    painter_.setRenderHint(QPainter::Antialiasing);
+    painter_.setPen(Qt::NoPen);
+    painter_.setBrush(beam);
+    painter_.drawPolygon(QPolygonF({{scene_.bounded(place.pixelOf(first)), from},
+                                    {scene_.bounded(place.pixelOf(first + bytes.size())), from},
+                                    {left + width, top},
+                                    {left, top}}));
+    painter_.setRenderHint(QPainter::Antialiasing, false);
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        const QRectF box(left + cell * static_cast<double>(i), top, cell - 1, 2 * line);
+        const auto leaf = std::ranges::upper_bound(batch.fields, first + i, {}, &core::FieldLeaf::end);
+        painter_.fillRect(box, tints_.field(leaf != batch.fields.end() ? leaf->spec->kind : core::FieldKind::Unparsed));
+        hexCell(box, bytes[i], first + i == at);
+    }
+    const QString title = tr("Flipped bit at position %1").arg(formatCount(at));
+    const QString cure =
+        tr("The CRC matches with %1.").arg(byteText(std::to_integer<unsigned>(flipped[0]) ^ (1U << batch.flip->bit)));
+    if (!note(free, left - scaled(14), title, cure, secondaryFont(), Qt::AlignRight)) {
+        note(left + width + scaled(14), scene_.scale.right(), title, cure, secondaryFont(), Qt::AlignLeft);
+    }
+}
+
+} // namespace ui
