@@ -47,6 +47,7 @@ void measureCommands(const Options& options, const std::string& root)
     // Both are log dirs after a clean shutdown, so startup recovers only a segment without its index.
     const std::string intact = home + "/intact";
     const std::string unindexed = home + "/unindexed";
+    std::ofstream(copy + "/partition.metadata") << "version: 0\ntopic_id: p6kZxL3pRSaY5n0tQn4Zpg";
     for (const std::string& logDir : {intact, unindexed}) {
         std::filesystem::create_directory(logDir);
         running({"cp", "-rl", copy, logDir})();

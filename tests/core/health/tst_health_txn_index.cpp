@@ -356,7 +356,7 @@ void TestHealthTxnIndex::lostBytesSayNothing()
     RealTransactions torn;
     putTxnEntry(torn.txnIndex(1145), 0, 1390, 1393, 1378);
     cutTo(torn.log(1145), 22807 + 20);
-    QCOMPARE(text(torn.ids()), text("log-torn-tail"));
+    QCOMPARE(text(torn.ids()), text("log-torn-tail txn-marker-lost"));
 }
 
 void TestHealthTxnIndex::gapsOfCompactionAreNoFault()
