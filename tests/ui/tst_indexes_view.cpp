@@ -15,6 +15,7 @@
 #include "ui/chart/density_plot.h"
 #include "ui/indexes/index_diagram.h"
 #include "ui/indexes/index_health_panel.h"
+#include "ui/indexes/index_lookup.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/indexes/indexes_view.h"
 #include "ui/look/answer_line.h"
@@ -453,11 +454,12 @@ private Q_SLOTS:
         page.press(page.child<QLineEdit>(), Qt::Key_Down);
         QCOMPARE(page.shown(), u"1209 .index 33"_s);
         QTest::mouseClick(page.child<QToolButton>("indexes.play"), Qt::LeftButton);
-        QTRY_VERIFY(page.effect().contains(u"has the largest base offset"));
-        QTRY_VERIFY(page.effect().contains(u"comparison"));
+        QCOMPARE(page.child<ui::IndexLookup>()->frame(), 0U);
+        QTRY_VERIFY(page.child<ui::IndexLookup>()->frame() > 0);
 
         page.lookUp(u"1325"_s);
-        QCOMPARE(page.diagram()->notes(), (QStringList{u"skips 2 batches"_s, u"1325 is here"_s}));
+        VERIFY_SAYS(page.diagram()->notes().value(0), "skips 2 batch");
+        QCOMPARE(page.diagram()->notes().value(1), u"1325 is here"_s);
         VERIFY_SAYS(page.effect(), "A scan without indexes gives the same result");
         QCOMPARE(page.selected().offset, core::Offset{1325});
         page.lookUp(u"2409"_s);
@@ -529,7 +531,9 @@ private Q_SLOTS:
         QCOMPARE(marks(), 0U);
         QCOMPARE(page.diagram()->notes().value(1), u"1314 is here"_s);
         QCOMPARE(button->text(), u"Undo rebuild"_s);
+        page.press(page.entries(), Qt::Key_Down); // ends the lookup
         page.press(button, Qt::Key_Space);
+        QCOMPARE(page.shown(), u"1209 .index 11"_s);
         QVERIFY(isOnDisk(files));
         QCOMPARE(marks(), 5U);
         page.click("indexes.plan");

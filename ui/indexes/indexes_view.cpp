@@ -90,7 +90,9 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
         connect(document, signal, this, &IndexesView::judge);
     }
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
-        if (origin != this && !lookup_->isReading() && then_ == Then::Nothing) {
+        // What the window selects by itself after a reload must not move the page.
+        const bool reloads = context_.document.sharedPartition() != partition_;
+        if (origin != this && !reloads && !lookup_->isReading() && then_ == Then::Nothing) {
             follows_ = true;
             lookup_->clear();
             followSelection();
@@ -190,22 +192,23 @@ void IndexesView::resizeEvent(QResizeEvent*)
 
 void IndexesView::restart(core::Offset changedFrom)
 {
-    const core::PartitionDir* const partition = context_.document.partition();
-    const std::string dir = partition == nullptr ? std::string() : partition->dir;
-    if (std::exchange(dir_, dir) != dir) {
+    const auto before = std::exchange(partition_, context_.document.sharedPartition());
+    const bool reloaded = changedFrom.value == INT64_MIN;
+    if (before == nullptr || partition_ == nullptr || before->dir != partition_->dir || (reloaded && !isVisible())) {
         base_.reset();
-        follows_ = true;
         lookup_->clear();
     }
+    const bool stays = reloaded && base_; // so that a rebuilt entry heals where it is
+    follows_ = !base_ || (follows_ && !stays);
     reading_ = naming_ = false;
-    then_ = Then::Nothing;
+    then_ = stays ? Then::Select : Then::Nothing;
     health_.reset();
     chart_->forget(changedFrom);
     model_->setFile({}, focus_.file);
-    judge();
-    if (changedFrom.value == INT64_MIN) {
+    if (reloaded) {
         lookup_->askAgain();
     }
+    judge();
 }
 
 void IndexesView::judge()
@@ -221,6 +224,7 @@ void IndexesView::judge()
     state_->setVisible(health.segments.empty());
     state_->setState(tr("There are no segments, and therefore no indexes."), {});
     if (health.segments.empty()) {
+        then_ = Then::Nothing;
         return;
     }
     naming_ = document.stage() == Document::Stage::Ready &&
@@ -252,7 +256,8 @@ void IndexesView::adoptHealth(core::IndexHealth health)
         follows_ = true;
         followSelection();
     } else {
-        open(row(), focus_, then_);
+        const bool placed = focus_.slot || focus_.offset || lookup_->replay() != nullptr;
+        open(row(), placed ? focus_ : focusOnFault(row(), focus_.file), then_);
     }
 }
 
@@ -480,8 +485,7 @@ void IndexesView::showEffect()
         sentences << localized(text);
     }
     const bool intact = wrong && texts.front() == entry->effect && !shown.segment->logFault &&
-                        context_.document.coverage().isComplete() &&
-                        !lacksRecords(context_.document.findings());
+                        context_.document.coverage().isComplete() && !lacksRecords(context_.document.findings());
     aside_->setText(tr("The log is intact."));
     aside_->setVisible(intact && width() >= scaled(kNarrowWidth));
     const QString otherwise = shown.scene.file != IndexFile::TxnIndex
@@ -527,6 +531,7 @@ void IndexesView::refresh()
                                                                     : std::vector{8, offset, offset, offset, 0};
     widths.insert(widths.begin(), {2, static_cast<int>(formatCount(file.entries).size()) + 2});
     table_->horizontalHeader()->setFixedHeight(scaled(27));
+    table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive); // another column stretches now
     table_->setWidths(widths);
     if (!reading_ && diagram_->content().segment != nullptr) {
         const core::IndexRow* const entry = diagram_->content().scene.focused();

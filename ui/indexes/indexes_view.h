@@ -90,8 +90,8 @@ private:
     RowTable* table_;
     IndexEntriesModel* model_;
     IndexHealthPanel* panel_;
-    std::shared_ptr<const core::IndexHealth> health_; // null, or with segments
-    std::string dir_;                                 // of the partition that the rest is about
+    std::shared_ptr<const core::IndexHealth> health_;     // null, or with segments
+    std::shared_ptr<const core::PartitionDir> partition_; // that the rest is about
     std::optional<core::Offset> base_;
     core::IndexFocus focus_;
     bool stale_ = true;    // the findings changed while the page was hidden

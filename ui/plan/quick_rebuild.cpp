@@ -69,10 +69,10 @@ bool QuickRebuild::allows(const core::Finding& finding) const
         finding.has(core::Trait::MisplacesLogEnd) && finding.segment == partition->segments.back().base;
     // Beside other damage, an index can be the only proof of missing records.
     const auto isEvidence = [&] {
-        return finding.has(core::Trait::DanglingEntry) ||
-               std::ranges::any_of(document.findings(), [&finding](const core::Finding& other) {
-                   return other.segment == finding.segment && core::isProblem(other) && !other.file.ends_with("index");
-               });
+        return std::ranges::any_of(document.findings(), [&finding](const core::Finding& other) {
+            return core::isProblem(other) && !other.file.ends_with("index") &&
+                   (other.segment == finding.segment || finding.has(core::Trait::DanglingEntry));
+        });
     };
     return (verb == core::RepairVerb::RebuildIndexes || verb == core::RepairVerb::RebuildTxnIndex) && !needsRecovery &&
            (!isEvidence() || (document.assessment() != nullptr && onlyRebuilds(*document.assessment())));
