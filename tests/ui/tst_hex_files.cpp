@@ -123,9 +123,8 @@ void TestHexFiles::wrongChecksumIsNamed()
     Shown shown(files);
     shown.select(kLog, 0, 1);
     QVERIFY(shown.loaded());
-    QTRY_COMPARE(shown.hex().layout().ranges().size(), 1u);
-    QCOMPARE(shown.hex().layout().ranges()[0].from, 17u);
-    QCOMPARE(shown.hex().layout().ranges()[0].kind, HexRangeKind::Damaged);
+    const core::BatchPart header = shown.hex().notes().at(0).part;
+    QVERIFY(header.kind == core::BatchPart::Kind::Header && header.length == 61 && !header.crcValid);
 }
 
 void TestHexFiles::paddingIsFolded()

@@ -212,8 +212,9 @@ void BytesPanel::follow()
         showMarks();
         keepPlace_ = false;
     }
-    showPlace();
     showNote();
+    layout()->activate(); // the note takes a row from what can be revealed
+    showPlace();
     refreshHeader();
     context_.actions.refresh();
     emit loadedChanged();

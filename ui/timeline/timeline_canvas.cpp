@@ -643,6 +643,10 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Home:
     case Qt::Key_End:
         setCurrent({lane, event->key() == Qt::Key_Home ? 0 : rowsOf(data_, lane) - 1});
+        if (lane == TimelineLane::Segments) {
+            pan(scale().exactPixel(event->key() == Qt::Key_Home ? axis_.range().from : axis_.range().to) -
+                scale().left());
+        }
         break;
     case Qt::Key_Plus:
     case Qt::Key_Equal:

@@ -130,6 +130,7 @@ StartPage::StartPage(ActionRegistry& actions, Recent& recent, bool hasDemo, QWid
     , clear_(new QPushButton(this))
 {
     setObjectName(QStringLiteral("start"));
+    onEvent(this, {QEvent::Resize}, [this] { footer_->setVisible(window()->height() >= scaled(560)); });
     auto* left = layColumn(nullptr,
                            {openTitle_, folder_, file_, drop_, boxGap(scaled(8)), tryTitle_, cluster_, demo_, lessons_,
                             boxStretch(), footer_},

@@ -6,6 +6,7 @@
 #include <QMainWindow>
 #include <QMouseEvent>
 #include <QSettings>
+#include <QStyle>
 #include <QTimer>
 
 #include <algorithm>
@@ -31,6 +32,7 @@ constexpr int kRoomyHeight = 900;  // of the window; the bottom docks grow beyon
 constexpr int kFieldsPercent = 34; // of the width that it shares with Bytes
 constexpr int kWidestFields = 540;
 constexpr int kLowHeightForRecords = 1000;
+constexpr int kHeightForHealthDocks = 620;
 constexpr int kLeastBytesWidth = 380;
 constexpr int kPercent = 100;
 constexpr int kWidthForFilesAndHelp = 1800;
@@ -181,7 +183,7 @@ void WindowLayout::setWorkspace(Workspace* workspace)
 
 QSet<QString> WindowLayout::shownOn(const QString& page) const
 {
-    return wishes_.contains(page) ? wishes_.value(page) : defaultsOf(page);
+    return wishes_.value(page, tiny_ && page == u"health" ? QSet<QString>{filesId()} : defaultsOf(page));
 }
 
 void WindowLayout::setPage(const QString& page)
@@ -271,7 +273,8 @@ void WindowLayout::applySizes()
     window_->resizeDocks(sides, widths, Qt::Horizontal);
     window_->resizeDocks({bytes, fields}, {height, height}, Qt::Vertical);
     if (!narrow_ && bytes->isVisible() && fields->isVisible()) {
-        const int rest = window_->width() - (files->isVisible() ? filesWidth : 0) -
+        const int separator = window_->style()->pixelMetric(QStyle::PM_DockWidgetSeparatorExtent);
+        const int rest = window_->width() - (files->isVisible() ? filesWidth + separator : 0) - separator -
                          (side->isVisible() ? side->width() : 0) - helpWidth(*window_);
         const int fieldsWidth = fieldsWidth_ > 0 ? fieldsWidth_
                                                  : std::clamp(rest * kFieldsPercent / kPercent, scaled(kFieldsWidth),
@@ -376,7 +379,8 @@ void WindowLayout::setTimelineFull(bool full)
 
 void WindowLayout::resized()
 {
-    if (narrow_ != isNarrow()) {
+    const bool tiny = window_->height() < kHeightForHealthDocks;
+    if (std::exchange(tiny_, tiny) != tiny || narrow_ != isNarrow()) {
         arrange();
         apply();
     }

@@ -85,6 +85,7 @@ private:
     int fieldsWidth_ = 0;
     std::array<int, 3> beforeDrag_ = {};
     bool unfolded_ = false; // the user unfolded Files in a narrow window
+    bool tiny_ = false;
     bool narrow_ = false;
     QSet<QString> sized_; // docks that have their size: one that was just shown has none yet
 };

@@ -50,7 +50,8 @@ private Q_SLOTS:
         e.enter(Qt::Key_F, u"re:("_s);
         QVERIFY(e.countText().startsWith(u"Invalid regular expression"));
         QVERIFY(e.child<ui::TimelineCanvas>()->hits().empty());
-        e.enter(Qt::Key_G, u"data"_s); // as a filter, it would match every record
+        e.workspace().pages().find(u"data"_s); // as a filter, it would match every record
+        e.idle();
         QCOMPARE(e.countText(), u"0 matches"_s);
         e.press(Qt::Key_1, Qt::ControlModifier);
         e.window().showPage(u"find"_s);

@@ -187,7 +187,7 @@ private Q_SLOTS:
     void aLowWindowHasTheAxisAndOffersTheLanes()
     {
         Zoomer z;
-        QVERIFY(z.paints(u"1,000"_s) && !z.paints(u"Epochs"_s));
+        QVERIFY(z.paints(u"5,000"_s) && !z.paints(u"Epochs"_s));
         QVERIFY(!z.window().actions().action(u"view.timeline"_s)->isChecked());
         z.click(z.child<QToolButton>(u"timeline.expand"_s));
         QVERIFY(z.paints(u"Epochs"_s) && z.window().actions().action(u"view.timeline"_s)->isChecked());
