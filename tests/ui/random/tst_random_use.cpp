@@ -114,7 +114,6 @@ void confine()
 constexpr int kStepsPerStop = 10;
 constexpr auto kTour = std::to_array<std::pair<const char*, const char*>>({{"", "overview"},
                                                                            {"", "log"},
-                                                                           {"", "find"},
                                                                            {"", "groups"},
                                                                            {"", "transactions"},
                                                                            {"", "disk"},
