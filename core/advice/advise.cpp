@@ -56,7 +56,8 @@ public:
             (all_[i].front()->kind == Incident::Kind::Problem ? ofProblems.emplace_back()
                                                               : assessment_.incidents[i].steps) = stepsOf(i, repairs);
         }
-        assessment_.steps = orderSteps(ofProblems, std::move(repairs), stepBrokers(), commands_.check());
+        const std::vector<StepBroker> brokers = stepBrokers(ofProblems);
+        assessment_.steps = orderSteps(ofProblems, std::move(repairs), brokers, commands_.check());
         for (const Step& step : assessment_.steps) {
             for (const std::size_t i : step.incidents) {
                 assessment_.incidents[i].steps.push_back(step);
@@ -64,7 +65,7 @@ public:
         }
         for (std::size_t i = ofProblems.size(); i < all_.size(); ++i) { // each note stands alone
             std::vector<Step>& steps = assessment_.incidents[i].steps;
-            steps = orderSteps({&steps, 1}, {}, stepBrokers(), commands_.check());
+            steps = orderSteps({&steps, 1}, {}, brokers, commands_.check());
         }
         if (!case_.hasData()) {
             assessment_.further = collectionStep(case_);
@@ -192,6 +193,18 @@ private:
                 .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
     }
 
+    bool hasDonor(const Finding& fix) const
+    {
+        return std::ranges::any_of(assessment_.replicas, [&](const SurveyedPartition& each) {
+            for (std::size_t i = 0; i < each.comparison.needs.size(); ++i) {
+                if (each.partition.replicas[i].place == fix.logDir && !each.comparison.needs[i].fills.empty()) {
+                    return each.partition.name == lastName(fix.partition());
+                }
+            }
+            return false;
+        });
+    }
+
     /// The rows advise for any deployment. Empty unless the case shows where the other replicas are.
     std::vector<Step> stepsForMissingRecords(std::size_t incident) const
     {
@@ -202,7 +215,7 @@ private:
             return {};
         }
         const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, fix);
-        if (unseen && unseen->empty() && verdict_.complete) {
+        if (unseen && unseen->empty() && verdict_.complete && !hasDonor(fix)) {
             return {{sentence(kNoOtherReplica)}};
         }
         if (!unseen || unseen->empty() || !canBeChanged()) {
@@ -259,14 +272,8 @@ private:
             std::ranges::copy_if(stepsOfFix(incident, repairs), std::back_inserter(steps), [](const Step& step) {
                 return step.kind != StepSpec::Stop && step.kind != StepSpec::Check;
             });
-        } else if (spec.text != nullptr) {
-            const std::optional<Text> text = boundText({spec.text}, finding);
-            const std::optional<std::string> command =
-                spec.kind == StepSpec::Recheck ? commands_.check() : commands_.fromRow(spec.command, finding);
-            const std::optional<Text> loses = boundText({spec.loses}, finding);
-            if (text && command && loses) {
-                steps.push_back({*text, *command, *loses, spec.kind, spec.kind == StepSpec::OnCluster});
-            }
+        } else if (std::optional<Step> step = commands_.fromRow(spec, finding)) {
+            steps.push_back(std::move(*step));
         }
     }
 
@@ -313,28 +320,33 @@ private:
         return steps;
     }
 
-    const std::vector<StepBroker>& stepBrokers()
+    std::vector<StepBroker> stepBrokers(std::span<const std::vector<Step>> byIncident) const
     {
-        if (!brokers_.empty()) {
-            return brokers_;
+        std::set<std::optional<std::int32_t>> restarted; // before a running broker is stopped
+        for (const std::vector<Step>& steps : byIncident) {
+            const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind);
+            for (const std::size_t i : stop != steps.end() ? stop->brokers : std::vector<std::size_t>()) {
+                restarted.insert(case_.brokers()[i].nodeId);
+            }
         }
+        std::vector<StepBroker> brokers;
         for (const Broker& broker : case_.brokers()) {
-            brokers_.push_back({broker.nodeId, broker.running, !broker.peerLogDirs.empty()});
+            brokers.push_back({broker.nodeId, broker.running, !broker.peerLogDirs.empty()});
             if (!broker.running || broker.cluster == nullptr || !broker.nodeId) {
                 continue;
             }
             std::set<std::int32_t> stopped;
             for (const auto& [node, registration] : broker.cluster->quorum.brokers) {
-                if (registration.isDown()) {
+                if (registration.isDown() && !restarted.contains(node)) {
                     stopped.insert(node);
                 }
             }
-            brokers_.back().warning =
+            brokers.back().warning =
                 stopWarning(*broker.cluster, *broker.nodeId, stopped, [&](const std::string& topic) {
                     return assignmentOf({}, broker.settingsOf(topic)).minIsr;
                 });
         }
-        return brokers_;
+        return brokers;
     }
 
     const Case& case_;
@@ -347,7 +359,6 @@ private:
     const std::optional<Error> unread_;
     const std::vector<Repeats> all_; // by index of Assessment::incidents
     std::vector<RepairCandidate> candidates_;
-    std::vector<StepBroker> brokers_;
 };
 
 } // namespace

@@ -13,7 +13,54 @@ namespace core {
 
 namespace {
 
-/// Reverses escapeName().
+std::string wordsOfPaths(const std::vector<std::string>& paths)
+{
+    std::string words;
+    for (const std::string& path : paths) {
+        words += words.empty() ? "" : " ";
+        words += shellPath(path);
+    }
+    return words;
+}
+
+std::optional<std::string> commandOfRow(std::string_view pattern, const Finding& finding, const RowPaths& paths)
+{
+    const auto wordOf = [&](std::string_view key) -> std::optional<std::string> {
+        if (key == "inputs") {
+            return paths.inputs;
+        }
+        if (key == "logDir" || key == "dirPath" || key == "filePath") {
+            const std::string& logDir = paths.logDir;
+            const std::string dir = finding.dir.empty() ? logDir : joinPath(logDir, lastName(finding.dir));
+            return shellPath(key == "logDir"    ? logDir
+                             : key == "dirPath" ? joinPath(logDir, lastName(finding.partition()))
+                                                : joinPath(dir, lastName(finding.file)));
+        }
+        const std::optional<TextArg> fact = factOf(finding, key);
+        if (!fact) {
+            return std::nullopt;
+        }
+        if (pattern.size() == key.size() + 2) {
+            return fact->text;
+        }
+        return fact->kind >= FactKind::Name ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
+    };
+    std::string command;
+    std::string_view rest = pattern;
+    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
+        const std::size_t close = rest.find('}', open);
+        const std::optional<std::string> word = wordOf(rest.substr(open + 1, close - open - 1));
+        if (!word) {
+            return std::nullopt;
+        }
+        command.append(rest.substr(0, open)).append(*word);
+        rest.remove_prefix(close + 1);
+    }
+    return command.append(rest);
+}
+
+} // namespace
+
 std::string rawName(std::string_view escaped)
 {
     std::string raw;
@@ -32,17 +79,17 @@ std::string rawName(std::string_view escaped)
     return raw;
 }
 
-std::string wordsOfPaths(const std::vector<std::string>& paths)
+std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths)
 {
-    std::string words;
-    for (const std::string& path : paths) {
-        words += words.empty() ? "" : " ";
-        words += shellPath(path);
+    const std::optional<Text> text = spec.text != nullptr ? boundText({spec.text}, finding) : std::nullopt;
+    const std::optional<std::string> command =
+        spec.kind == StepSpec::Recheck ? paths.check : commandOfRow(spec.command, finding, paths);
+    const std::optional<Text> loses = boundText({spec.loses}, finding);
+    if (!text || !command || !loses) {
+        return std::nullopt;
     }
-    return words;
+    return Step{*text, *command, *loses, spec.kind, spec.kind == StepSpec::OnCluster};
 }
-
-} // namespace
 
 std::string CaseCommands::shown(const std::string& path) const
 {
@@ -112,43 +159,12 @@ std::string CaseCommands::restoreFromCopy(const Finding& finding) const
            " --replica COPY";
 }
 
-std::optional<std::string> CaseCommands::fromRow(std::string_view pattern, const Finding& finding) const
+std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
 {
-    const auto wordOf = [&](std::string_view key) -> std::optional<std::string> {
-        if (key == "inputs") {
-            return wordsOfPaths(paths());
-        }
-        if (key == "logDir" || key == "dirPath" || key == "filePath") {
-            // Only the user knows where the files of an archive belong.
-            const bool onDisk =
-                finding.logDir < case_.logDirs().size() && case_.logDirs()[finding.logDir].directory->diskPath();
-            const std::string logDir = onDisk ? pathOf(finding, true) : "LOG_DIR";
-            const std::string dir = finding.dir.empty() ? logDir : joinPath(logDir, lastName(finding.dir));
-            return shellPath(key == "logDir"    ? logDir
-                             : key == "dirPath" ? joinPath(logDir, lastName(finding.partition()))
-                                                : joinPath(dir, lastName(finding.file)));
-        }
-        const std::optional<TextArg> fact = factOf(finding, key);
-        if (!fact) {
-            return std::nullopt;
-        }
-        if (pattern.size() == key.size() + 2) {
-            return fact->text;
-        }
-        return fact->kind >= FactKind::Name ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
-    };
-    std::string command;
-    std::string_view rest = pattern;
-    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
-        const std::size_t close = rest.find('}', open);
-        const std::optional<std::string> word = wordOf(rest.substr(open + 1, close - open - 1));
-        if (!word) {
-            return std::nullopt;
-        }
-        command.append(rest.substr(0, open)).append(*word);
-        rest.remove_prefix(close + 1);
-    }
-    return command.append(rest);
+    // Only the user knows where the files of an archive belong.
+    const bool onDisk =
+        finding.logDir < case_.logDirs().size() && case_.logDirs()[finding.logDir].directory->diskPath();
+    return stepOfRow(spec, finding, {onDisk ? pathOf(finding, true) : "LOG_DIR", wordsOfPaths(paths()), check()});
 }
 
 } // namespace core

@@ -6,6 +6,19 @@
 
 namespace core {
 
+/// What the command of a catalogue row can name besides the facts of its finding.
+struct RowPaths {
+    std::string logDir = {};
+    std::string inputs = {}; // quoted
+    std::string check = {};  // the command
+};
+
+/// Nothing if the step has no text of its own, or if the finding lacks a fact that it names.
+std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
+
+/// Reverses escapeName().
+std::string rawName(std::string_view escaped);
+
 class CaseCommands {
 public:
     /// Both must outlive this object.
@@ -21,8 +34,7 @@ public:
     std::string repair(const RepairRequest& request) const;
     /// Restores the finding's partition from a COPY that the user names.
     std::string restoreFromCopy(const Finding& finding) const;
-    /// The command of a catalogue row. Nothing if the finding lacks a fact that it names.
-    std::optional<std::string> fromRow(std::string_view pattern, const Finding& finding) const;
+    std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
 
 private:
     std::string shown(const std::string& path) const;

@@ -116,6 +116,14 @@ private:
 
     Text namesOf(const std::vector<std::size_t>& turn) const
     {
+        if (!brokers_[turn.front()].host.empty()) {
+            std::vector<Text> hosts;
+            std::ranges::transform(turn, std::back_inserter(hosts),
+                                   [this](std::size_t i) { return sentence("%1", {arg::name(brokers_[i].host)}); });
+            return sentence(turn.size() == 1 ? CORE_TEXT("core", "the broker on %1")
+                                             : CORE_TEXT("core", "the brokers on %1"),
+                            {arg::text(listPhrase(hosts, hosts.size()))});
+        }
         std::vector<std::int32_t> nodes;
         for (const std::size_t i : turn) {
             if (!brokers_[i].node || !brokers_[i].hasPeers) {

@@ -13,7 +13,8 @@ struct StepBroker {
     std::optional<std::int32_t> node = {};
     bool running = false;
     bool hasPeers = false;
-    Text warning = {}; // what stopping it takes offline
+    Text warning = {};     // what stopping it takes offline
+    std::string host = {}; // escaped; it is named by this if the files are on their hosts
 };
 
 /// In `byIncident`, a step of the kind Stop, Repair or Check only marks a place; a Stop has its brokers. `repairs` keep

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/advice/stop_warning.h"
 #include "core/base/escape.h"
 #include "core/base/parallel.h"
-#include "core/cluster/fetch_steps.h"
+#include "core/cluster/host_steps.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_findings.h"
@@ -16,6 +17,11 @@ namespace core {
 namespace {
 
 constexpr unsigned kMaxReaders = 8; // each holds a parsed result, and merging them is serial
+constexpr std::size_t kMostKeptRepeats = 10'000;
+// The next merge has the steps for the others.
+constexpr std::size_t kMostAdvisedPartitions = 20;
+constexpr std::size_t kMostAdvisedHosts = 5;
+constexpr std::size_t kMostProcedures = 500;
 
 /// File names without their extension, or the whole paths where those would be ambiguous.
 std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
@@ -41,6 +47,38 @@ bool needsAFix(const Finding& finding)
     return isProblem(finding) && finding.repair.verb != RepairVerb::None;
 }
 
+/// Foreign batches with higher offsets make a replica's own later ones seem out of place, and its host takes them for
+/// the log. Where the others have everything, nothing after its first corrupt bytes is believed; its restore holds the
+/// vote.
+void distrustDisplacedLogs(std::vector<ReplicaState>& replicas)
+{
+    const auto isDisplaced = [](const ReplicaState& replica) {
+        return std::ranges::any_of(replica.holes, [&replica](const ReplicaHole& hole) {
+            return hole.bytes > 0 && (replica.tail.holdsBatches || (hole.holdsBatches && hole.offsets.size() == 0));
+        });
+    };
+    for (ReplicaState& replica : replicas) {
+        if (!isDisplaced(replica)) {
+            continue;
+        }
+        OffsetSet intact;
+        for (const ReplicaState& other : replicas) {
+            if (!isDisplaced(other) && other.topicId == replica.topicId && !firstEpochConflict(other, replica)) {
+                intact = intact | intactOffsetsOf(other, {});
+            }
+        }
+        const auto first = std::ranges::find_if(replica.holes, &ReplicaHole::bytes);
+        const OffsetSpan rest{first->offsets.from, intact.empty() ? Offset{} : intact.spans().back().to};
+        if (rest.size() > 0 && rest.to >= replica.highWatermark.value_or(replica.end) &&
+            (OffsetSet({rest}) - intact).empty()) {
+            *first = {rest, first->bytes, true};
+            replica.holes.erase(first + 1, replica.holes.end());
+            replica.end = replica.formerEnd = rest.to;
+            replica.tail = {};
+        }
+    }
+}
+
 struct ReplicaRef {
     std::string_view partition;
     std::uint32_t place = 0;
@@ -61,6 +99,64 @@ struct HostedCluster {
 
 using CauseKey = std::tuple<Severity, std::string, std::string, std::uint8_t>; // with ID, title and kind of fix
 
+struct MergedCause {
+    CaseIncident incident;
+    bool compared = false;
+    std::map<std::size_t, std::size_t> lastOnHost = {}; // its last finding on each
+    std::vector<HostProcedure> procedures = {};
+    std::size_t advised = 0; // partitions or hosts
+};
+
+struct LocalIncident : HostIncident {
+    bool superseded = false; // by what all replicas show together
+};
+
+Text hostsPhrase(const std::vector<std::string>& hosts)
+{
+    std::vector<Text> names;
+    std::ranges::transform(hosts, std::back_inserter(names),
+                           [](const std::string& host) { return sentence("%1", {arg::name(host)}); });
+    return listPhrase(names, kMostAdvisedHosts);
+}
+
+/// The verdict and the summary, from the incidents and the hosts.
+void concludeMerge(ClusterReport& report)
+{
+    Assessment& assessment = report.assessment;
+    Verdict& verdict = assessment.verdict;
+    const auto count = [&report](HostSummary::Status status) {
+        return std::ranges::count(report.hosts, status, &HostSummary::status);
+    };
+    verdict.complete = count(HostSummary::Status::Checked) == std::ssize(report.hosts);
+    verdict.problem.title = sentence(verdict.complete ? CORE_TEXT("core", "No problems found")
+                                     : count(HostSummary::Status::NotChecked) == std::ssize(report.hosts)
+                                         ? CORE_TEXT("core", "No host was checked")
+                                         : CORE_TEXT("core", "Not fully checked"));
+    for (const CaseIncident& incident : assessment.incidents) {
+        if (incident.first.severity < verdict.problem.severity.value_or(Severity::Info)) {
+            verdict.problem.severity = incident.first.severity;
+        }
+    }
+    std::map<std::pair<bool, std::string>, std::vector<std::string>> limits; // the reasons first
+    for (const HostSummary& host : report.hosts) {
+        if (!host.reason.empty()) {
+            limits[{false, host.reason}].push_back(host.name);
+        }
+        for (const std::string& note : host.notes) {
+            limits[{true, note}].push_back(host.name);
+        }
+    }
+    for (const auto& [limit, hosts] : limits) {
+        verdict.notChecked.push_back(sentence(
+            CORE_TEXT("core", "%1: %2"), {arg::text(hostsPhrase(hosts)), arg::text(storedSentence(limit.second))}));
+    }
+    assessment.summary =
+        sentence(CORE_TEXT("core", "Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4."),
+                 {arg::count(count(HostSummary::Status::Checked)), arg::count(std::ssize(report.hosts)),
+                  arg::count(static_cast<std::int64_t>(report.counts.partitions)),
+                  arg::count(static_cast<std::int64_t>(report.counts.replicas))});
+}
+
 class ClusterMerge {
 public:
     void add(HostResult result)
@@ -68,7 +164,13 @@ public:
         const std::size_t host = report_.hosts.size();
         report_.hosts.push_back(std::move(result.summary));
         for (HostIncident& incident : result.incidents) {
-            local_.emplace_back(host, std::move(incident));
+            for (Finding& finding : incident.findings) {
+                finding.input = static_cast<std::uint32_t>(host);
+            }
+            waits_ =
+                waits_ || (isProblem(incident.findings.front()) && incident.findings.front().has(Trait::ComesFirst));
+            localByPartition_.emplace(lastName(incident.findings.front().partition()), local_.size());
+            local_.push_back({std::move(incident)});
         }
         for (ResultLogDir& logDir : result.logDirs) {
             addLogDir(host, std::move(logDir));
@@ -78,36 +180,29 @@ public:
     ClusterReport finish() &&
     {
         report_.counts.clusters = clusters_.size();
-        for (std::size_t i = 0; i < local_.size(); ++i) {
-            localByPartition_.emplace(local_[i].second.partition, i);
-        }
         for (auto& each : clusters_) {
             comparePartitions(each.second);
         }
         reportEmptyLogDirs();
-        for (auto& [host, incident] : local_) {
-            if (superseded_.contains(&incident)) {
-                report_.hosts[host].action.clear(); // it was for that replica alone
-                continue;
-            }
-            // The host's last step would start its broker before the other replicas are restored.
-            if (!restores_.empty() && !incident.steps.empty() &&
-                incident.steps.back().command.starts_with("seglens check ")) {
-                incident.steps.back() = {kMergeAgain};
-            }
-            count(host, std::move(incident));
-        }
-        for (auto& [key, cause] : causes_) {
-            std::tie(cause.severity, cause.id, cause.title, std::ignore) = key;
-            if (const auto restores = restores_.find(key); restores != restores_.end()) {
-                cause.hosts.begin()->second.example.steps = restores->second.steps();
-                cause.stepsForAll = true;
-            }
-            report_.causes.push_back(std::move(cause));
-        }
-        std::ranges::stable_sort(report_.causes, {}, [](const ClusterCause& cause) {
-            return std::pair(cause.severity, -std::ssize(cause.hosts));
+        takeLocalIncidents();
+        std::vector<MergedCause*> causes;
+        std::ranges::transform(causes_, std::back_inserter(causes), [](auto& each) { return &each.second; });
+        Assessment& assessment = report_.assessment;
+        std::ranges::stable_sort(causes, {}, [&assessment](const MergedCause* cause) {
+            const Incident& first = cause->incident.first;
+            return std::tuple(first.kind, !assessment.findings[first.cause].has(Trait::ComesFirst),
+                              cause->incident.inferred, first.severity, -std::ssize(cause->lastOnHost));
         });
+        std::vector<std::vector<HostProcedure>> procedures;
+        procedures.reserve(causes.size());
+        for (MergedCause* const cause : causes) {
+            describeRepeats(*cause);
+            cause->incident.index = assessment.incidents.size();
+            assessment.incidents.push_back(std::move(cause->incident));
+            procedures.push_back(std::move(cause->procedures));
+        }
+        orderOnHosts(assessment, procedures, stepBrokers());
+        concludeMerge(report_);
         return std::move(report_);
     }
 
@@ -132,21 +227,184 @@ private:
             report_.hosts[host].notes.push_back("It has the same node ID as " + report_.hosts[first].name +
                                                 ", so their replicas were not compared with each other.");
         }
-        places_.push_back({report_.hosts[host].name, shared.path});
+        places_.push_back({host, report_.hosts[host].name, shared.path});
         logDirs_.push_back({std::move(logDir), host, first});
     }
 
-    void count(std::size_t host, HostIncident incident, std::uint8_t kind = 0)
+    /// Every finding of `incident` counts for its host.
+    MergedCause& count(HostIncident incident, bool compared)
     {
-        ClusterCause& cause = causes_[{incident.severity, incident.id, incident.title, kind}];
-        CauseOnHost& onHost = cause.hosts[host];
-        ++cause.count;
-        if (!incident.dir.empty() && onHost.dirs.size() < kMostPlaces) {
-            onHost.dirs.insert(incident.dir);
+        std::vector<Finding>& kept = report_.assessment.findings;
+        const Finding& first = incident.findings.front();
+        const auto [at, isNew] = causes_.try_emplace({incident.severity, first.id, incident.title, first.fixVariant});
+        MergedCause& cause = at->second;
+        if (isNew) {
+            const auto kind = incident.severity == Severity::Info ? Incident::Kind::Notice : Incident::Kind::Problem;
+            cause = {{incident.consequence, first.inferred, {kind, incident.severity, kept.size(), kept.size()}},
+                     compared};
+            cause.incident.why = std::move(incident.why);
         }
-        if (++onHost.count == 1) {
-            onHost.example = std::move(incident);
+        for (Finding& finding : incident.findings) {
+            const auto [last, isFirst] = cause.lastOnHost.try_emplace(finding.input);
+            if (!isFirst && cause.incident.findings.size() >= kMostKeptRepeats) {
+                ++report_.sources[last->second].count;
+                continue;
+            }
+            if (!isNew && &finding == &first) {
+                cause.incident.repeats.push_back(kept.size());
+            }
+            cause.incident.findings.push_back(last->second = kept.size());
+            report_.sources.push_back({incident.title, incident.place});
+            kept.push_back(std::move(finding));
         }
+        return cause;
+    }
+
+    /// False past the limit, which the steps then mention.
+    bool mayAdvise(MergedCause& cause, std::size_t limit)
+    {
+        if (cause.advised < limit && procedures_ < kMostProcedures) {
+            ++cause.advised;
+            return true;
+        }
+        if (cause.advised != SIZE_MAX && cause.incident.first.kind == Incident::Kind::Problem &&
+            procedures_ < 2 * kMostProcedures) {
+            advise(cause, nextMerge(cause.incident.first.severity));
+        }
+        cause.advised = SIZE_MAX;
+        return false;
+    }
+
+    static HostProcedure nextMerge(Severity severity)
+    {
+        return {{.text = sentence(CORE_TEXT("core", "The next merge lists further steps.")),
+                 .kind = severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own},
+                {.kind = StepSpec::Check}};
+    }
+
+    void advise(MergedCause& cause, HostProcedure steps)
+    {
+        ++procedures_;
+        for (const Step& step : steps) {
+            if (step.kind == StepSpec::Stop) {
+                stopped_.insert(step.brokers.front());
+            }
+        }
+        cause.procedures.push_back(std::move(steps));
+    }
+
+    void takeLocalIncidents()
+    {
+        std::set<std::size_t> restored; // hosts
+        for (const LocalIncident& incident : local_) {
+            if (const std::size_t host = incident.findings.front().input; incident.superseded) {
+                report_.hosts[host].action.clear(); // it was for that replica alone
+                restored.insert(host);
+            }
+        }
+        std::set<std::pair<const MergedCause*, std::size_t>> advised;
+        for (LocalIncident& incident : local_) {
+            if (incident.superseded) {
+                continue;
+            }
+            incident.findings.resize(1);
+            const Finding finding = incident.findings.front();
+            const CheckInfo* const check = findCheck(finding.id);
+            incident.title = !incident.title.empty() ? incident.title : check == nullptr ? finding.id : check->title;
+            if (incident.consequence.empty()) {
+                incident.consequence = sentence(CORE_TEXT("core", "%1."), {arg::text(storedSentence(incident.title))});
+            }
+            if (incident.why.empty()) {
+                incident.why = {finding.sentence};
+            }
+            std::vector<Step> steps = std::move(incident.steps);
+            // The host planned such a repair together with those that the comparison has replaced.
+            const bool outdated = restored.contains(finding.input) && isProblem(finding) &&
+                                  (steps.empty() || std::ranges::any_of(steps, [](const Step& step) {
+                                       return step.kind == StepSpec::Repair && !step.loses.empty();
+                                   }));
+            if (steps.empty() && !finding.repair.how.empty()) {
+                steps = {{finding.repair.how}};
+            }
+            MergedCause& cause = count(std::move(incident), false);
+            // All hosts say the same about a topic or a client.
+            const bool once = !isProblem(finding) || finding.has(Trait::Topic | Trait::OpenTransaction);
+            if (advised.emplace(&cause, once ? 0 : finding.input).second && mayAdvise(cause, kMostAdvisedHosts)) {
+                advise(cause, outdated
+                                  ? nextMerge(cause.incident.first.severity)
+                                  : stepsOnHost(std::move(steps), finding.input, report_.hosts[finding.input].name));
+            }
+        }
+    }
+
+    void describeRepeats(MergedCause& cause) const
+    {
+        CaseIncident& told = cause.incident;
+        if (!cause.compared) {
+            std::vector<std::string> hosts;
+            std::ranges::transform(cause.lastOnHost, std::back_inserter(hosts),
+                                   [this](const auto& each) { return report_.hosts[each.first].name; });
+            told.why.push_back(sentence(CORE_TEXT("core", "Found on %1."), {arg::text(hostsPhrase(hosts))}));
+            return;
+        }
+        std::vector incidents{told.first};
+        std::ranges::transform(told.repeats, std::back_inserter(incidents),
+                               [](std::size_t i) { return Incident{.cause = i, .fix = i}; });
+        Repeats repeats;
+        std::ranges::transform(incidents, std::back_inserter(repeats), [](const Incident& each) { return &each; });
+        told.title =
+            incidentTitle([this](std::size_t i) -> const Finding& { return report_.assessment.findings[i]; }, repeats);
+    }
+
+    std::vector<StepBroker> stepBrokers() const
+    {
+        std::vector<StepBroker> brokers;
+        brokers.reserve(report_.hosts.size());
+        for (const HostSummary& host : report_.hosts) {
+            brokers.push_back({.hasPeers = report_.hosts.size() > 1, .host = host.name});
+        }
+        for (const HostedLogDir& logDir : logDirs_) {
+            StepBroker& broker = brokers[logDir.host];
+            broker.running = broker.running || logDir.shared.broker.running;
+            if (broker.running && !broker.node && logDir.shared.broker.node && stopped_.contains(logDir.host)) {
+                broker.node = logDir.shared.broker.node;
+                broker.warning = warningFor(logDir.shared.clusterId, *broker.node);
+            }
+        }
+        return brokers;
+    }
+
+    /// By the assignments in the node's own result.
+    Text warningFor(const std::string& clusterId, std::int32_t node) const
+    {
+        ClusterState cluster;
+        std::map<std::string, std::int64_t> minIsr;
+        std::set<std::int32_t> down;
+        for (const HostedLogDir& logDir : logDirs_) {
+            const ReplicaState& broker = logDir.shared.broker;
+            if (logDir.shared.clusterId != clusterId || !broker.node) {
+                continue;
+            }
+            cluster.quorum.brokers[*broker.node];
+            if (!broker.running && !stopped_.contains(logDir.host)) { // the steps start those first
+                down.insert(*broker.node);
+            }
+            for (std::size_t i = 0; broker.node == node && i < logDir.replicas.size(); ++i) {
+                const std::optional<Assignment> assignment = logDir.replicas.unpack(i, broker).assignment;
+                const std::string_view dir = logDir.replicas.partition(i);
+                const std::optional<PartitionDirName> name = assignment ? parsePartitionDirName(dir) : std::nullopt;
+                if (assignment && dir == kClusterMetadataDir) {
+                    for (const std::int32_t voter : assignment->state.replicas) {
+                        cluster.quorum.voters[voter];
+                    }
+                } else if (name) {
+                    cluster.topics[name->topic].name = name->topic;
+                    cluster.topics[name->topic].partitions[name->partition] = assignment->state;
+                    minIsr[name->topic] = assignment->minIsr;
+                }
+            }
+        }
+        return stopWarning(cluster, node, down, [&minIsr](const std::string& topic) { return minIsr[topic]; });
     }
 
     void comparePartitions(HostedCluster& cluster)
@@ -162,7 +420,7 @@ private:
         for (auto first = all.begin(); first != all.end();) {
             const auto end = std::find_if(
                 first, all.end(), [&first](const ReplicaRef& each) { return each.partition != first->partition; });
-            PartitionReplicas partition{.name = std::string(first->partition), .rules = cluster.newest.rules};
+            HostedPartition partition{{.name = std::string(first->partition), .rules = cluster.newest.rules}};
             const bool usable = gather({first, end}, partition);
             applyAssignment(cluster, partition, usable);
             comparePartition(partition, usable);
@@ -171,7 +429,7 @@ private:
     }
 
     /// Takes the assignment from the newest metadata. False if a replica was left out.
-    bool gather(std::span<const ReplicaRef> listed, PartitionReplicas& partition)
+    bool gather(std::span<const ReplicaRef> listed, HostedPartition& partition)
     {
         constexpr std::size_t kMostReplicas = 32; // comparing takes cubic time
         partition.replicas.reserve(std::min(listed.size(), kMostReplicas));
@@ -192,6 +450,13 @@ private:
             } else if (std::ranges::none_of(partition.replicas, [&](const ReplicaState& each) {
                            return logDirs_[each.place].host == logDir.firstHost && each.node == replica.state.node;
                        })) {
+                partition.markers.insert(replica.markers.begin(), replica.markers.end());
+                if (replica.state.cleanedTo > Offset{}) {
+                    partition.checkpoints.emplace(ref.place, kCleanerPointFile);
+                }
+                if (!replica.state.segments.empty() && replica.logStart > replica.state.segments.front()) {
+                    partition.checkpoints.emplace(ref.place, kLogStartFile);
+                }
                 partition.replicas.push_back(std::move(replica.state));
             }
         }
@@ -256,7 +521,7 @@ private:
         }
         const auto& [clusterId, cluster] = *clusters_.begin();
         for (const auto& [host, place] : emptyPlaces) {
-            const std::string& name = places_[place].host; // of several, only a name such as kafka-2 tells which
+            const std::string& name = places_[place].name; // of several, only a name such as kafka-2 tells which
             const std::string digits = name.substr(name.find_last_not_of("0123456789") + 1);
             const bool alone = emptyPlaces.size() == 1;
             const auto unseen = std::ranges::find_if(cluster.replicasOfUnseen, [&](const auto& each) {
@@ -265,31 +530,29 @@ private:
             if (unseen == cluster.replicasOfUnseen.end()) {
                 continue;
             }
-            const std::vector findings{
-                emptyLogDirFinding(unseen->first, places_[place].path, clusterId, unseen->second)};
-            HostIncident incident = mergedIncident(findings, incidentsOf(findings).front());
-            incident.steps = stepsOnHost(findings.front(), places_[place]);
-            count(host, std::move(incident));
+            std::vector findings{emptyLogDirFinding(unseen->first, places_[place].path, clusterId, unseen->second)};
+            findings.front().input = static_cast<std::uint32_t>(host);
+            advise(countCompared(findings, incidentsOf(findings).front(), 1),
+                   adviceFor(findings.front(), places_[place]));
         }
     }
 
-    static HostIncident mergedIncident(const std::vector<Finding>& findings, const Incident& incident)
+    /// The first `compared` of the findings are those of the comparison.
+    MergedCause& countCompared(const std::vector<Finding>& findings, const Incident& incident, std::size_t compared)
     {
         const Finding& cause = findings[incident.cause];
         const FindingAt at = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
-        return {cause.id,
-                incident.severity,
-                cause.dir,
-                cause.dir,
-                english(cause.sentence),
-                english(cause.cause),
-                english(cause.repair.how),
-                "",
-                cause.dir,
-                english(incidentTitle(at, {&incident}))};
+        HostIncident merged{{cause}, incident.severity, checkRow(cause.id).info.title, cause.dir};
+        merged.why = incidentReasons(at, incident, incidentTitle(at, {&incident}));
+        for (const std::size_t i : incident.related) {
+            if (i < compared && isProblem(findings[i])) {
+                merged.findings.push_back(findings[i]);
+            }
+        }
+        return count(std::move(merged), true);
     }
 
-    void comparePartition(PartitionReplicas& partition, bool usable)
+    void comparePartition(HostedPartition& partition, bool usable)
     {
         ReplicaCounts& counts = report_.counts;
         ++counts.partitions;
@@ -306,7 +569,19 @@ private:
                 return hole.bytes == 0 && hole.offsets.from >= first && hole.offsets.from < cleanedTo;
             });
         }
-        const ReplicaComparison comparison = compareReplicas(partition);
+        distrustDisplacedLogs(partition.replicas);
+        const ReplicaComparison& comparison = partition.comparison = compareReplicas(partition);
+        const auto isChecked = [](const HostSummary& host) { return host.status == HostSummary::Status::Checked; };
+        const auto loses = [](const ReplicaNeeds& needs) { return !needs.lost.empty(); };
+        if (std::ranges::any_of(comparison.needs, loses)) { // without the metadata, any host may have a replica
+            partition.allRead =
+                partition.assignment ? partition.isComplete() : usable && std::ranges::all_of(report_.hosts, isChecked);
+        }
+        std::erase_if(partition.markers, [&comparison](Offset marker) {
+            return std::ranges::none_of(comparison.needs, [marker](const ReplicaNeeds& needs) {
+                return (OffsetSet({{marker, marker + 1}}) - OffsetSet(needs.lost)).empty();
+            });
+        });
         counts.withoutEpochs += std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable) ? 0U : 1U;
         for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
             const ReplicaState& replica = partition.replicas[i];
@@ -317,123 +592,172 @@ private:
                 report_.largestRunningLag = std::ranges::max(report_.largestRunningLag, lag, {}, &RunningLag::offsets);
             }
         }
-        report(partition, comparison);
+        report(partition);
     }
 
-    /// What the hosts found in their replicas of the partition.
-    std::vector<HostIncident*> localIncidentsOf(const std::string& partition, std::span<const ReplicaState> replicas)
+    /// What the hosts found in these replicas of the partition.
+    std::vector<std::pair<LocalIncident*, const ReplicaState*>> localIncidentsOf(const std::string& partition,
+                                                                                 std::span<const ReplicaState> replicas)
     {
-        std::vector<HostIncident*> incidents;
+        std::vector<std::pair<LocalIncident*, const ReplicaState*>> incidents;
         for (auto [each, end] = localByPartition_.equal_range(partition); each != end; ++each) {
-            auto& [host, incident] = local_[each->second];
-            if (std::ranges::count(replicas, host,
-                                   [this](const ReplicaState& replica) { return logDirs_[replica.place].host; }) > 0) {
-                incidents.push_back(&incident);
+            LocalIncident& incident = local_[each->second];
+            const auto replica = std::ranges::find(replicas, incident.findings.front().input,
+                                                   [this](const ReplicaState& one) { return places_[one.place].host; });
+            if (replica != replicas.end() && !incident.superseded) {
+                incidents.emplace_back(&incident, &*replica);
             }
         }
         return incidents;
     }
 
-    /// What a host advises for its replica alone gives way to what all replicas show together. Returns the worst of it.
-    Severity supersede(const std::string& partition, std::span<const ReplicaState> replicas, const FindingSet& kinds)
+    void supersede(const std::string& partition, std::span<const ReplicaState> replicas, const FindingSet& kinds)
     {
-        Severity worst = Severity::Info;
-        for (const HostIncident* const incident : localIncidentsOf(partition, replicas)) {
-            if (kinds.contains(incident->id)) {
-                superseded_.insert(incident);
-                // One host cannot know whether its replica can be elected.
-                worst =
-                    FindingSet{Trait::Replicas}.contains(incident->id) ? worst : std::min(worst, incident->severity);
-            }
+        for (const auto& [incident, replica] : localIncidentsOf(partition, replicas)) {
+            incident->superseded = kinds.contains(incident->findings.front().id);
         }
-        return worst;
     }
 
-    /// The findings of a partition form the same incidents as in a check of its files.
-    void report(const PartitionReplicas& partition, const ReplicaComparison& comparison)
+    std::vector<Finding> findingsOf(const HostedPartition& partition)
     {
         std::vector<Finding> findings;
         const auto placeOf = [&](std::size_t replica) { return partition.replicas[replica].place; };
-        reportReplicas(partition, comparison,
-                       {[&](std::size_t replica) { return places_[placeOf(replica)].host + ":" + partition.name; }},
-                       [&](std::size_t replica, Finding finding) {
-                           finding.logDir = static_cast<std::uint32_t>(placeOf(replica));
-                           findings.push_back(std::move(finding));
-                       });
+        ReplicaWords words{[&](std::size_t replica) { return places_[placeOf(replica)].name + ":" + partition.name; }};
+        for (const Offset marker : partition.markers) {
+            words.markers.push_back({.marker = TxnMarker{marker}});
+        }
+        reportReplicas(partition, partition.comparison, words, [&](std::size_t replica, Finding finding) {
+            finding.logDir = static_cast<std::uint32_t>(placeOf(replica));
+            finding.input = static_cast<std::uint32_t>(places_[finding.logDir].host);
+            findings.push_back(std::move(finding));
+        });
         constexpr std::size_t kMaxTimelines = 1000;
         if (report_.timelines.size() < kMaxTimelines && std::ranges::any_of(findings, isProblem)) {
-            std::vector<TimelineRow>& rows = report_.timelines[partition.name] = comparedRows(partition, comparison);
+            std::vector<TimelineRow>& rows = report_.timelines[partition.name] =
+                comparedRows(partition, partition.comparison);
             for (std::size_t i = 0; i < rows.size(); ++i) {
-                rows[i].name = sentence("%1", {arg::name(places_[placeOf(i)].host)});
+                rows[i].name = sentence("%1", {arg::name(places_[placeOf(i)].name)});
             }
         }
-        for (const Incident& incident : findings.empty() ? std::vector<Incident>() : incidentsOf(findings)) {
-            const Finding& cause = findings[incident.cause];
-            const auto& explains = checkRow(cause.id).explains;
-            const bool explainsLocal = needsAFix(cause) && explains.size() > 0;
-            const Severity severity =
-                supersede(partition.name, partition.replicas,
-                          explainsLocal ? explains.begin()->effects : FindingSet{Trait::Replicas});
+        return findings;
+    }
+
+    /// Adds the hosts' own findings, as a check of all files rates them. Returns the incidents by the index of their
+    /// causes.
+    std::map<std::size_t, LocalIncident*> addLocalFindings(const HostedPartition& partition,
+                                                           std::vector<Finding>& findings)
+    {
+        std::map<std::size_t, ReplicaOutcome> outcomes; // by place
+        for (const Finding& finding : findings) {
+            if (ReplicaOutcome::isStatedBy(finding)) {
+                outcomes[finding.logDir].add(finding);
+            }
+        }
+        std::map<std::size_t, LocalIncident*> incidents;
+        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
+            incidents[findings.size()] = incident;
+            incident->severity = Severity::Info;
+            for (Finding finding : incident->findings) {
+                finding.logDir = static_cast<std::uint32_t>(replica->place);
+                // A result does not say which finding makes startup discard records.
+                finding.cost.records = replica->recoveryCut && finding.has(Trait::CorruptLog) ? 1 : 0;
+                if (const auto outcome = outcomes.find(replica->place);
+                    outcome != outcomes.end() && outcome->second.explains(finding)) {
+                    outcome->second.cap(finding);
+                }
+                incident->severity = std::min(incident->severity, finding.severity);
+                findings.push_back(std::move(finding));
+            }
+        }
+        return incidents;
+    }
+
+    /// The findings of a partition form the same incidents as in a check of its files.
+    void report(const HostedPartition& partition)
+    {
+        std::vector<Finding> findings = findingsOf(partition);
+        const std::size_t compared = findings.size();
+        if (partition.isComplete() && std::ranges::none_of(findings, needsAFix)) {
+            stopAskingForReplicas(partition);
+        }
+        if (findings.empty()) {
+            return;
+        }
+        supersede(partition.name, partition.replicas, {Trait::Replicas}); // one host cannot know who can be elected
+        const std::map<std::size_t, LocalIncident*> local = addLocalFindings(partition, findings);
+        bool restored = false;
+        for (const Incident& incident : incidentsOf(findings)) {
+            if (incident.cause >= compared) {
+                continue;
+            }
+            for (const std::size_t i : incident.related) {
+                if (local.contains(i)) {
+                    local.at(i)->superseded = true;
+                }
+            }
             if (incident.kind == Incident::Kind::Routine) {
                 continue;
             }
-            HostIncident merged = mergedIncident(findings, incident);
-            merged.severity = explainsLocal ? std::min(incident.severity, severity) : incident.severity;
-            if (cause.repair.verb == RepairVerb::Restore) {
-                restores_[{merged.severity, merged.id, merged.title, cause.fixVariant}].add(cause, partition,
-                                                                                            comparison, places_);
-            } else {
-                merged.steps = stepsOnHost(cause, places_[cause.logDir]);
+            const Finding& finding = findings[incident.cause];
+            MergedCause& cause = countCompared(findings, incident, compared);
+            const bool restores = finding.repair.verb == RepairVerb::Restore && isProblem(finding);
+            if ((restores && std::exchange(restored, true)) ||
+                !mayAdvise(cause, restores && waits_ ? 0 : kMostAdvisedPartitions)) {
+                continue;
             }
-            count(logDirs_[cause.logDir].host, merged, cause.fixVariant);
-            for (const std::size_t i : incident.related) {
-                if (isProblem(findings[i])) {
-                    count(logDirs_[findings[i].logDir].host, merged, cause.fixVariant);
-                }
+            for (HostProcedure& steps :
+                 restores ? restoresOf(partition, finding, std::span(findings).first(compared), places_, restores_)
+                          : std::vector<HostProcedure>{adviceFor(finding, places_[finding.logDir])}) {
+                advise(cause, std::move(steps));
             }
-        }
-        if (partition.isComplete() && std::ranges::none_of(findings, needsAFix)) {
-            stopAskingForReplicas(partition);
         }
     }
 
     /// Every replica was compared, and none can add anything.
-    void stopAskingForReplicas(const PartitionReplicas& partition)
+    void stopAskingForReplicas(const HostedPartition& partition)
     {
-        for (HostIncident* const incident : localIncidentsOf(partition.name, partition.replicas)) {
-            if (FindingSet{Trait::OffsetGap | Trait::MissingRecords}.contains(incident->id) &&
-                !FindingSet{Trait::CorruptLog}.contains(incident->id)) {
-                incident->steps = {{kNoOtherReplica}};
+        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
+            const Finding& cause = incident->findings.front();
+            const auto i = static_cast<std::size_t>(replica - partition.replicas.data());
+            const bool hasDonor = i < partition.comparison.needs.size() && !partition.comparison.needs[i].fills.empty();
+            if (cause.has(Trait::OffsetGap | Trait::MissingRecords) && !cause.has(Trait::CorruptLog) && !hasDonor) {
+                incident->steps = {{sentence(kNoOtherReplica)}};
             }
         }
     }
 
     ClusterReport report_;
-    std::vector<std::pair<std::size_t, HostIncident>> local_; // with their hosts
-    std::map<CauseKey, ClusterCause> causes_;
-    std::map<CauseKey, RestoreSteps> restores_;
+    std::vector<LocalIncident> local_;
+    std::multimap<std::string, std::size_t> localByPartition_;
+    std::map<CauseKey, MergedCause> causes_;
     std::map<std::string, HostedCluster> clusters_;
     std::map<std::pair<std::string, std::int64_t>, std::size_t> nodes_; // the first host of each
     std::vector<HostLogDir> places_;
     std::vector<HostedLogDir> logDirs_; // by place
-    std::multimap<std::string_view, std::size_t> localByPartition_;
-    std::set<const HostIncident*> superseded_;
+    std::set<std::size_t> stopped_;     // hosts, by some step
+    std::size_t procedures_ = 0;
+    std::size_t restores_ = 0;
+    bool waits_ = false; // a host has a problem whose steps decide what is still to be restored
 };
 
 } // namespace
 
-std::optional<Severity> ClusterReport::severity() const
+std::map<std::size_t, std::vector<std::size_t>> ClusterReport::byHost(const CaseIncident& incident) const
 {
-    Severity worst = causes.empty() ? Severity::Info : causes.front().severity;
-    for (const HostSummary& host : hosts) { // --limit may have left its findings out
-        worst = std::min(worst, host.severity.value_or(Severity::Info));
+    std::map<std::size_t, std::vector<std::size_t>> findings;
+    for (const std::size_t i : incident.findings) {
+        findings[assessment.findings[i].input].push_back(i);
     }
-    return worst == Severity::Info ? std::nullopt : std::optional(worst);
+    return findings;
 }
 
-bool ClusterReport::complete() const
+std::uint64_t ClusterReport::countOf(std::span<const std::size_t> findings) const
 {
-    return std::ranges::count(hosts, HostSummary::Status::Checked, &HostSummary::status) == std::ssize(hosts);
+    std::uint64_t count = 0;
+    for (const std::size_t i : findings) {
+        count += sources[i].count;
+    }
+    return count;
 }
 
 Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,

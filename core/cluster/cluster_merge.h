@@ -1,5 +1,6 @@
 #pragma once
-// Merges the check results of many hosts: each cause once, and the replicas of each partition compared.
+// Merges the check results of many hosts into one assessment: each cause once, and the replicas of each partition
+// compared.
 
 #include <functional>
 #include <map>
@@ -9,19 +10,11 @@
 
 namespace core {
 
-struct CauseOnHost {
-    std::uint64_t count = 0;
-    HostIncident example = {};
-    std::set<std::string> dirs = {}; // at most kMostPlaces
-};
-
-struct ClusterCause {
-    std::string id = {};
-    std::string title = {}; // empty: that of the id
-    Severity severity = Severity::Info;
-    std::uint64_t count = 0;
-    std::map<std::size_t, CauseOnHost> hosts = {}; // by index in ClusterReport::hosts; never empty
-    bool stepsForAll = false;                      // the steps of the first host's example cover the other places too
+/// What the merged JSON says of a finding besides its members.
+struct FindingSource {
+    std::string title = {};
+    std::string place = {};
+    std::uint64_t count = 1; // with the repeats on its host that were not kept
 };
 
 struct ReplicaCounts {
@@ -42,15 +35,17 @@ struct RunningLag {
 };
 
 struct ClusterReport {
+    /// Its findings are the causes of its incidents, unsorted. Finding::input and Step::brokers are hosts.
+    Assessment assessment = {};
+    std::vector<FindingSource> sources = {}; // by finding
     std::vector<HostSummary> hosts = {};
-    std::vector<ClusterCause> causes = {}; // worst first
     ReplicaCounts counts = {};
     RunningLag largestRunningLag = {};
     std::map<std::string, std::vector<TimelineRow>> timelines = {}; // of some partitions whose replicas differ
 
-    /// The worst above info.
-    std::optional<Severity> severity() const;
-    bool complete() const;
+    /// The findings of an incident, by host.
+    std::map<std::size_t, std::vector<std::size_t>> byHost(const CaseIncident& incident) const;
+    std::uint64_t countOf(std::span<const std::size_t> findings) const;
 };
 
 using ResultOpener = std::function<Result<FileContent>(const std::string& file)>;

@@ -1,12 +1,12 @@
 #pragma once
-// The report on a cluster as text and JSON.
+// Merged results for a terminal and as JSON.
 
 #include "core/cluster/cluster_merge.h"
 #include "core/report/text/document.h"
 
 namespace core {
 
-/// JSON has everything. Text shortens long lists and ends with the verdict.
-void writeClusterReport(DocumentWriter& document, const ClusterReport& report);
+/// Text is the answer of `check`, wrapped at `columns` unless that is 0. JSON has everything.
+void writeClusterReport(DocumentWriter& document, const ClusterReport& report, std::size_t columns = 0);
 
 } // namespace core

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/health/catalogue/check_row.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_words.h"
 
@@ -10,55 +9,20 @@ namespace core {
 
 namespace {
 
-Text storedTitle(const ClusterCause& cause)
+void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident& incident)
 {
-    const CheckInfo* const check = findCheck(cause.id);
-    return storedSentence(!cause.title.empty() ? cause.title : check == nullptr ? cause.id : check->title);
-}
-
-Text hostsOf(const ClusterReport& report, const ClusterCause& cause)
-{
-    constexpr std::size_t kMaxNames = 5;
-    std::vector<Text> names;
-    for (const auto& [host, onHost] : cause.hosts) {
-        if (names.size() == kMaxNames) {
-            names.push_back(sentence(CORE_TEXT("core", "and %1 more"), {cell::count(cause.hosts.size() - kMaxNames)}));
-            break;
-        }
-        names.push_back(cell::asText(arg::name(report.hosts[host].name)));
-    }
-    return cell::list(names);
-}
-
-void addCause(FrontPage& page, const ClusterReport& report, const ClusterCause& cause)
-{
-    const HostIncident& example = cause.hosts.begin()->second.example;
-    const Text hosts = hostsOf(report, cause);
-    FrontPage::Incident& incident = page.incidents.emplace_back(
-        FrontPage::Incident{cause.severity,
-                            example.consequence.empty() ? storedTitle(cause) : storedSentence(example.consequence),
-                            {storedSentence(example.sentence)}});
-    for (const HostStep& step : example.steps.empty() ? std::vector<HostStep>{{example.fix}} : example.steps) {
-        if (!step.text.empty()) {
-            incident.steps.push_back(
-                {storedSentence(step.text), step.command, step.loses.empty() ? Text{} : storedSentence(step.loses)});
-        }
-    }
-    const bool compared = FindingSet{Trait::Replicas}.contains(cause.id);
-    if (cause.count > 1 || !compared) {
-        incident.why.push_back(
-            sentence(cause.count > 1 && !cause.stepsForAll
-                         ? CORE_TEXT("core", "Found in %2 places on %1. The steps are for the first one.")
-                         : CORE_TEXT("core", "Found on %1."),
-                     {arg::text(hosts), cell::count(cause.count)}));
-    }
-    // The steps of a host's own result have its paths.
-    incident.place = compared ? Text{} : cell::asText(arg::name(report.hosts[cause.hosts.begin()->first].name));
-    const auto rows = report.timelines.find(example.partition);
-    if (!compared || rows == report.timelines.end() || page.incidents.size() > FrontPage::kMaxIncidents) {
+    const Finding& cause = report.assessment.findings[incident.first.cause];
+    const auto rows = report.timelines.find(cause.dir);
+    if (!cause.has(Trait::Replicas) || rows == report.timelines.end()) {
         return;
     }
-    if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, incident.steps)) {
+    std::vector<Step> steps;
+    std::ranges::copy_if(report.assessment.steps, std::back_inserter(steps),
+                         [&cause](const Step& step) { return step.partition == cause.dir; });
+    if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, steps)) {
+        if (risk->saved) {
+            risk->result = sentence(CORE_TEXT("core", "All saved, unless the repair on the host refuses."));
+        }
         page.risks.push_back(std::move(*risk));
     }
     if (page.replicas.empty()) {
@@ -66,39 +30,37 @@ void addCause(FrontPage& page, const ClusterReport& report, const ClusterCause& 
     }
 }
 
-void addHostCoverage(FrontPage& page, const ClusterReport& report)
+void addAnswer(FrontPage& page, const ClusterReport& report)
 {
-    const auto checked = std::ranges::count(report.hosts, HostSummary::Status::Checked, &HostSummary::status);
-    page.checked = {sentence(CORE_TEXT("core", "Hosts that were checked completely: %1 of %2"),
-                             {arg::count(checked), cell::count(report.hosts.size())})};
+    const Assessment& assessment = report.assessment;
+    const Verdict& verdict = assessment.verdict;
+    for (const CaseIncident& incident : assessment.incidents) {
+        if (incident.first.kind == Incident::Kind::Problem) {
+            page.incidents.push_back({incident.first.severity, incident.title, incident.why, incident.inferred});
+        }
+        if (incident.index < std::min(page.incidents.size(), FrontPage::kMaxIncidents)) {
+            addRiskOf(page, report, incident);
+        }
+    }
+    page.steps = assessment.steps;
+    for (Step& step : page.steps) {
+        if (step.kind == StepSpec::Fetch || step.kind == StepSpec::Export) {
+            step.incidents.clear(); // the page lists every repair, and so what must come before it
+        }
+    }
+    page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
+                                           : page.incidents.front().title;
+    page.style = verdict.problem.severity ? severityName(*verdict.problem.severity)
+                 : verdict.complete       ? "none"
+                                          : "info";
+    page.checked = {assessment.summary};
     if (report.counts.partitions > report.counts.single) {
         page.checked.push_back(
             sentence(CORE_TEXT("core", "The topic IDs, leader epochs and log end offsets of the replicas")));
     }
-    for (const HostSummary& host : report.hosts) {
-        if (host.status != HostSummary::Status::Checked) {
-            page.notChecked.push_back(
-                sentence(CORE_TEXT("core", "%1: %2"), {arg::name(host.name), arg::text(storedSentence(host.reason))}));
-        }
-    }
+    page.notChecked = verdict.notChecked;
     page.notChecked.push_back(sentence(CORE_TEXT("core", "Whether the replicas have the same content")));
     page.notChecked.push_back(sentence(CORE_TEXT("core", "The disks, the network and the clients")));
-}
-
-void addHeadline(FrontPage& page, const ClusterReport& report)
-{
-    const std::optional<Severity> severity = report.severity();
-    page.style = severity ? severityName(*severity) : report.complete() ? "none" : "info";
-    if (!page.incidents.empty() && page.incidents.front().severity == severity) {
-        page.headline = page.incidents.front().title;
-    } else if (severity) { // --limit has left its findings out
-        const HostSummary& worst = *std::ranges::find(report.hosts, severity, &HostSummary::severity);
-        page.headline =
-            sentence(CORE_TEXT("core", "%1: %2"), {arg::name(worst.name), arg::text(storedSentence(worst.sentence))});
-    } else {
-        page.headline = sentence(report.complete() ? CORE_TEXT("core", "No problems found.")
-                                                   : CORE_TEXT("core", "Not every host was checked completely."));
-    }
 }
 
 class ClusterEvidence {
@@ -113,8 +75,8 @@ public:
     void add()
     {
         blocks_.push_back({.kind = Kind::Heading, .text = said(CORE_TEXT("core", "Evidence")), .level = 1});
-        for (std::size_t i = 0; i < report_.causes.size(); ++i) {
-            addCause(report_.causes[i], i);
+        for (const CaseIncident& incident : report_.assessment.incidents) {
+            addCause(incident);
         }
         blocks_.push_back({.kind = Kind::Heading, .text = said(CORE_TEXT("core", "Hosts")), .level = 2, .id = "hosts"});
         blocks_.push_back(
@@ -135,30 +97,33 @@ private:
     using Kind = ReportBlock::Kind;
 
     std::string said(const char* english) const { return language_.text(sentence(english)); }
+    std::string said(const Text& text) const { return text.empty() ? std::string() : language_.text(text); }
     std::string stored(const std::string& english) const { return language_.text(storedSentence(english)); }
 
-    void addCause(const ClusterCause& cause, std::size_t index)
+    void addCause(const CaseIncident& incident)
     {
-        const HostIncident& first = cause.hosts.begin()->second.example;
+        const Severity severity = incident.first.severity;
+        const Finding& first = report_.assessment.findings[incident.first.cause];
         blocks_.push_back({.kind = Kind::Heading,
-                           .text = language_.text(storedTitle(cause)),
-                           .style = std::string(severityName(cause.severity)),
+                           .text = stored(report_.sources[incident.first.cause].title),
+                           .style = std::string(severityName(severity)),
                            .level = 2,
-                           .badge = language_.text(severityTitle(cause.severity)),
-                           .id = incidentAnchor(index),
-                           .folded = cause.severity == Severity::Info || index >= FrontPage::kMaxIncidents});
-        blocks_.push_back({Kind::Aside, cause.id});
+                           .badge = said(severityTitle(severity)),
+                           .id = incidentAnchor(incident.index),
+                           .folded = severity == Severity::Info || incident.index >= FrontPage::kMaxIncidents});
+        blocks_.push_back({Kind::Aside, first.id});
         blocks_.push_back({.kind = Kind::Pairs,
-                           .rows = {{said(CORE_TEXT("core", "Likely cause")), stored(first.cause)},
-                                    {said(CORE_TEXT("core", "Fix")), stored(first.fix)}}});
+                           .rows = {{said(CORE_TEXT("core", "Likely cause")), said(first.cause)},
+                                    {said(CORE_TEXT("core", "Fix")), said(first.repair.how)}}});
         std::erase_if(blocks_.back().rows, [](const std::vector<std::string>& row) { return row.back().empty(); });
         blocks_.push_back({Kind::Table,
                            "",
                            {{said(CORE_TEXT("core", "Host")), said(CORE_TEXT("core", "Count")),
                              said(CORE_TEXT("core", "First place")), said(CORE_TEXT("core", "Finding"))}}});
-        for (const auto& [host, onHost] : cause.hosts) {
-            blocks_.back().rows.push_back({stored(report_.hosts[host].name), std::to_string(onHost.count),
-                                           onHost.example.place, stored(onHost.example.sentence)});
+        for (const auto& [host, own] : report_.byHost(incident)) {
+            blocks_.back().rows.push_back({stored(report_.hosts[host].name), std::to_string(report_.countOf(own)),
+                                           report_.sources[own.front()].place,
+                                           said(report_.assessment.findings[own.front()].sentence)});
         }
     }
 
@@ -176,14 +141,7 @@ std::vector<ReportBlock> clusterBlocks(const ClusterReport& report, const Report
                    sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2."),
                             {cell::count(report.hosts.size()), cell::count(report.counts.partitions)}),
                    made.value, options.ticket, options.note};
-    for (const ClusterCause& cause : report.causes) {
-        if (cause.severity != Severity::Info) {
-            addCause(page, report, cause);
-        }
-    }
-    page.namesPlaces = true;
-    addHeadline(page, report);
-    addHostCoverage(page, report);
+    addAnswer(page, report);
     std::vector<ReportBlock> blocks = frontBlocks(page, language);
     if (options.length != ReportLength::Short) {
         ClusterEvidence(report, language, blocks).add();

@@ -9,6 +9,7 @@
 #include "core/health/incident.h"
 #include "core/io/pages_behind.h"
 #include "core/io/path.h"
+#include "core/report/ticket/report_language.h"
 
 namespace core {
 
@@ -22,6 +23,7 @@ constexpr std::ptrdiff_t kMaxContainersInLine = 500'000;
 constexpr std::size_t kMaxFindings = 100'000;
 constexpr std::size_t kMaxTextBytes = 2000;
 constexpr std::size_t kMaxNotes = 20;
+constexpr std::size_t kMaxSteps = 1000;
 
 /// Empty unless it is an array.
 std::vector<JsonNode> elementsOf(const JsonNode& value)
@@ -66,6 +68,12 @@ std::string textOf(const JsonNode& value)
         rest.remove_prefix(slash + 1);
     }
     return out + escapeName(rest);
+}
+
+Text storedTextOf(const JsonNode& value)
+{
+    std::string text = textOf(value);
+    return text.empty() ? Text() : storedSentence(std::move(text));
 }
 
 /// Offsets, epochs and IDs are never negative, so their differences cannot overflow.
@@ -117,8 +125,16 @@ Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
     return assignment;
 }
 
-void readDamage(const JsonNode& damage, ReplicaState& state)
+void readDamage(const JsonNode& damage, NamedReplica& replica)
 {
+    ReplicaState& state = replica.state;
+    state.transactional = valueOr(damage["transactional"], true); // Seglens 0.2 does not say
+    for (const JsonNode& marker : elementsOf(damage["markers"])) {
+        if (const std::optional<Offset> offset = offsetOf(marker);
+            offset && offset->value < INT64_MAX && replica.markers.size() < kMaxListedHoles) {
+            replica.markers.push_back(*offset);
+        }
+    }
     state.formerEnd = std::max(state.end, offsetOf(damage["formerEnd"]).value_or(Offset{}));
     state.indexAhead = isTrue(damage["indexAhead"]);
     state.recoveryCut = offsetOf(damage["recoveryCut"]);
@@ -143,7 +159,8 @@ NamedReplica readReplica(const JsonNode& json)
         state.segments.push_back(offsetOf(base).value_or(Offset{}));
     }
     std::ranges::sort(state.segments);
-    state.start = state.segments.empty() ? offsetOf(json["logStart"]).value_or(Offset{}) : state.segments[0];
+    replica.logStart = offsetOf(json["logStart"]);
+    state.start = state.segments.empty() ? replica.logStart.value_or(Offset{}) : state.segments[0];
     state.end = state.formerEnd = end.value_or(Offset{});
     state.highWatermark = offsetOf(json["highWatermark"]);
     state.cleanedTo = offsetOf(json["cleanedTo"]).value_or(Offset{});
@@ -155,7 +172,7 @@ NamedReplica readReplica(const JsonNode& json)
     }
     std::ranges::stable_sort(state.epochs, {}, &EpochEntry::startOffset);
     if (const JsonNode damage = json["damage"]; damage.is_object()) {
-        readDamage(damage, state);
+        readDamage(damage, replica);
     }
     if (const JsonNode assignment = json["assignment"]; assignment.is_object()) {
         replica.assignment = readAssignment(assignment, state.topicId);
@@ -194,12 +211,54 @@ ResultLogDir readLogDir(const JsonNode& json)
     logDir.empty = isTrue(json["empty"]);
     PackedReplicas replicas;
     for (const JsonNode& replica : elementsOf(json["replicas"])) {
-        if (isPresent(replica["dir"])) {
+        if (valueOr(replica["dir"], std::string_view("/")).find('/') == std::string_view::npos) { // it goes into paths
             replicas.add(readReplica(replica));
         }
     }
     replicas.shrinkToFit();
     return {std::move(logDir), std::move(replicas)};
+}
+
+/// Seglens 0.2 wrote no kind, and never rehearsed a repair.
+std::string_view kindOfOldStep(std::string_view text, std::string_view command)
+{
+    if (command.empty()) {
+        return text.starts_with("Stop the broker.") || text.starts_with("Stop broker") ||
+                       text.starts_with("Keep the broker stopped.") || text.starts_with("Keep the brokers stopped.")
+                   ? "stop"
+                   : "advice";
+    }
+    const auto runs = [command](const char* verb) { return command.starts_with(fmt::format("seglens {} ", verb)); };
+    return runs("check")                                                         ? "check"
+           : runs("records")                                                     ? "export"
+           : command.ends_with(" --replica COPY")                                ? "fetch"
+           : std::ranges::any_of(std::array{"repair", "salvage", "place"}, runs) ? "repair"
+                                                                                 : "advice";
+}
+
+void addStep(std::vector<Step>& steps, const JsonNode& json)
+{
+    const std::string text = textOf(json["text"]);
+    Step step{storedSentence(text), textOf(json["command"]), storedTextOf(json["loses"])};
+    const bool old = !isPresent(json["kind"]);
+    const std::string_view kind = old ? kindOfOldStep(text, step.command) : valueOr(json["kind"], std::string_view());
+    for (const auto& [name, each] : {std::pair("stop", StepSpec::Stop), std::pair("repair", StepSpec::Repair),
+                                     std::pair("check", StepSpec::Recheck), std::pair("export", StepSpec::Export),
+                                     std::pair("fetch", StepSpec::Fetch), std::pair("hold", StepSpec::Hold)}) {
+        step.kind = kind == name ? each : step.kind;
+    }
+    if (step.kind == StepSpec::Recheck && (text == "Check again." || text.starts_with("Check again, then start"))) {
+        step.kind = StepSpec::Check; // it has no advice of its own
+    }
+    if (old && step.kind == StepSpec::Repair) {
+        step.text = sentence(CORE_TEXT("core", "%1 Seglens 0.2 did not rehearse this, so read the plan first."),
+                             {arg::text(storedSentence(text.substr(0, text.find(" Nothing is lost"))))});
+    }
+    step.needsCluster = isTrue(json["needsCluster"]);
+    step.rehearsed = isTrue(json["rehearsed"]);
+    if (kind != "start" && steps.size() < kMaxNotes) { // the merge decides when brokers start
+        steps.push_back(std::move(step));
+    }
 }
 
 bool isTooLarge(std::string_view line)
@@ -322,9 +381,7 @@ private:
                 result_.logDirs.push_back(readLogDir(logDir));
             }
         }
-        for (const JsonNode& incident : elementsOf(json["incidents"])) {
-            readIncident(incident);
-        }
+        readIncidents(json);
         ended_ = ended_ || isPresent(json["settings"]);
         return true;
     }
@@ -349,26 +406,53 @@ private:
         }
         const std::string path = textOf(json["path"]);
         finding.logDir = static_cast<std::uint32_t>(paths_.emplace(path, paths_.size()).first->second);
-        texts_.push_back({finding.id, *severity, finding.dir, joinPath(joinPath(path, finding.dir), finding.file),
-                          textOf(json["sentence"]), textOf(json["cause"]), textOf(json["repair"]["how"]),
-                          textOf(json["title"]), lastName(finding.partition())});
-        byPosition_[listed_ - 1] = texts_.size() - 1;
+        finding.sentence = storedTextOf(json["sentence"]);
+        finding.cause = storedTextOf(json["cause"]);
+        finding.repair.how = storedTextOf(json["repair"]["how"]);
+        const HostIncident& told = told_.emplace_back(
+            HostIncident{.title = textOf(json["title"]), .place = joinPath(joinPath(path, finding.dir), finding.file)});
+        if (const CheckRow* const row = findRow(finding.id)) {
+            const auto* const variant = std::ranges::find_if(row->variants, [&told](const FindingText& each) {
+                return each.title != nullptr && each.title == told.title;
+            });
+            finding.variantTraits = variant == row->variants.end() ? Traits() : variant->traits;
+        }
+        byPosition_[listed_ - 1] = told_.size() - 1;
         return true;
     }
 
-    /// The host's own title and steps, which belong to the finding that leads the incident.
-    void readIncident(const JsonNode& json)
+    /// The host's own titles and steps, which belong to the findings that lead its incidents.
+    void readIncidents(const JsonNode& json)
     {
-        const std::vector<JsonNode> findings = elementsOf(json["findings"]);
-        const auto first = findings.empty() ? byPosition_.end() : byPosition_.find(naturalOf(findings[0]).value_or(-1));
-        if (first == byPosition_.end()) {
-            return;
+        const std::vector<JsonNode> shared = elementsOf(json["steps"]);
+        std::map<std::int64_t, std::vector<Step>> steps; // by incident
+        for (const JsonNode& step : std::span(shared).first(std::min(shared.size(), kMaxSteps))) {
+            const std::vector<JsonNode> served = elementsOf(step["incidents"]);
+            for (const JsonNode& incident : std::span(served).first(std::min(served.size(), kMaxNotes))) {
+                addStep(steps[naturalOf(incident).value_or(-1)], step);
+            }
         }
-        HostIncident& incident = texts_[first->second];
-        incident.consequence = textOf(json["title"]);
-        for (const JsonNode& step : elementsOf(json["steps"])) {
-            if (incident.steps.size() < kMaxNotes) {
-                incident.steps.push_back({textOf(step["text"]), textOf(step["command"]), textOf(step["loses"])});
+        std::int64_t index = 0;
+        for (const JsonNode& incident : elementsOf(json["incidents"])) {
+            const auto ofProblem = steps.find(index++);
+            const auto first = byPosition_.find(naturalOf(incident["findings"].at(0)).value_or(-1));
+            if (first == byPosition_.end()) {
+                continue;
+            }
+            HostIncident& told = told_[first->second];
+            told.consequence = storedTextOf(incident["title"]);
+            findings_[first->second].inferred = textOf(incident["certainty"]) == "inferred";
+            for (const JsonNode& reason : elementsOf(incident["why"])) {
+                if (told.why.size() < kMaxNotes) {
+                    told.why.push_back(storedSentence(textOf(reason)));
+                }
+            }
+            if (ofProblem != steps.end()) {
+                told.steps = std::move(ofProblem->second);
+                continue;
+            }
+            for (const JsonNode& step : elementsOf(incident["steps"])) {
+                addStep(told.steps, step);
             }
         }
     }
@@ -380,6 +464,7 @@ private:
         HostSummary& summary = result_.summary;
         summary.severity = parseSeverity(textOf(verdict["severity"]));
         summary.sentence = textOf(verdict["sentence"]);
+        worstId_ = textOf(verdict["worstFinding"]);
         summary.startup = textOf(verdict["start"]["sentence"]);
         if (const JsonNode loss = verdict["loss"]; naturalOf(loss["offsets"]) > 0) {
             summary.startup += " " + textOf(loss["sentence"]);
@@ -395,24 +480,43 @@ private:
     void foldIntoIncidents()
     {
         for (const Incident& incident : incidentsOf(findings_)) {
-            if (incident.kind != Incident::Kind::Routine) {
-                HostIncident& folded = result_.incidents.emplace_back(texts_[incident.cause]);
-                folded.severity = incident.severity;
-                folded.fix = texts_[incident.fix].fix;
+            if (incident.kind == Incident::Kind::Routine) {
+                continue;
             }
+            HostIncident& folded = result_.incidents.emplace_back(std::move(told_[incident.cause]));
+            folded.severity = incident.severity;
+            folded.findings.push_back(findings_[incident.cause]);
+            folded.findings.front().repair = findings_[incident.fix].repair;
+            for (const std::size_t i : incident.related) {
+                if (isProblem(findings_[i]) && folded.findings.size() < kMostPlaces) {
+                    folded.findings.push_back(findings_[i]);
+                }
+            }
+        }
+        const HostSummary& summary = result_.summary;
+        const Severity worst = summary.severity.value_or(Severity::Info);
+        if (worst != Severity::Info &&
+            std::ranges::none_of(findings_, [worst](const Finding& each) { return each.severity <= worst; })) {
+            Finding unlisted; // because of --limit
+            unlisted.id = worstId_;
+            unlisted.severity = worst;
+            unlisted.sentence = storedSentence(summary.sentence);
+            unlisted.repair.how = storedSentence(summary.action);
+            result_.incidents.push_back({{unlisted}, worst});
         }
     }
 
     simdjson::dom::parser parser_;
     HostResult result_;
-    std::vector<Finding> findings_; // without their texts
-    std::vector<HostIncident> texts_;
+    std::vector<Finding> findings_;
+    std::vector<HostIncident> told_; // by finding, without their findings
+    std::string worstId_;
     std::map<std::string, std::size_t> paths_;
     std::string rejection_;
     std::string error_;
     std::uint64_t lines_ = 0;
     std::int64_t listed_ = 0;                        // findings, with those that were skipped
-    std::map<std::int64_t, std::size_t> byPosition_; // among those, to the index in texts_
+    std::map<std::int64_t, std::size_t> byPosition_; // among those, to the index in findings_
     bool foreign_ = false;
     bool started_ = false;
     bool judged_ = false;

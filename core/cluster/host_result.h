@@ -19,24 +19,16 @@ struct HostSummary {
     std::vector<std::string> notes = {};
 };
 
-struct HostStep {
-    std::string text = {};
-    std::string command = {};
-    std::string loses = {};
-};
-
+/// One cause in one place. Its texts are in English, as the result has stored them.
 struct HostIncident {
-    std::string id = {};
+    std::vector<Finding> findings = {}; // the cause, with the fix of the incident, and then the related problems
     Severity severity = Severity::Info;
-    std::string dir = {};
+    std::string title = {}; // of the cause
     std::string place = {};
-    std::string sentence = {};
-    std::string cause = {};
-    std::string fix = {};
-    std::string title = {}; // empty: that of the id
-    std::string partition = {};
-    std::string consequence = {}; // the title of the incident; old results have none, and no steps
-    std::vector<HostStep> steps = {};
+    // A host tells these only of the first of its repeats, and Seglens 0.1 of none.
+    Text consequence = {};
+    std::vector<Text> why = {};
+    std::vector<Step> steps = {};
 };
 
 struct ResultLogDir {

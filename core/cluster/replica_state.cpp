@@ -55,14 +55,17 @@ std::array<std::int64_t, 4> numbersOfHole(const ReplicaHole& hole)
             hole.holdsBatches ? 1 : 0};
 }
 
-void writeDamage(JsonWriter& json, const ReplicaState& state)
+void writeDamage(JsonWriter& json, const NamedReplica& replica)
 {
+    const ReplicaState& state = replica.state;
     json.key("damage").beginObject();
     json.member("formerEnd", state.formerEnd.value);
     json.member("indexAhead", state.indexAhead);
     json.member("recoveryCut", valueOf(state.recoveryCut));
     writeNumbers(json, "holes", state.holes, numbersOfHole);
     writeNumbers(json, "tail", std::array{state.tail}, numbersOfHole);
+    json.member("transactional", state.transactional);
+    writeNumbers(json, "markers", replica.markers, [](Offset offset) { return std::array{offset.value}; });
     json.endObject();
 }
 
@@ -89,7 +92,7 @@ void writeReplica(JsonWriter& json, const NamedReplica& replica)
         writeNumbers(json, "segments", state.segments, [](Offset base) { return std::array{base.value}; });
     }
     if (present && (!state.holes.empty() || state.lostItsEnd() || state.indexAhead)) {
-        writeDamage(json, state);
+        writeDamage(json, replica);
     }
     if (replica.assignment) {
         writeAssignment(json, *replica.assignment, state.topicId);
@@ -110,6 +113,26 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     json.endObject();
 }
 
+std::vector<Offset> provenMarkers(const PartitionDir& partition, const ReplicaState& state, const RunContext& context)
+{
+    MarkerSearch search;
+    for (const ReplicaHole& hole : state.holes) {
+        search.givenUp.push_back({hole.offsets.from, hole.offsets.to});
+    }
+    if (state.lostItsEnd()) {
+        search.givenUp.push_back({state.end, state.formerEnd});
+    }
+    std::vector<Offset> offsets;
+    if (const auto found = search.givenUp.empty() ? Error{} : findLostMarkers(partition, search, context)) {
+        for (const LostMarker& each : found.value()) {
+            if (each.marker && offsets.size() < kMaxListedHoles) {
+                offsets.push_back(each.marker->offset);
+            }
+        }
+    }
+    return offsets;
+}
+
 } // namespace
 
 void ReplicaCollector::add(const Finding& finding)
@@ -128,7 +151,8 @@ LogDirReplicas& ReplicaCollector::entryOf(std::size_t logDir, const RootState& r
         const Broker& broker = case_.brokerOf(logDir);
         const std::string* const clusterId = root.meta ? root.meta->find("cluster.id") : nullptr;
         at->second = {clusterId == nullptr ? "" : escapeName(*clusterId),
-                      escapeName(case_.logDirs()[logDir].directory->diskPath().value_or("")), stateOfBroker(root)};
+                      escapeName(case_.logDirs()[logDir].directory->diskPath().value_or("")),
+                      brokerStateOf(case_, logDir, root)};
         if (broker.cluster != nullptr) {
             at->second.metadata = {
                 {broker.cluster->isWhole() ? broker.cluster->lastEpoch : -1, broker.cluster->asOf.value},
@@ -156,6 +180,9 @@ void ReplicaCollector::add(const PartitionChecked& one)
         const std::optional<ReplicaState> state = surveyReplica(files[0], surveyOptionsFor(files, one.settings), quiet);
         replica.usable = state && state->holes.size() <= kMaxListedHoles;
         replica.state = state.value_or(replica.state);
+        if (replica.usable && replica.state.transactional) {
+            replica.markers = provenMarkers(partition, replica.state, quiet);
+        }
     }
     replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
     entryOf(one.logDir, *partition.root).replicas.push_back(std::move(replica));

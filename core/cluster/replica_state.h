@@ -17,6 +17,7 @@ struct NamedReplica {
     ReplicaState state = {};
     std::optional<Offset> logStart = {};
     std::optional<Assignment> assignment = {};
+    std::vector<Offset> markers = {}; // of transactions, which it lacks and the host's other files prove
 };
 
 /// A host's copy of the cluster metadata.

@@ -86,7 +86,10 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
     surveyed.partition.assignment =
         Assignment{.state = {.replicas = {-1}, .isr = {}, .directories = {}},
                    .topicId = known && (ownId.empty() || outdatedId) ? known->topicId : ownId};
-    surveyed.partition.noOtherCopies = request.acceptLoss;
+    // A marker that other files prove needs no other replica either, and --lossless refuses to give up anything else.
+    const ReplicaState& own = surveyed.partition.replicas.front();
+    surveyed.partition.noOtherCopies =
+        request.acceptLoss || (request.lossless && own.transactional && (!own.holes.empty() || own.lostItsEnd()));
     const std::vector<ReplicaState>& states = surveyed.partition.replicas;
     const auto first = std::ranges::min_element(states.begin() + 1, states.end(), {}, &ReplicaState::start);
     const bool hasEpochs = first != states.end() && !first->epochs.empty();

@@ -5,11 +5,34 @@
 #include <QtGlobal>
 
 #include <filesystem>
+#include <set>
 #include <sstream>
 
 #include "tests/cli/scratch_copy.h"
 
 namespace test {
+
+/// Copies these partitions of the log dirs in `cluster`, with their root files and metadata logs.
+inline void copyNodes(const std::string& cluster, const std::filesystem::path& to,
+                      const std::set<std::string>& partitions)
+{
+    namespace fs = std::filesystem;
+    for (const auto& node : fs::directory_iterator(cluster)) {
+        if (!node.is_directory()) {
+            continue;
+        }
+        const fs::path copy = to / node.path().filename();
+        fs::create_directories(copy);
+        for (const auto& entry : fs::directory_iterator(node)) {
+            const std::string name = entry.path().filename();
+            if (!entry.is_directory()) {
+                fs::copy(entry.path(), copy / name);
+            } else if (name == "__cluster_metadata-0" || partitions.contains(name)) {
+                copyTree(entry.path(), copy / name);
+            }
+        }
+    }
+}
 
 class StepBench {
 public:

@@ -1,14 +1,76 @@
 // report --from, on results of real brokers' log dirs.
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <fmt/format.h>
+
 #include "core/io/lock.h"
 #include "core/report/ticket/report_language.h"
-#include "tests/cli/scratch_copy.h"
+#include "tests/cli/case_steps.h"
 #include "tests/support/paths.h"
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The working directory has the log dirs of three nodes twice: "hosts" for the merge, and "files" for a check of all.
+class HostBench : public test::StepBench {
+public:
+    HostBench(const std::string& cluster, const std::set<std::string>& partitions)
+    {
+        test::copyNodes(test::fixture(cluster), "hosts", partitions);
+        test::copyNodes(test::fixture(cluster), "files", partitions);
+    }
+
+    static test::Json merged()
+    {
+        for (int node = 1; node <= 3; ++node) {
+            test::writeFile(fmt::format("host{}.jsonl", node),
+                            test::ofText(run(fmt::format("check --jsonl hosts/kafka-{}", node)).out));
+        }
+        return run("report --json --from host1.jsonl host2.jsonl host3.jsonl").json();
+    }
+
+    /// Runs the fetches and repairs as printed, except that all hosts are this one. Returns the first that fails.
+    static std::string followRepairs(const test::Json& steps)
+    {
+        test::Json local = test::Json::array();
+        for (const test::Json& step : steps) {
+            if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
+                QString command = QString::fromStdString(step.at("command"));
+                command.replace(u" scp "_s, u" cp "_s).remove(QRegularExpression(u"host\\d:"_s));
+                local.push_back({{"command", command.toStdString()}});
+            }
+        }
+        return follow({{"steps", local}});
+    }
+
+    /// The batches of each replica in order, whatever its segment boundaries are.
+    static std::map<std::string, std::string> logsIn(const std::string& folder)
+    {
+        std::map<std::string, std::string> logs;
+        const std::set<std::filesystem::path> files(std::filesystem::recursive_directory_iterator(folder), {});
+        for (const std::filesystem::path& file : files) {
+            if (file.extension() == ".log") {
+                logs[file.parent_path().lexically_relative(folder)] += test::asText(test::readFile(file));
+            }
+        }
+        return logs;
+    }
+
+    static QString kindsOf(const test::Json& steps)
+    {
+        QStringList kinds;
+        for (const test::Json& step : steps) {
+            kinds << QString::fromStdString(step.at("kind"));
+        }
+        return kinds.join(u' ');
+    }
+};
+
+} // namespace
 
 class TestCluster : public QObject {
     Q_OBJECT
@@ -81,8 +143,141 @@ private Q_SLOTS:
     {
         const test::CliRun run = merged({checked({healthy(1)}), checked({healthy(2)}), checked({healthy(3)})}, {});
         QCOMPARE(run.exitCode, 0);
-        QVERIFY(test::mentions(run.out, "3 replicas of 1 partition\n"));
-        QVERIFY(run.out.ends_with("No problems found. 3 of 3 hosts fully checked.\n"));
+        QVERIFY2(run.out.starts_with("Hosts fully checked: 3 of 3. Partitions: 1, replicas: 3.\n") &&
+                     test::mentions(run.out, "\nNo problems found."),
+                 run.out.c_str());
+    }
+
+    void theStepsGiveWhatARepairOfAllFilesGives_data()
+    {
+        QTest::addColumn<QStringList>("partitions");
+        QTest::addColumn<QString>("lost");
+        const auto add = [](const char* cluster, const char* partitions, const char* lost = "") {
+            QTest::newRow(cluster) << QString::fromLatin1(partitions).split(u' ') << QString::fromLatin1(lost);
+        };
+        add("clusters/compacted-from-snapshot", "comp-0");
+        add("clusters/elected-idle", "idle-0 lower-0 upper-0");
+        add("clusters/foreign-page-same-offsets", "zs-0");
+        add("clusters/lossless-step-loses", "plain-0 rf2-2", "the records at offsets 300 to 319 of rf2-2.");
+        add("clusters/marker-lost", "tx-1 tx-2");
+        add("clusters/old-topic-dir-electable", "again-0");
+        add("clusters/partition-from-old-backup", "orders-0");
+        add("clusters/power-loss", "short1-0 short2-0 short3-0");
+        add("clusters/tombstone-batch-corrupt", "comp-2");
+        add("drills/a-leader-flip", "orders-0");
+        add("drills/b-follower-flip", "orders-0");
+        add("drills/b2-moved-aside-cold", "orders-0");
+        add("drills/c-all-three-flipped", "orders-0");
+        add("drills/d-torn-tails", "orders-0");
+        add("drills/e-offsets-flip", "__consumer_offsets-1");
+        add("drills/f1-metadata-one", "");
+        add("drills/f2-metadata-two", "");
+        add("drills/f3-metadata-salvaged", "");
+        add("drills/j-segment-deleted", "orders-0");
+        add("drills/l-followers-stuck", "events-0", "the records at offsets 1020 to 1039 of events-0.");
+    }
+    void theStepsGiveWhatARepairOfAllFilesGives()
+    {
+        QFETCH(QStringList, partitions);
+        QFETCH(QString, lost);
+        std::set<std::string> names;
+        for (const QString& name : partitions) {
+            names.insert(name.toStdString());
+        }
+        const HostBench bench(QTest::currentDataTag(), names);
+        const test::Json report = HostBench::merged();
+        const test::Json checked = HostBench::run("check --json files").json();
+        const std::string said = report.dump(1);
+        QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
+        QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
+        std::set<std::string> losses;
+        for (const test::Json& step : report["steps"]) {
+            if (step["kind"] == "repair") {
+                QCOMPARE(test::mentions(step["command"], " --lossless"), step["loses"].is_null());
+                losses.insert(step["loses"].is_null() ? "" : step["loses"]);
+            }
+        }
+        QCOMPARE(losses.empty() ? "no repair" : *losses.rbegin(), lost.toStdString());
+
+        QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
+        QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
+        QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
+        QVERIFY(!HostBench::kindsOf(HostBench::merged()["steps"]).contains(u"repair"));
+    }
+
+    void foreignBatchesWithHigherOffsetsAreNotCopied()
+    {
+        const HostBench bench("clusters/healthy-base", {"plain-0"});
+        const std::string log = "hosts/kafka-1/plain-0/00000000000000000700.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        const auto foreign =
+            test::readFile(test::fixture("clusters/healthy-base") + "/kafka-1/zs-1/00000000000000000000.log");
+        std::copy_n(foreign.begin() + 8192, 4096, bytes.begin() + 8192);
+        test::writeFile(log, bytes);
+        const test::Json report = HostBench::merged();
+        QCOMPARE(HostBench::kindsOf(report["steps"]), u"stop fetch fetch repair check"_s);
+        QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
+        QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
+    }
+
+    void wholeCopiesShowALostCompactedSegment()
+    {
+        const HostBench bench("clusters/healthy-base", {"comp-2"});
+        std::filesystem::remove("hosts/kafka-1/comp-2/00000000000000001000.log");
+        const std::string log = "hosts/kafka-1/comp-2/00000000000000000000.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        bytes.at(649) ^= std::byte{0x5a};
+        test::writeFile(log, bytes);
+        QCOMPARE(HostBench::followRepairs(HostBench::merged()["steps"]), std::string());
+        QVERIFY(HostBench::problems("hosts").empty());
+    }
+
+    void runningBrokersAreStoppedOneAtATime()
+    {
+        const HostBench bench("drills/c-all-three-flipped", {"orders-0"});
+        const auto lockOf = [](int node) {
+            return core::HeldLock::take(fmt::format("hosts/kafka-{}/.lock", node), true);
+        };
+        const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
+        const test::Json steps = HostBench::merged()["steps"];
+        QCOMPARE(HostBench::kindsOf(steps).remove(u"fetch "_s),
+                 u"stop repair start stop repair start stop repair check"_s);
+        QVERIFY2(test::mentions(steps.dump(), "Stop the broker on host2."), steps.dump().c_str());
+    }
+
+    void aStopThatEndsTheQuorumSaysSo()
+    {
+        const HostBench bench("drills/a-leader-flip", {"orders-0"});
+        const auto first = core::HeldLock::take("hosts/kafka-1/.lock", true);
+        const auto second = core::HeldLock::take("hosts/kafka-2/.lock", true);
+        const std::string steps = HostBench::merged()["steps"].dump();
+        QVERIFY2(test::mentions(steps, "on host1. Until it is back, the controller quorum has no majority"),
+                 steps.c_str());
+    }
+
+    void withoutMetadataAnUncheckedHostMayHaveTheRecords()
+    {
+        const std::vector results{altered(1, R"({"damage":{"holes":[100,120,500,0]}})"),
+                                  altered(2, R"({"damage":{"holes":[100,140,900,0]}})")};
+        QCOMPARE(HostBench::kindsOf(merged(results).json()["steps"]), u"stop fetch repair check"_s);
+        QCOMPARE(HostBench::kindsOf(merged({results[0], results[1], ""}).json()["steps"]), u"hold"_s);
+    }
+
+    void resultsOfTheLastVersionStillGiveSteps()
+    {
+        const std::string stored = test::fixture("stored/results-0.2.0");
+        const test::Json own = merged({}, {"--json", stored + "/demo.jsonl"}).json()["causes"][0]["steps"];
+        QCOMPARE(HostBench::kindsOf(own), u"stop repair check"_s);
+        QVERIFY(test::mentions(own[1]["text"], "did not rehearse") && !test::mentions(own.dump(), "Nothing is lost"));
+
+        const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});
+        QString report = QString::fromStdString(
+            merged({}, {"--json", stored + "/host1.jsonl", stored + "/host2.jsonl", stored + "/host3.jsonl"}).out);
+        QVERIFY(report.contains(u"do not show whether a transaction changes its outcome"));
+        report.replace(u"/tmp/seglens-0.2"_s, u"hosts"_s);
+        QCOMPARE(HostBench::followRepairs(test::Json::parse(report.toStdString())["steps"]), std::string());
+        QCOMPARE(HostBench::followRepairs(HostBench::run("check --json files").json()["steps"]), std::string());
+        QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
     }
 
     void oldLeaderDivergesWhereTheNewEpochStarts()
@@ -171,7 +366,8 @@ private Q_SLOTS:
         };
         for (const auto& [content, reason] : cases) {
             const test::CliRun run = merged({content}, {});
-            QVERIFY2(test::mentions(run.out, reason) && run.out.ends_with("No host was checked.\n"), run.out.c_str());
+            QVERIFY2(test::mentions(run.out, reason) && test::mentions(run.out, "\nNo host was checked."),
+                     run.out.c_str());
         }
         QVERIFY(merged({whole}, {"--json", at("absent.jsonl")}).json()["hosts"][0]["status"] == "not-checked");
     }

@@ -78,8 +78,9 @@ void runClusterReport(Session& session)
         return;
     }
     const core::ClusterReport& report = merged.value();
-    core::writeClusterReport(session.document(), report);
-    session.setResult(report.severity() || !report.complete() ? kExitFindings : kExitDone);
+    core::writeClusterReport(session.document(), report, session.streams().columns);
+    const core::Verdict& verdict = report.assessment.verdict;
+    session.setResult(verdict.problem.severity || !verdict.complete ? kExitFindings : kExitDone);
     if (!arguments.reportFile.empty()) {
         const std::string shown = core::escapeName(arguments.reportFile);
         if (const core::Status written = core::writeUserFile(arguments.reportFile, mergedFileContent(session, report));

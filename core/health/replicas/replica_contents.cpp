@@ -196,7 +196,8 @@ private:
         if (records.isSeconded(without, with, keys->first)) {
             keys->deleted = !hasNoGap;
         } else if (hasNoGap || (sawEverything && records.isSeconded(with, without, keys->first))) {
-            return running || surveyed_.partition.partialCopies ? std::nullopt : std::optional(keys->first);
+            return running || (surveyed_.partition.partialCopies && without > 0) ? std::nullopt
+                                                                                 : std::optional(keys->first);
         }
         if (keys->deleted || (!running && !replicas_[with].hasDeletedKeys())) {
             replicas_[with].extraKeys = std::move(keys);

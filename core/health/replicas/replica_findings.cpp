@@ -138,9 +138,10 @@ private:
                                 ? CORE_TEXT("core", "These are transaction markers, whose outcome other files prove.")
                                 : CORE_TEXT("core", "No other replica has them intact."));
         }
-        if (!lost_.empty()) {
+        const OffsetSet lost = lost_.empty() && startsEmpty(targets.front()) ? outcome_.lost() : lost_;
+        if (!lost.empty()) {
             return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
-                            {arg::text(offsetsPhrase(lost_))});
+                            {arg::text(offsetsPhrase(lost))});
         }
         const std::vector<std::size_t> donors = completeDonors(targets);
         return donors.empty() ? sentence(CORE_TEXT("core", "Together the replicas are whole."))
@@ -442,6 +443,36 @@ void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison&
                     const ReplicaSink& sink)
 {
     ReplicaReporter(partition, comparison, words).run(sink);
+}
+
+bool ReplicaOutcome::isStatedBy(const Finding& ofReplica)
+{
+    return ofReplica.has(Trait::Refetched) ||
+           (ofReplica.severity != Severity::Info && ofReplica.repair.verb == RepairVerb::Restore);
+}
+
+void ReplicaOutcome::add(const Finding& ofReplica)
+{
+    if (id_.empty() || ofReplica.severity < severity_) {
+        severity_ = ofReplica.severity;
+        id_ = ofReplica.id;
+    }
+    refetched_ = refetched_ || ofReplica.has(Trait::Refetched);
+}
+
+bool ReplicaOutcome::explains(const Finding& local) const
+{
+    return std::ranges::any_of(checkRow(id_).explains,
+                               [&local](const Explains& rule) { return rule.effects.contains(local.id); });
+}
+
+void ReplicaOutcome::cap(Finding& local) const
+{
+    if (local.severity >= Severity::Loss && !local.has(Trait::Replicas) &&
+        (refetched_ || (local.severity == Severity::Loss && local.cost.records == 0))) {
+        local.severity = std::max(local.severity, severity_);
+        local.cost = {};
+    }
 }
 
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,

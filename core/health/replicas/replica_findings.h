@@ -25,6 +25,23 @@ using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaWords& words,
                     const ReplicaSink& sink);
 
+/// What becomes of the records that a replica lacks, by the worst of its findings from reportReplicas().
+class ReplicaOutcome {
+public:
+    static bool isStatedBy(const Finding& ofReplica);
+    void add(const Finding& ofReplica);
+
+    /// Whether this finding about the replica alone is a part of the outcome.
+    bool explains(const Finding& local) const;
+    /// What one replica lacks is a loss only if it is one in the outcome of its partition.
+    void cap(Finding& local) const;
+
+private:
+    Severity severity_ = Severity::Info;
+    std::string id_;
+    bool refetched_ = false;
+};
+
 /// `folder` would be the log dir of a broker with this many replicas. The names are escaped.
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
                            std::int64_t replicas);

@@ -26,7 +26,7 @@ constexpr std::size_t kMostPlaceNames = 40;
 constexpr std::size_t kAssumedColumns = 120;
 
 /// What a screen that is too tall can do without, in the order in which it is left out.
-enum class Spare : std::uint8_t { Blank, Aside, HowRead, Detail, Place, Never };
+enum class Spare : std::uint8_t { Table, Blank, Aside, HowRead, Detail, Place, Never };
 
 struct Paragraph {
     std::string text = {};
@@ -165,7 +165,7 @@ private:
     Paragraphs fitted(Paragraphs screen, std::size_t rows, Spare last = Spare::Place) const
     {
         const auto spareOf = [](const Paragraph& each) { return each.text.empty() ? Spare::Blank : each.spare; };
-        for (const Spare spare : {Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Place}) {
+        for (const Spare spare : {Spare::Table, Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Place}) {
             if (spare > last || heightOf(screen) <= rows) {
                 break;
             }
@@ -174,7 +174,7 @@ private:
                 if (spareOf(each) != spare) {
                     kept.push_back(std::move(each));
                 } else if (!each.shorter.empty()) {
-                    kept.push_back({each.shorter, each.tone, each.lead, each.indent});
+                    kept.push_back({each.shorter, each.tone, each.lead, std::max(each.indent, spare == Spare::Table ? each.lead.size() : 0)});
                 }
             }
             screen = std::move(kept);
@@ -410,11 +410,11 @@ private:
             const std::string extent = extentOf(*cause);
             out.push_back(
                 {extent.empty() ? path : std::string(path).append(width + 2 - columnsTaken(path), ' ') + extent,
-                 Tone::Dim, "    ", 0, false, Spare::Aside, cause == rows.front().second ? list(names) : ""});
+                 Tone::Dim, "    ", 0, false, Spare::Table, cause == rows.front().second ? list(names) : ""});
         }
         if (names.size() > rows.size()) {
             out.push_back(
-                {list({names.begin() + std::ssize(rows), names.end()}), Tone::Dim, "    ", 4, true, Spare::Aside});
+                {list({names.begin() + std::ssize(rows), names.end()}), Tone::Dim, "    ", 4, true, Spare::Table});
         }
     }
 
@@ -488,9 +488,13 @@ private:
             const Step& check = *checked;
             std::string text = say(check.text);
             text.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(text.front())));
-            endWithColon(text);
+            if (!check.command.empty()) {
+                endWithColon(text);
+            }
             out.push_back({say(CORE_TEXT("core", "After these steps, %1"), {arg::words(text)})});
-            out.push_back({check.command, Tone::Strong, "  ", 0, false});
+            if (!check.command.empty()) {
+                out.push_back({check.command, Tone::Strong, "  ", 0, false});
+            }
         }
         addStartup(out);
         for (const CaseIncident* const note : notesWorthShowing(Interest::Mistake, 1)) {
@@ -516,8 +520,8 @@ private:
         }
         out.push_back(
             {say(problems_.size() - first == 1
-                     ? CORE_TEXT("core", "%1 problem is without steps here: --limit %2 lists all.")
-                     : CORE_TEXT("core", "%1 problems are without steps here: --limit %2 lists all."),
+                     ? CORE_TEXT("core", "%1 problem is not described here: --limit %2 lists all.")
+                     : CORE_TEXT("core", "%1 problems are not described here: --limit %2 lists all."),
                  {arg::count(static_cast<std::int64_t>(problems_.size() - first)), arg::number(std::ssize(problems_))}),
              Tone::Dim});
         return out;

@@ -175,6 +175,11 @@ static void writeStep(JsonWriter& json, const Step& step)
     json.member("kind", std::string_view(kKinds.at(step.kind)));
     json.member("needsCluster", step.needsCluster);
     json.member("rehearsed", step.rehearsed);
+    json.key("incidents").beginArray();
+    for (const std::uint64_t incident : step.incidents) {
+        json.value(incident);
+    }
+    json.endArray();
     json.endObject();
 }
 

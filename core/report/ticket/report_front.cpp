@@ -120,7 +120,7 @@ private:
 
     void addSteps()
     {
-        const bool several = page_.namesPlaces || told_.size() > 1;
+        const bool several = told_.size() > 1;
         for (const Step& step : page_.steps) {
             if (step.isListed(told_.size())) {
                 const bool named = several && !step.isShared() && !step.partition.empty();

@@ -43,7 +43,6 @@ struct FrontPage {
     std::vector<Risk> risks = {};
     std::vector<Step> steps = {};
     std::optional<Step> further = {}; // what else could be checked
-    bool namesPlaces = false;         // even in the steps of a single incident
     Text whereToRun = {};
     std::vector<Text> checked = {};
     std::vector<Text> notChecked = {};

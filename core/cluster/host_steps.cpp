@@ -1,0 +1,351 @@
+#include "core/cluster/host_steps.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/advice/case_commands.h"
+#include "core/advice/loss_text.h"
+#include "core/base/shell_word.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostFetchedSegments = 8; // beyond that, the whole directory is simpler
+
+std::string logDirOf(const HostLogDir& place)
+{
+    return place.path.empty() ? "LOG_DIR" : rawName(place.path);
+}
+
+Text onHost(const std::string& name, const Text& text)
+{
+    return sentence(CORE_TEXT("core", "On %1: %2"), {arg::name(name), arg::text(text)});
+}
+
+void addFromRow(HostProcedure& steps, const StepSpec& spec, const Finding& finding, const HostLogDir& place)
+{
+    if (spec.kind == StepSpec::Stop || spec.kind == StepSpec::Check) {
+        steps.push_back({.kind = spec.kind, .brokers = {place.host}});
+    } else if (std::optional<Step> step = stepOfRow(spec, finding, {logDirOf(place)})) {
+        step->text = step->command.empty() ? step->text : onHost(place.name, step->text);
+        step->partition = finding.partition();
+        steps.push_back(std::move(*step));
+    }
+}
+
+HostProcedure confirmationOf(const Finding& cause, const HostLogDir& place)
+{
+    HostProcedure steps;
+    if (cause.confirmFrom != nullptr) {
+        addFromRow(steps, cause.confirmFrom->confirm, cause, place);
+    }
+    return steps;
+}
+
+/// What one replica fetches, and the repair that its host then runs.
+class HostRestore {
+public:
+    HostRestore(const HostedPartition& partition, std::size_t target, std::span<const HostLogDir> places)
+        : partition_(partition)
+        , places_(places)
+        , target_(target)
+        , state_(partition.replicas[target])
+        , needs_(partition.comparison.needs[target])
+        , place_(places[state_.place])
+        , lost_(needs_.lost)
+    {
+        for (const Offset marker : partition.markers) {
+            lost_ = lost_ - OffsetSet({{marker, marker + 1}});
+        }
+    }
+
+    bool givesUpOffsets() const { return !lost_.empty(); }
+
+    /// The fetches, then the repair.
+    std::vector<Step> steps(std::size_t number) const
+    {
+        std::vector<Step> steps;
+        const std::string dir = rawName(partition_.name);
+        std::string command = "seglens repair ";
+        command += shellPath(state_.absent ? logDirOf(place_) : joinPath(logDirOf(place_), dir));
+        const std::vector<std::size_t> sources = sourcesToFetch();
+        for (const std::size_t source : sources) {
+            std::string folder =
+                fmt::format("from-{}-{}", rawName(places_[partition_.replicas[source].place].name), number);
+            std::ranges::replace(folder, '/', '-');
+            steps.push_back(fetchStep(source, folder));
+            command.append(" --replica ").append(shellPath(joinPath(folder, dir)));
+        }
+        const Text loses = lossOfRepair();
+        // Their copies look like parts of a partition. A result lists only the last epochs.
+        const bool startLate = (state_.absent || state_.end == state_.start) && !sources.empty() &&
+                               std::ranges::all_of(sources, [this](std::size_t i) {
+                                   const ReplicaState& source = partition_.replicas[i];
+                                   return lacksItsStart(source) || source.epochs.size() >= kMaxListedEpochs;
+                               });
+        command += loses.empty() ? " --lossless" : "";
+        command += !loses.empty() || startLate ? " --accept-loss" : ""; // the host cannot see that no replica has more
+        const char* const what = !needs_.fills.empty() ? CORE_TEXT("core", "Restore %1 from these copies.")
+                                 : loses.empty() ? CORE_TEXT("core", "Write the lost transaction markers of %1 again.")
+                                                 : CORE_TEXT("core", "Remove what is left of the lost records of %1.");
+        const Text text = sentence(
+            loses.empty() ? CORE_TEXT("core", "%1 It is rehearsed there, and --lossless refuses any loss.")
+                          : CORE_TEXT("core", "%1 It is rehearsed there, so read the plan first. This can be undone."),
+            {arg::text(sentence(what, {arg::name(partition_.name)}))});
+        steps.push_back({onHost(place_.name, text), command, loses, StepSpec::Repair});
+        for (Step& step : steps) {
+            step.partition = partition_.name;
+            step.brokers = {place_.host};
+        }
+        return steps;
+    }
+
+private:
+    bool mayLackMarkers() const
+    {
+        return !needs_.lost.empty() && std::ranges::any_of(partition_.replicas, &ReplicaState::transactional);
+    }
+
+    /// It may be replaced whole, its valid batches may be foreign, or side files must prove its markers.
+    bool needsWholeWitnesses() const
+    {
+        return state_.cleanedTo > Offset{} || mayLackMarkers() || state_.tail.holdsBatches ||
+               std::ranges::any_of(state_.holes, &ReplicaHole::holdsBatches);
+    }
+
+    /// The donors. Where contents decide, two replicas must agree to outvote this one, and a misdirected page shows
+    /// only as corrupt bytes beside its valid batches.
+    std::vector<std::size_t> sourcesToFetch() const
+    {
+        std::vector<std::size_t> sources;
+        const auto add = [&sources](std::size_t i) {
+            if (std::ranges::count(sources, i) == 0) {
+                sources.push_back(i);
+            }
+        };
+        for (const ReplicaFill& fill : needs_.fills) {
+            add(fill.donor);
+        }
+        const auto isCorrupt = [this](std::size_t i) {
+            return std::ranges::any_of(partition_.replicas[i].holes, &ReplicaHole::bytes);
+        };
+        const bool votes = needsWholeWitnesses() || std::ranges::any_of(sources, isCorrupt) ||
+                           (!sources.empty() && isCorrupt(target_));
+        for (const bool intact : {true, false}) {
+            for (std::size_t i = 0; votes && i < partition_.replicas.size() && sources.size() < 2; ++i) {
+                const ReplicaState& other = partition_.replicas[i];
+                const ReplicaNeeds& its = partition_.comparison.needs[i];
+                if (i != target_ && !its.divergedAt && !intactOffsetsOf(other, its).empty() &&
+                    other.holes.empty() == intact) {
+                    add(i);
+                }
+            }
+        }
+        return sources;
+    }
+
+    /// Those that hold the lacking offsets, and the batch before them, which proves that it is the same log. Empty:
+    /// all.
+    std::set<Offset> segmentsOf(const ReplicaState& source) const
+    {
+        if (needsWholeWitnesses() || state_.absent || needs_.otherTopic || needs_.outdated || needs_.dropsTail ||
+            needs_.fills.front().offsets.from <= state_.start) {
+            return {};
+        }
+        std::set<Offset> bases;
+        for (const ReplicaFill& fill : needs_.fills) {
+            auto base = std::ranges::upper_bound(source.segments, fill.offsets.from + -1);
+            for (base -= base == source.segments.begin() ? 0 : 1;
+                 base != source.segments.end() && *base < fill.offsets.to; ++base) {
+                bases.insert(*base);
+            }
+        }
+        return bases.size() > kMostFetchedSegments ? std::set<Offset>() : bases;
+    }
+
+    /// Into a new folder, because the segments of an earlier copy could mix with these.
+    Step fetchStep(std::size_t replica, const std::string& folder) const
+    {
+        const ReplicaState& source = partition_.replicas[replica];
+        const HostLogDir& from = places_[source.place];
+        const std::string dir = rawName(partition_.name);
+        std::string words;
+        const auto add = [&](const std::string& path) {
+            words += shellWord(fmt::format("{}:{}", rawName(from.name), joinPath(logDirOf(from), path))) + ' ';
+        };
+        const std::set<Offset> segments = segmentsOf(source);
+        for (const Offset base : segments) {
+            add(joinPath(dir, segmentFileName(base, ".log")));
+        }
+        for (const auto& [file, exists] : {std::pair(kLeaderEpochFile, !source.epochs.empty()),
+                                           std::pair(kPartitionMetadataFile, !source.topicId.empty())}) {
+            if (exists && !segments.empty()) {
+                add(joinPath(dir, file));
+            }
+        }
+        if (segments.empty()) {
+            add(dir);
+            for (auto [each, end] = partition_.checkpoints.equal_range(source.place); each != end; ++each) {
+                add(each->second);
+            }
+        }
+        const Text text = sentence(CORE_TEXT("core", "Fetch %1 from %2 into a new folder outside the log dir."),
+                                   {arg::name(partition_.name), arg::name(from.name)});
+        return {onHost(place_.name, text),
+                fmt::format(fmt::runtime(segments.empty() ? "mkdir {0} && scp -pr -- {1}{0}"
+                                                          : "mkdir {0} {2} && scp -p -- {1}{2}"),
+                            shellPath(folder), words, shellPath(joinPath(folder, dir))),
+                {},
+                StepSpec::Fetch};
+    }
+
+    Text lossOfRepair() const
+    {
+        std::vector<LostRange> ranges;
+        for (const OffsetSpan& span : lost_.spans()) {
+            ranges.push_back({span.from, span.to, 0, 0, partition_.name});
+        }
+        if (needs_.dropsTail) {
+            const OffsetSpan tail{*needs_.divergedAt, state_.end};
+            ranges.push_back({tail.from, tail.to, 0, static_cast<std::uint64_t>(tail.size()), partition_.name});
+        }
+        const Text text = lossText(ranges, {});
+        return !givesUpOffsets() || !mayLackMarkers()
+                   ? text
+                   : sentence(CORE_TEXT("core", "%1 The results do not show whether a transaction changes its "
+                                                "outcome; the plan does."),
+                              {arg::text(text)});
+    }
+
+    const HostedPartition& partition_;
+    std::span<const HostLogDir> places_;
+    std::size_t target_;
+    const ReplicaState& state_;
+    const ReplicaNeeds& needs_;
+    const HostLogDir& place_;
+    OffsetSet lost_; // without the markers that can be written again
+};
+
+/// `served` gives the incident of each procedure.
+std::vector<Step> orderedSteps(std::vector<HostProcedure> procedures, std::span<const std::size_t> served,
+                               std::span<const StepBroker> hosts)
+{
+    std::vector<Step> repairs;
+    for (std::size_t i = 0; i < procedures.size(); ++i) {
+        HostProcedure marked;
+        for (const Step& step : procedures[i]) {
+            if (step.kind == StepSpec::Repair) {
+                const auto same = std::ranges::find_if(repairs, [&step](const Step& each) {
+                    return each.command == step.command && each.brokers == step.brokers;
+                });
+                (same == repairs.end() ? repairs.emplace_back(step) : *same).incidents.push_back(i);
+            }
+            if (step.kind != StepSpec::Repair || std::ranges::count(marked, step.kind, &Step::kind) == 0) {
+                marked.push_back(step);
+            }
+        }
+        procedures[i] = std::move(marked);
+    }
+    std::vector<Step> steps = orderSteps(procedures, std::move(repairs), hosts, {});
+    for (Step& step : steps) {
+        std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
+        step.incidents.erase(std::ranges::unique(step.incidents).begin(), step.incidents.end());
+        if (step.kind == StepSpec::Check) {
+            step.text = sentence(CORE_TEXT("core", "%1 To check, delete any fetched copies, then collect and merge the "
+                                                   "results again."),
+                                 {arg::text(step.text)});
+        }
+    }
+    return steps;
+}
+
+} // namespace
+
+HostProcedure stepsOnHost(std::vector<Step> steps, std::size_t host, const std::string& name)
+{
+    for (Step& step : steps) {
+        step.text = onHost(name, step.text);
+        if (step.isShared()) {
+            step.brokers = {host};
+        }
+    }
+    return steps;
+}
+
+HostProcedure adviceFor(const Finding& finding, const HostLogDir& place)
+{
+    HostProcedure steps = confirmationOf(finding, place);
+    if (finding.stepsFrom != nullptr) {
+        for (const StepSpec& spec : finding.stepsFrom->steps) {
+            addFromRow(steps, spec, finding, place);
+        }
+        return steps;
+    }
+    const bool mayLose = finding.repair.verb != RepairVerb::None && finding.severity <= Severity::Loss;
+    steps.push_back(
+        {.text = finding.repair.how, .kind = mayLose ? StepSpec::Hold : StepSpec::Own, .partition = finding.dir});
+    return steps;
+}
+
+std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Finding& cause,
+                                      std::span<const Finding> findings, std::span<const HostLogDir> places,
+                                      std::size_t& restores)
+{
+    std::vector<HostProcedure> all;
+    for (std::size_t i = 0; i < partition.comparison.needs.size(); ++i) {
+        if (!needsRestoring(partition, partition.comparison, i)) {
+            continue;
+        }
+        const HostRestore restore(partition, i, places);
+        if (restore.givesUpOffsets() && !partition.allRead) {
+            return {{{.text = sentence(CORE_TEXT("core", "The results do not show whether another replica has the "
+                                                         "missing records. Start no broker yet, and merge complete "
+                                                         "results of all hosts.")),
+                      .kind = StepSpec::Hold,
+                      .partition = partition.name}}};
+        }
+        const ReplicaState& replica = partition.replicas[i];
+        const HostLogDir& place = places[replica.place];
+        const auto own = std::ranges::find_if(findings, [&replica](const Finding& each) {
+            return each.logDir == replica.place && each.repair.verb == RepairVerb::Restore && each.stepsFrom != nullptr;
+        });
+        HostProcedure& steps = all.emplace_back(confirmationOf(cause, places[cause.logDir]));
+        constexpr StepList kRestore{kStopStep, kRepairStep, kCheckStep};
+        for (const StepSpec& spec : own == findings.end() ? kRestore : own->stepsFrom->steps) {
+            if (spec.kind == StepSpec::Repair) {
+                std::ranges::move(restore.steps(++restores), std::back_inserter(steps));
+            } else {
+                addFromRow(steps, spec, own == findings.end() ? cause : *own, place);
+            }
+        }
+        if (replica.running) { // it is then down for a shorter time, and no donor has been repaired in the meantime
+            std::ranges::stable_sort(steps, {}, [](const Step& step) { return step.kind != StepSpec::Fetch; });
+        }
+    }
+    return all;
+}
+
+void orderOnHosts(Assessment& assessment, std::span<const std::vector<HostProcedure>> procedures,
+                  std::span<const StepBroker> hosts)
+{
+    std::vector<HostProcedure> ofProblems;
+    std::vector<std::size_t> served;
+    for (CaseIncident& incident : assessment.incidents) {
+        const std::vector<HostProcedure>& own = procedures[incident.index];
+        if (incident.first.kind == Incident::Kind::Problem) {
+            ofProblems.insert(ofProblems.end(), own.begin(), own.end());
+            served.resize(ofProblems.size(), incident.index);
+        } else { // each note stands alone
+            incident.steps = orderedSteps(own, std::vector(own.size(), incident.index), hosts);
+        }
+    }
+    assessment.steps = orderedSteps(std::move(ofProblems), served, hosts);
+    for (const Step& step : assessment.steps) {
+        for (const std::size_t i : step.incidents) {
+            assessment.incidents[i].steps.push_back(step);
+        }
+    }
+}
+
+} // namespace core
