@@ -59,8 +59,9 @@ void IndexChart::setHealth(std::shared_ptr<const core::IndexHealth> health)
 
 void IndexChart::setChosen(std::size_t row, core::IndexFile file)
 {
-    chosen_ = {row, file};
-    draw();
+    if (std::exchange(chosen_, std::pair(row, file)) != std::pair(row, file)) {
+        draw();
+    }
 }
 
 void IndexChart::forget(core::Offset from)
@@ -147,7 +148,7 @@ void IndexChart::draw()
 /// In portions, each of which refines the picture.
 void IndexChart::readMore()
 {
-    constexpr std::size_t kBucketsInAll = 64'000;
+    constexpr std::size_t kBucketsInAll = 32'000;
     constexpr std::size_t kPortionEntries = 4'000'000;
     std::vector<Request> requests;
     std::size_t entries = 0;

@@ -58,50 +58,6 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
 
 } // namespace
 
-LookupView::LookupView(const ViewContext& context, QWidget* parent)
-    : SheetView(context, parent)
-{
-    usesSettings_ = false;
-    addQueryField(true);
-    find_ = addButton("find", [this] { readQueryField(); });
-    controlRow_->addStretch();
-    setFocusProxy(queryField_);
-    connect(&context.pages, &Pages::lookupRequested, this, &LookupView::setQuery);
-    connect(&context.selection, &SelectionModel::changed, this, [this] {
-        // What the window selects by itself after loading must not replace a question.
-        if (target_ == GoTarget{} || context_.selection.canGoBack()) {
-            followSelection();
-        }
-    });
-    followSelection();
-}
-
-void LookupView::followSelection()
-{
-    const Selection& current = context_.selection.current();
-    const bool own = current.file == ownSelection_.file &&
-                     (ownSelection_.offset ? current.offset == ownSelection_.offset : current.pos == ownSelection_.pos);
-    if (const std::optional<core::Offset> offset = current.offset ? current.offset : current.segment; offset && !own) {
-        ownSelection_ = current;
-        setQuery({GoTarget::Kind::Offset, offset->value});
-        queryField_->selectAll();
-    }
-}
-
-SheetView::Work LookupView::work(const core::SheetQuery& query)
-{
-    // The broker's steps take milliseconds, whereas the scan that verifies them may read the whole log.
-    preview_ = std::bind_front(core::lookupSheet, query, false);
-    return std::bind_front(core::lookupSheet, query, true);
-}
-
-void LookupView::updateControls()
-{
-    setQueryLabel(tr("Offset or time"));
-    queryField_->setPlaceholderText(QStringLiteral("2025-11-28 09:00"));
-    find_->setText(tr("Look up"));
-}
-
 RetentionView::RetentionView(const ViewContext& context, QWidget* parent)
     : SheetView(context, parent)
 {

@@ -1,5 +1,5 @@
 #pragma once
-// The pages lookup, retention, groups, transactions, compaction and compare.
+// The pages retention, groups, transactions, compaction and compare.
 
 #include <QComboBox>
 
@@ -17,19 +17,6 @@ inline constexpr auto kSettingsActions = std::to_array<ActionSpec>({
      .needs = Needs::Partition,
      .separator = true},
 });
-
-class LookupView : public SheetView {
-    Q_OBJECT
-public:
-    LookupView(const ViewContext& context, QWidget* parent);
-
-private:
-    Work work(const core::SheetQuery& query) override;
-    void updateControls() override;
-    void followSelection();
-
-    QPushButton* find_ = nullptr;
-};
 
 class RetentionView : public SheetView {
     Q_OBJECT

@@ -80,12 +80,11 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
     , controlRow_(layRow(controls_, {}, {kSheetMargin, 5, kSheetMargin, 5}, 8))
     , answer_(new AnswerLine(this))
     , retry_(addButton("retry", [this] { invalidate(); }))
-    , rebuild_(addButton("rebuild", [this] { context_.pages.planRebuild({}); }))
     , showRecord_(addButton("showRecord", [this] { choose(*sheet_->place, true); }))
     , copy_(addButton("copy", [this] { copyText(plainText()); }))
 {
     controls_->hide();
-    for (QPushButton* button : {retry_, rebuild_, showRecord_, copy_}) {
+    for (QPushButton* button : {retry_, showRecord_, copy_}) {
         controlRow_->removeWidget(button);
         answer_->layout()->addWidget(button);
     }
@@ -96,7 +95,7 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
     }
     connect(&loadTimer_, &QTimer::timeout, this, &SheetView::load);
     connect(&restyleTimer_, &QTimer::timeout, this, &SheetView::showSheet);
-    connect(&slowTimer_, &QTimer::timeout, this, &SheetView::showProgress);
+    connect(&slowTimer_, &QTimer::timeout, this, [this] { answer_->setAnswer(tr("Reading the log…")); });
     onEvent(this, {QEvent::FocusIn}, [this] {
         if (!sheet_->tables.empty()) {
             mainPane_->setFocus();
@@ -298,19 +297,6 @@ void SheetView::load()
         });
 }
 
-void SheetView::showProgress()
-{
-    answer_->setAnswer(tr("Reading the log…"));
-    if (preview_) {
-        context_.document.run<core::Sheet>(this, QStringLiteral("preview"), {}, preview_,
-                                           [this, asked = target_](const core::Result<core::Sheet>& result) {
-                                               if (result && loading_ && asked == target_) {
-                                                   setSheet(result.value());
-                                               }
-                                           });
-    }
-}
-
 void SheetView::setSheet(core::Sheet sheet, bool failed)
 {
     if (!sheet.facts.empty()) {
@@ -332,9 +318,7 @@ void SheetView::showSheet()
         offerButton(button, offered ? text : QString());
     };
     offer(retry_, tr("Try again"), failed_);
-    offer(rebuild_, tr("Plan rebuild…"), sheet_->needsRebuild && !context_.document.isPrediction());
-    const bool isEntry = sheet_->place && sheet_->place->file.ends_with("index");
-    offer(showRecord_, isEntry ? tr("Show entry") : tr("Show record"), sheet_->place.has_value());
+    offer(showRecord_, tr("Show record"), sheet_->place.has_value());
     offer(copy_, tr("Copy"), failed_ || !sheet_->tables.empty());
     showCards();
     mainColumn_->parentWidget()->setMinimumHeight(scaled(180));

@@ -59,7 +59,6 @@ protected:
     QSplitter* mainColumn_ = nullptr;
     SheetPane* mainPane_ = nullptr;
     SheetPane* detailPane_ = nullptr;
-    Work preview_; // a quick result to show while the work takes long
     GoTarget target_;
     Selection ownSelection_;
     bool usesSettings_ = true;
@@ -68,7 +67,6 @@ private:
     QWidget* makeBody();
     void connectDocument();
     void load();
-    void showProgress();
     void setSheet(core::Sheet sheet, bool failed = false);
     void showSheet();
     void showCards();
@@ -80,7 +78,6 @@ private:
 
     AnswerLine* answer_;
     QPushButton* retry_;
-    QPushButton* rebuild_;
     QPushButton* showRecord_;
     QPushButton* copy_;
     QLabel* queryLabel_ = nullptr;

@@ -19,6 +19,9 @@ Screenshot::Screenshot(const ScreenshotRequest& request, MainWindow& window)
     : request_(request)
     , window_(window)
 {
+    if (const ViewSpec* const spec = findView(request_.view)) {
+        request_.view = QString::fromLatin1(spec->id);
+    }
     window_.setWindowState(Qt::WindowNoState); // presenter mode would fill the screen
     window_.resize(request_.size);
     window_.show();
@@ -47,7 +50,12 @@ void Screenshot::select()
         return;
     }
     selecting_ = true;
-    connect(&workspace->navigator(), &Navigator::arrived, this, [this] { selecting_ = false; });
+    connect(&workspace->navigator(), &Navigator::arrived, this, [this, workspace, target] {
+        selecting_ = false;
+        if (workspace->page() == u"indexes" && request_.offset) {
+            workspace->pages().lookUp(target);
+        }
+    });
     connect(&workspace->navigator(), &Navigator::failed, this, [this](const QString& sentence) {
         selecting_ = false;
         failure_ = sentence;

@@ -148,18 +148,33 @@ private:
         return bar;
     }
 
+    /// Spans that share half a column are joined first, so that a frame costs by its width.
     void addSpans(const IndexProfile& profile)
     {
-        auto gap = std::ranges::upper_bound(profile.gaps, from_, {}, &IndexSpan::to);
-        for (; gap != profile.gaps.end() && gap->from < to_; ++gap) {
-            addGap(*gap);
-        }
-        for (const IndexSpan& time : profile.times) {
-            if (time.from >= from_ && time.from < to_) {
-                PictureBar tick = barOf(time, IndexFile::TimeIndex);
-                tick.right = tick.left;
-                times_.add(tick);
+        const double halfColumns = std::max(1.0, 2 * (right_ - left_) / axis_.pitch);
+        const auto joined = static_cast<std::int64_t>(std::min(static_cast<double>(to_ - from_) / halfColumns, 1e18));
+        const bool mayHaveBoxes = segment_->of(IndexFile::OffsetIndex).hasProblem();
+        const IndexSpan* const end = profile.gaps.data() + profile.gaps.size();
+        for (const IndexSpan* next = std::ranges::upper_bound(profile.gaps.data(), end, from_, {}, &IndexSpan::to);
+             next != end && next->from < to_;) {
+            IndexSpan gap = *next++;
+            for (; !mayHaveBoxes && next != end && next->to - gap.from <= joined; ++next) {
+                gap = {gap.from, next->to, std::max(gap.bytes, next->bytes), gap.firstSlot, next->endSlot};
             }
+            addGap(gap);
+        }
+        const IndexSpan* const last = profile.times.data() + profile.times.size();
+        for (const IndexSpan* next = profile.times.data(); next != last;) {
+            IndexSpan time = *next++;
+            if (time.from < from_ || time.from >= to_) {
+                continue;
+            }
+            for (; next != last && next->from >= time.from && next->from - time.from < joined; ++next) {
+                time.endSlot = next->endSlot;
+            }
+            PictureBar tick = barOf(time, IndexFile::TimeIndex);
+            tick.right = tick.left;
+            times_.add(tick);
         }
     }
 

@@ -132,53 +132,6 @@ std::string internalPartition(const std::string& dir)
 class TestSheetPages : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void lookupShowsEachStepAndLeadsToItsBytes()
-    {
-        const OpenPage shown(partitionIn("codecs", "codec-lz4-0"), "lookup", Qt::Key_G, kCtrlShift);
-        shown.enter("query", u"2023-11-14 22:16:15"_s); // a record every 250 ms from 22:13:20
-        VERIFY_HAS(shown.answer(), "finds offset 700 in segment 377");
-        QCOMPARE(shown.page()->sheet().tone, core::SheetTone::Ok);
-        QCOMPARE(shown.current("step2"), u"2023-11-14 22:16:09.250|677"_s);
-        QCOMPARE(shown.current("step3"), u"677|117951"_s);
-        QCOMPARE(shown.selected().offset, core::Offset{700});
-        shown.clickRow("step3", 1);
-        QCOMPARE(shown.selected().file, u"00000000000000000377.index"_s);
-        QCOMPARE(shown.selected().pos, 8U);
-        shown.clickRow("records", 0);
-        QCOMPARE(shown.selected().offset, core::Offset{698});
-        VERIFY_HAS(shown.answer(), "finds offset 700");
-        shown.enter("query", u"soon"_s);
-        VERIFY_HAS(shown.answer(), "Enter an offset");
-        shown.workspace().selection().select({.offset = core::Offset{900}});
-        shown.settle();
-        VERIFY_HAS(shown.answer(), "finds offset 900 in segment 819");
-        shown.press("showRecord");
-        QCOMPARE(shown.workspace().page(), u"log"_s);
-    }
-
-    void lookupExposesACorruptIndexAndACorruptBatch()
-    {
-        const test::PartitionCopy copy;
-        test::ByteVector index = copy.read("00000000000000000377.index");
-        std::copy_n(index.begin() + 12, 4, index.begin() + 4);
-        copy.write("00000000000000000377.index", index);
-        test::ByteVector log = copy.read("00000000000000000000.log");
-        log[17] ^= std::byte{1}; // the stored CRC
-        copy.write("00000000000000000000.log", log);
-        const OpenPage shown(copy.dir, "lookup", Qt::Key_G, kCtrlShift);
-        shown.enter("query", u"0"_s);
-        QVERIFY(shown.page()->sheet().tone >= core::SheetTone::Wrong);
-        shown.enter("query", u"677"_s);
-        VERIFY_HAS(shown.answer(), "wrong result");
-        QVERIFY(!shown.answer().contains(u"There is no record"));
-        const ui::Selection& entry = shown.workspace().selection().current(); // the one that was overwritten
-        QCOMPARE(entry.file, u"00000000000000000377.index"_s);
-        QCOMPARE(entry.pos, 0U);
-        QCOMPARE(shown.page()->sheet().cards.at(1).tone, core::SheetTone::Wrong);
-        shown.press("rebuild");
-        QCOMPARE(shown.workspace().page(), u"plan"_s);
-    }
-
     void retentionFollowsTheSettingsAndTheClock()
     {
         const OpenPage shown(partitionIn("timestamps", "ts-future-0"), "retention", Qt::Key_4);
@@ -259,7 +212,7 @@ private Q_SLOTS:
 
     void timelineHasTransactionsAndAMenu()
     {
-        const OpenPage shown(partitionIn("transactions", "txn-0"), "lookup", Qt::Key_5);
+        const OpenPage shown(partitionIn("transactions", "txn-0"), "transactions", Qt::Key_5);
         auto* canvas = shown.window->findChild<ui::TimelineCanvas*>();
         QCOMPARE(canvas->data().transactions.size(), 45U);
         QCOMPARE(
@@ -276,7 +229,7 @@ private Q_SLOTS:
         QVERIFY(menu != nullptr);
         QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(1)).center());
         shown.settle();
-        VERIFY_HAS(shown.answer(), "finds offset 1378");
+        VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(), "transaction is still open");
     }
 
     void timeAxisNamesEachNewDay()
