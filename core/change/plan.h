@@ -153,7 +153,8 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
 /// One line of the preflight: may the plan run now?
 struct PreflightLine {
     bool ok = false;
-    Text text; // "No broker holds .lock"
+    Text text;               // "No broker holds .lock"
+    bool unverified = false; // it does not stand in the way, but only because it could not be checked
 };
 std::vector<PreflightLine> preflight(const RepairPlan& plan, const std::string& backupRoot);
 

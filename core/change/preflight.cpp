@@ -230,7 +230,8 @@ PreflightLine checkLock(const std::string& logDirPath, const std::string& partit
 {
     if (logDirPath.empty()) {
         const std::optional<std::string> linking = lockedLogDirLinkingTo(partitionPath);
-        return {!linking, linking ? Text{kLockHeld, {arg::path(joinPath(*linking, kLockFile))}} : Text{kNoRoot}};
+        return {!linking, linking ? Text{kLockHeld, {arg::path(joinPath(*linking, kLockFile))}} : Text{kNoRoot},
+                !linking};
     }
     const TextArg lock = arg::path(joinPath(logDirPath, kLockFile));
     switch (probeLock(logDirPath)) {

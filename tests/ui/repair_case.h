@@ -17,6 +17,7 @@
 #include "ui/health/health_view.h"
 #include "ui/plan/plan_checks.h"
 #include "ui/plan/plan_view.h"
+#include "ui/plan/plan_ways.h"
 
 namespace test {
 
@@ -39,6 +40,15 @@ inline Files logsIn(const std::filesystem::path& dir)
     Files files = filesIn(dir);
     std::erase_if(files, [](const auto& file) { return !file.first.ends_with(".log"); });
     return files;
+}
+
+inline void accept(const QMessageBox& question)
+{
+    for (QAbstractButton* const button : question.buttons()) {
+        if (question.buttonRole(button) == QMessageBox::AcceptRole) {
+            button->click();
+        }
+    }
 }
 
 /// The window on what a 4.4.0 broker was given to start on; what it made of that lies beside it.
@@ -100,7 +110,16 @@ public:
         QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(plan()->checks().objection()));
         plan()->executeButton()->click();
         QTRY_VERIFY(question() != nullptr);
-        QTest::keyClick(question(), Qt::Key_Return);
+        accept(*question());
+    }
+    /// The card of the repair with this verb among those for experts.
+    void chooseExpertRepair(ui::RepairRequest::Verb verb) const
+    {
+        QTRY_VERIFY(isIn(ui::PlanView::State::Ready));
+        for (std::size_t way = 0; way < plan()->ways().count() && plan()->way().verb != verb; ++way) {
+            plan()->ways().card(way)->click();
+        }
+        QTRY_VERIFY(isIn(ui::PlanView::State::Ready) && plan()->way().verb == verb);
     }
     void undo() const
     {

@@ -142,7 +142,7 @@ private Q_SLOTS:
         action->trigger();
         const ui::PlanView& plan = *drill.shown->view<ui::PlanView>("plan");
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == State::Ready && drill.shown->isReady(), 30'000);
-        QCOMPARE(plan.plan()->command, "seglens repair " + drill.path);
+        QCOMPARE(plan.plan()->command, "seglens repair " + drill.path + " --lossless");
         QCOMPARE(plan.strips().rows().size(), 4U); // each broker, and the restored one afterwards
         QCOMPARE(plan.withPlan().look, ui::Look::Ok);
         clickButton(plan, u"plan.execute"_s);

@@ -133,7 +133,7 @@ void TestPlanView::fromFindingToUndo()
     QTRY_VERIFY(damaged.isIn(PlanView::State::Done));
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.whole); // as the broker wrote it
     QTRY_VERIFY(!damaged.hasFinding());
-    QTRY_VERIFY(plan.answer().contains(u"rebuilt"_s));
+    QTRY_VERIFY(plan.answer().contains(u"were changed"_s));
     QCOMPARE(damaged.shown->workspace().page(), u"plan"_s);
 
     QVERIFY(plan.undoButton()->isVisible());
@@ -285,8 +285,8 @@ void TestPlanView::commandIsCopied()
     QTRY_VERIFY(copy->isEnabled());
     copy->trigger();
     const QString command = QApplication::clipboard()->text();
-    QVERIFY(command.startsWith(u"seglens rebuild "_s));
-    QVERIFY(command.contains(u"--segment 377"_s));
+    QVERIFY(command.startsWith(u"seglens repair "_s));
+    QVERIFY(command.contains(u" --lossless"_s));
     QVERIFY(command.contains(QString::fromStdString(damaged.copy.dir)));
 }
 

@@ -17,6 +17,7 @@
 #include "ui/plan/plan_decoded.h"
 #include "ui/plan/plan_view.h"
 #include "ui/plan/plan_ways.h"
+#include "ui/timeline/range_rows.h"
 
 using namespace Qt::StringLiterals;
 using test::Case;
@@ -54,7 +55,7 @@ private Q_SLOTS:
     void releaseReplans();
     void fieldsOfBothSides();
     void largeText();
-    void foldsWhatDoesNotFixIt();
+    void aLossIsNamedAndNeedsItsOwnButton();
 };
 
 void TestPlanViewRepair::ownVerbAndBack()
@@ -82,10 +83,7 @@ void TestPlanViewRepair::salvageAndPutInPlace()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
-    QCOMPARE(plan.ways().count(), 5U);
-    plan.ways().card(1)->click();
-    QTRY_VERIFY(broken.isIn(State::Ready));
-    QCOMPARE(plan.way().verb, Verb::Salvage);
+    broken.chooseExpertRepair(Verb::Salvage);
     // What the plan removes is drawn as corrupt before it, so the repair does not seem to cause the loss.
     const auto& rows = plan.strips().rows();
     QCOMPARE(rows.size(), 3U);
@@ -130,11 +128,9 @@ void TestPlanViewRepair::sameAsTheBroker()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
-    plan.ways().card(3)->click();
-    QTRY_VERIFY(broken.isIn(State::Ready) && plan.plan() != nullptr);
-    QCOMPARE(plan.way().verb, Verb::Recover);
+    broken.chooseExpertRepair(Verb::Recover);
     QVERIFY(!plan.plan()->lost.empty());
-    QCOMPARE(plan.ways().card(3)->loss(), u"Loses offsets 49 to 180"_s); // the log ends at 181
+    QCOMPARE(plan.ways().card(4)->loss(), u"Loses offsets 49 to 180"_s); // the log ends at 181
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(logsIn(broken.dir), logsIn(broken.brokerMade())); // as the broker itself left them
@@ -164,8 +160,9 @@ void TestPlanViewRepair::truncation()
     whole.plan()->executeButton()->click();
     QTRY_VERIFY(whole.question() != nullptr);
     const QString asked = whole.question()->informativeText();
-    QVERIFY2(asked.startsWith(u"Loses offsets %1 to "_s.arg(QLocale().toString(qint64{base}))), qPrintable(asked));
-    QTest::keyClick(whole.question(), Qt::Key_Return);
+    QVERIFY2(asked.startsWith(u"What is lost: the records at offsets %1 to "_s.arg(QLocale().toString(qint64{base}))),
+             qPrintable(asked));
+    test::accept(*whole.question());
     QTRY_VERIFY(whole.isIn(State::Done));
     whole.undo();
     QCOMPARE(whole.now(), whole.before);
@@ -247,17 +244,17 @@ void TestPlanViewRepair::waysByKeyboard()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
+    QVERIFY(plan.way().restoreBits && plan.ways().card(0)->isVisible() && !plan.ways().card(1)->isVisible());
+    QTest::mouseClick(plan.ways().findChild<QToolButton*>(u"plan.fold"_s), Qt::LeftButton);
     plan.ways().card(0)->setFocus();
     ShownWindow::key(Qt::Key_Down);
-    QTRY_COMPARE(plan.way().verb, Verb::Salvage);
+    QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().acceptLoss);
     QVERIFY(plan.ways().card(1)->isChecked());
     QVERIFY(plan.ways().card(1)->hasFocus());
-    QTRY_VERIFY(broken.isIn(State::Ready));
     for (int i = 0; i < 3; ++i) {
         ShownWindow::key(Qt::Key_Down);
     }
-    QTRY_COMPARE(plan.way().verb, Verb::Refetch);
-    QVERIFY(!plan.executeButton()->isVisible()); // advice alone
+    QTRY_COMPARE(plan.way().verb, Verb::Recover);
     QCOMPARE(broken.now(), broken.before);
     QVERIFY(!fs::exists(broken.backups()));
 }
@@ -290,8 +287,7 @@ void TestPlanViewRepair::failureHalfWay()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
-    plan.ways().card(3)->click();
-    QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().verb == Verb::Recover);
+    broken.chooseExpertRepair(Verb::Recover);
     std::size_t calls = 0;
     {
         // Dry: how many calls a whole change takes.
@@ -306,11 +302,8 @@ void TestPlanViewRepair::failureHalfWay()
     // Each page tells the truth about what is on disk, wherever it fails.
     int failed = 0;
     for (int at = static_cast<int>(calls) - 2; at > static_cast<int>(calls) - 30; at -= 5) {
-        const auto& findings = broken.shown->document().findings();
-        const auto found = std::ranges::find(findings, "batch-crc-mismatch", &core::Finding::id);
-        QVERIFY(found != findings.end());
-        broken.shown->workspace().pages().planRepair(ui::waysFor(*found));
-        plan.ways().card(3)->click();
+        QVERIFY(broken.hasFinding("batch-crc-mismatch"));
+        broken.shown->workspace().pages().planRepair({.verb = Verb::Recover});
         QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().verb == Verb::Recover);
         {
             test::FaultAt fault(test::Fault::Refuse, at, EIO);
@@ -432,23 +425,34 @@ void TestPlanViewRepair::largeText()
     broken.shown->preferences.setTextPercent(100);
 }
 
-void TestPlanViewRepair::foldsWhatDoesNotFixIt()
+void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
 {
-    const Case broken(kBadBatch);
-    QTRY_VERIFY(broken.isReady());
-    const ui::RepairRequest nothing{.verb = Verb::Clean};
-    const ui::RepairRequest lossy{.verb = Verb::Recover};
-    const ui::RepairRequest lossless{.verb = Verb::Findings, .ids = {"batch-crc-mismatch"}, .restoreBits = true};
-    broken.shown->workspace().pages().planRepair({nothing, lossy, lossless});
+    Case broken(kBadBatch, false);
+    const std::string log = broken.dir + "/00000000000000000049.log";
+    test::ByteVector bytes = test::readFile(log);
+    std::fill_n(bytes.begin() + 62, 8, std::byte{0x55}); // no single bit explains it any more
+    test::writeFile(log, bytes);
+    broken.before = broken.now();
+    broken.open();
+    broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
-    const ui::PlanWays& ways = broken.plan()->ways();
-    QVERIFY(ways.card(2)->isChecked() && broken.plan()->way().restoreBits);
-    QTRY_VERIFY(ways.card(2)->y() < ways.card(1)->y());
-    QVERIFY(ways.card(1)->isVisible() && !ways.card(0)->isVisible());
-    QTest::mouseClick(ways.findChild<QToolButton*>(u"plan.fold"_s), Qt::LeftButton);
-    QVERIFY(ways.card(0)->isVisible());
+    const PlanView& plan = *broken.plan();
+    QVERIFY(plan.way().acceptLoss);
+    QVERIFY2(plan.losses().startsWith(u"What is lost: the records at offsets 49 to ") &&
+                 plan.losses().endsWith(u" of crc-s1-first-unclean-0."),
+             qPrintable(plan.losses()));
+    plan.executeButton()->click();
+    QTRY_VERIFY(broken.question() != nullptr);
+    QVERIFY(broken.question()->informativeText().startsWith(plan.losses()));
+    QTest::keyClick(broken.question(), Qt::Key_Return);
+    QTRY_VERIFY(broken.question() == nullptr);
+    QCOMPARE(plan.state(), State::Ready);
+    broken.execute();
+    QTRY_VERIFY(broken.isIn(State::Done));
+    QVERIFY(!broken.shown->document().verdict().problem.severity);
+    broken.undo();
+    QCOMPARE(broken.now(), broken.before);
 }
 
 QTEST_MAIN(TestPlanViewRepair)
 #include "tst_plan_view_repair.moc"
-#include "ui/timeline/range_rows.h"

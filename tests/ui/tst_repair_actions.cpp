@@ -192,9 +192,9 @@ void TestRepairActions::outcomeComesTrue()
     QVERIFY(broken.plan()->withPlan().headline.isEmpty()); // now it is no longer a plan
     QVERIFY(!bar->accessibleName().contains(u"With this plan"_s));
     const ui::PlanOutcome now{broken.shown->document().verdict()};
-    const auto lost = broken.plan()->plan()->lost;
-    QCOMPARE(said.headline, ui::wordOutcome(now, lost).headline);
-    QCOMPARE(said.look, ui::wordOutcome(now, lost).look);
+    const core::RepairPlan& done = *broken.plan()->plan();
+    QCOMPARE(said.headline, ui::wordOutcome(now, done).headline);
+    QCOMPARE(said.look, ui::wordOutcome(now, done).look);
 }
 
 /// Stop leaves what was there before, or all that was planned: nothing in between.

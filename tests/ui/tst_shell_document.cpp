@@ -90,11 +90,7 @@ private Q_SLOTS:
     void reloadReadsAnew();
 
 private:
-    static void settle(const Document& document)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(
-            document.stage() == Document::Stage::Ready || document.stage() == Document::Stage::Failed, 20'000);
-    }
+    static void settle(const Document& document) { QTRY_VERIFY_WITH_TIMEOUT(document.isAssessed(), 20'000); }
     QString copyOfDemo()
     {
         const QString target = folder_.filePath(QString::number(++copies_));

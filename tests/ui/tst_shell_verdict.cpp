@@ -2,13 +2,16 @@
 
 #include <QtTest>
 
+#include "core/health/repair_command.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/language.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;
+using core::Advice;
 using core::BrokerEffect;
 using core::Severity;
+using Button = VerdictWords::Button;
 
 namespace {
 
@@ -36,13 +39,25 @@ core::Finding rebuildable(const char* file)
     return made;
 }
 
-VerdictWords words(const std::vector<core::Finding>& findings, bool checking = false, bool live = false,
-                   bool canPlan = true)
+core::Coverage coverageOf(bool checking, bool live)
 {
     using Progress = core::Coverage::Progress;
     core::Coverage coverage{.progress = checking ? Progress::Reading : Progress::Done, .live = live};
     coverage.startKnown = true;
-    return wordVerdict(core::verdictOf(findings, {.known = true}, coverage), canPlan);
+    return coverage;
+}
+
+VerdictWords words(const std::vector<core::Finding>& findings, bool checking = false, bool live = false,
+                   const std::vector<core::Step>& steps = {})
+{
+    const core::Coverage coverage = coverageOf(checking, live);
+    return wordVerdict(core::verdictOf(findings, {.known = true}, coverage), coverage, steps);
+}
+
+/// What JSON calls the action.
+core::Recommendation actionOf(const std::vector<core::Finding>& findings, bool live = false)
+{
+    return core::verdictOf(findings, {.known = true}, coverageOf(false, live)).action;
 }
 
 } // namespace
@@ -58,8 +73,7 @@ private Q_SLOTS:
     void rules_data();
     void rules();
     void rebuildCountsFiles();
-    void buttonWaitsForTheEnd();
-    void noPlanPageNoRebuild();
+    void theButtonFollowsTheSteps();
     void endedEarly();
     void noRepairIsAdvisedWithoutAFix();
 };
@@ -82,10 +96,10 @@ void TestShellVerdict::nothingIsWrong()
 void TestShellVerdict::stillChecking()
 {
     QCOMPARE(words({}, true).headline, u"No problems found so far"_s);
-    QCOMPARE(words({}, true).advice, Advice::Wait);
+    QCOMPARE(words({}, true).adviceText, u"Wait for the check to finish"_s);
     const VerdictWords said = words({finding(Severity::Wrong)}, true);
     QVERIFY(said.headline.startsWith(u"So far: "_s));
-    QCOMPARE(said.advice, Advice::Wait); // worse may come
+    QCOMPARE(said.button, Button::None); // worse may come
 }
 
 void TestShellVerdict::worstClassAndCount()
@@ -129,39 +143,39 @@ void TestShellVerdict::rules()
     QFETCH(Severity, severity);
     QFETCH(BrokerEffect, effect);
     QFETCH(bool, live);
-    QTEST(words({finding(severity, effect)}, false, live).advice, "advice");
+    QTEST(actionOf({finding(severity, effect)}, live).advice, "advice");
 }
 
 void TestShellVerdict::rebuildCountsFiles()
 {
     // Two findings in one file, one in another: two files.
-    const VerdictWords said = words({rebuildable("a.index"), rebuildable("a.index"), rebuildable("a.timeindex")});
-    QCOMPARE(said.advice, Advice::Rebuild);
-    QCOMPARE(said.filesToRebuild, 2);
-    QVERIFY(said.adviceText.contains(u"2"_s));
-    QVERIFY(said.adviceText.contains(u"no loss"_s));
+    const auto action = actionOf({rebuildable("a.index"), rebuildable("a.index"), rebuildable("a.timeindex")});
+    QCOMPARE(action.advice, Advice::Rebuild);
+    QCOMPARE(action.filesToRebuild, 2);
 }
 
-void TestShellVerdict::buttonWaitsForTheEnd()
+void TestShellVerdict::theButtonFollowsTheSteps()
 {
-    QCOMPARE(words({rebuildable("a.index")}, true).filesToRebuild, 0);
-    QCOMPARE(words({rebuildable("a.index")}, false).filesToRebuild, 1);
-    QCOMPARE(words({rebuildable("a.index")}, false, true).filesToRebuild, 0); // a broker holds the directory
-}
-
-void TestShellVerdict::noPlanPageNoRebuild()
-{
-    QCOMPARE(words({rebuildable("a.index")}, false, false, false).filesToRebuild, 0);
+    const std::vector findings{rebuildable("a.index")};
+    const core::Step stop{.text = core::sentence("Keep the broker stopped."), .kind = core::StepSpec::Stop};
+    const core::Step repair{.kind = core::StepSpec::Repair, .repair = std::make_shared<core::RepairRequest>()};
+    const core::Step hold{.text = core::sentence("Check everything. Then decide."), .kind = core::StepSpec::Hold};
+    QCOMPARE(words(findings, false, false, {stop, repair}).button, Button::Plan);
+    QCOMPARE(words(findings, false, false, {stop, repair}).adviceText, QString());
+    QCOMPARE(words(findings, true, false, {stop, repair}).button, Button::None);
+    QCOMPARE(words(findings, false, true, {stop, repair}).button, Button::None); // a broker holds the directory
+    QCOMPARE(words(findings, false, false, {stop, hold}).button, Button::ShowFix);
+    QCOMPARE(words(findings, false, false, {stop, hold}).adviceText, u"Check everything"_s);
 }
 
 void TestShellVerdict::endedEarly()
 {
     core::Coverage coverage;
     coverage.addUnreadable({core::Errc::Io, "cannot read a.log"});
-    const VerdictWords said = wordVerdict(core::verdictOf({}, {.known = true}, coverage));
+    const VerdictWords said = wordVerdict(core::verdictOf({}, {.known = true}, coverage), coverage);
     QVERIFY(said.headline != u"No problems found"_s);
     QVERIFY(said.details.value(0).contains(u"cannot read a.log"_s));
-    QVERIFY(said.advice != Advice::NothingToDo);
+    QCOMPARE(said.button, Button::CheckAgain);
 }
 
 void TestShellVerdict::noRepairIsAdvisedWithoutAFix()
@@ -170,7 +184,7 @@ void TestShellVerdict::noRepairIsAdvisedWithoutAFix()
     unfixable.repair = {};
     unfixable.broker = core::sentence("Lookups by time miss a record.");
     const VerdictWords said = words({unfixable});
-    QCOMPARE(said.advice, Advice::Review);
+    QCOMPARE(actionOf({unfixable}).advice, Advice::Review);
     QCOMPARE(said.start.look, Look::Wrong);
     QCOMPARE(said.start.details, QStringList{u"Lookups by time miss a record."_s});
 }

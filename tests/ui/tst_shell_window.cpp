@@ -123,12 +123,13 @@ void TestShellWindow::openingShowsTheVerdict()
     QVERIFY(window().verdictBar()->isVisible());
     QVERIFY2(window().verdictBar()->accessibleName().contains(u"in segment 1,700."_s),
              qPrintable(window().verdictBar()->accessibleName()));
-    QVERIFY(window().verdictBar()->primaryButton()->isVisible());
+    QVERIFY(window().verdictBar()->primaryButton()->isHidden()); // Health has the one button for a rebuild
     QVERIFY(window().statusLine()->depthText().startsWith(u"All records read"_s));
     QCOMPARE(bench_->workspace().page(), u"health"_s);
     QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"1"_s)); // the open transaction is normal
     key(Qt::Key_2, Qt::ControlModifier);
     QTRY_COMPARE(bench_->workspace().page(), u"log"_s);
+    QVERIFY(window().verdictBar()->primaryButton()->isVisible());
     QVERIFY(window().verdictBar()->height() <= 44);
 }
 
@@ -185,6 +186,7 @@ void TestShellWindow::goFieldJumps()
     QTRY_COMPARE(selection().offset, std::optional(core::Offset{1985}));
     QCOMPARE(selection().file, u"00000000000000001700.log"_s);
     QCOMPARE(selection().batch, std::optional<std::uint64_t>(15'077));
+    QVERIFY(!window().goField()->hasFocus());
     key(Qt::Key_G, Qt::ControlModifier);
     type(u"@100"_s);
     key(Qt::Key_Return);
@@ -334,7 +336,7 @@ void TestShellWindow::resetLayout()
     window().actions().action(u"view.resetLayout"_s)->trigger();
     QTRY_VERIFY(dockShown("bytes"));
     QVERIFY(!fields->isFloating());
-    QCOMPARE(bench_->workspace().timeline()->height(), 196);
+    QCOMPARE(bench_->workspace().timeline()->height(), 226);
     QTRY_VERIFY(fields->width() >= 420 && window().layoutOfDocks().dock(u"bytes"_s)->width() >= 600);
     QTRY_VERIFY(std::abs(window().layoutOfDocks().dock(u"files"_s)->width() - 236) < 6);
     QTRY_VERIFY(std::abs(fields->height() - 224) < 6);
@@ -353,10 +355,10 @@ void TestShellWindow::narrowAndLow()
     emit files->unfoldRequested();
     QTRY_VERIFY(!files->isFolded());
     window().resize(1440, 700);
-    QTRY_COMPARE(bench_->workspace().timeline()->height(), 64);
+    QTRY_COMPARE(bench_->workspace().timeline()->height(), 98);
     QTRY_VERIFY(window().tabifiedDockWidgets(window().layoutOfDocks().dock(u"bytes"_s)).isEmpty());
     window().resize(1440, 900);
-    QTRY_COMPARE(bench_->workspace().timeline()->height(), 196);
+    QTRY_COMPARE(bench_->workspace().timeline()->height(), 226);
     QVERIFY(window().minimumWidth() <= 1000 && window().minimumHeight() <= 640);
 }
 

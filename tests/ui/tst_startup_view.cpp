@@ -175,7 +175,7 @@ void TestStartupView::saysWhatTheBrokerDid()
 void TestStartupView::acknowledgedRecordsAreFetchedFirst()
 {
     const Bench bench("torn-30-unclean"); // its high watermark, 181, covers the incomplete batch
-    QVERIFY(bench.spoken().contains(u"Copy from another replica first"_s));
+    QVERIFY2(bench.spoken().contains(u"copy the partition from a replica"_s), qPrintable(bench.spoken()));
 }
 
 void TestStartupView::tornTailIsTheBrokersWork()
@@ -188,13 +188,8 @@ void TestStartupView::tornTailIsTheBrokersWork()
     QCOMPARE(words.headline, u"Starts"_s);
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
-    QVERIFY(bench.spoken().contains(u"Let startup repair it"_s));
-    bench.window->showPage(u"health"_s);
-    QTRY_COMPARE(bench.window->verdictBar()->primaryButton()->text(), u"Preview startup"_s);
-    QTest::mouseClick(bench.window->verdictBar()->primaryButton(), Qt::LeftButton);
-    QCOMPARE(bench.window->workspace()->page(), u"startup"_s);
-    // Where it is looked at, it is not offered.
-    QVERIFY(bench.window->verdictBar()->primaryButton()->isHidden());
+    QVERIFY(bench.spoken().contains(u"Start the broker, which repairs this"_s));
+    QVERIFY(bench.window->verdictBar()->words().button != VerdictWords::Button::Plan);
 }
 
 void TestStartupView::refusalShowsTheStartAfterIt()
@@ -215,7 +210,7 @@ void TestStartupView::refusalShowsTheStartAfterIt()
     const core::PartitionStart* const next = bench.starts().current()->nextPartition();
     QVERIFY(next != nullptr && next->result);
     QVERIFY(bench.view->log().lines().join(u'\n').contains(u"ERROR"_s));
-    QVERIFY(bench.spoken().contains(u"Repair before the broker starts"_s));
+    QVERIFY(bench.spoken().contains(u"Keep the broker stopped"_s));
 }
 
 void TestStartupView::offline()

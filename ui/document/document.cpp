@@ -29,7 +29,7 @@ core::Result<core::Opened> openData(const std::vector<std::string>& paths, Glanc
     const auto open = [&](const std::string& path) { return last.emplace(core::openInput(path, context)); };
     core::SortedPaths sorted = core::sortPaths(paths, {.open = open, .asOneInput = true}, context);
     if (context.stopRequested()) {
-        return core::Error{core::Errc::Cancelled, "cancelled while opening"};
+        return core::Error{core::Errc::Cancelled, "opening was cancelled"};
     }
     const std::vector<core::GivenPath>& given = sorted.evidence.given;
     const auto unusable = std::ranges::find_if(given, [](const core::GivenPath& path) { return path.why.has_value(); });
@@ -115,7 +115,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
     auto shared = std::make_shared<const core::PartitionDir>(std::move(partition).value());
     for (const core::Segment& segment : shared->segments) {
         if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "cancelled while opening"};
+            return core::Error{core::Errc::Cancelled, "opening was cancelled"};
         }
         glance->segments.push_back(core::glanceSegment(*shared, segment));
     }
@@ -142,6 +142,12 @@ bool sameFiles(const std::vector<core::NamedFile>& known, const std::vector<core
 }
 
 } // namespace
+
+bool hasChanged(const core::PartitionDir& partition)
+{
+    const auto entries = partition.directory->list(partition.dir);
+    return !entries || !sameFiles(partition.files, entries.value());
+}
 
 Document::Document(QString path, QObject* parent)
     : Document(QStringList{std::move(path)}, parent)
@@ -176,6 +182,9 @@ void Document::begin()
     connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
     findingTimer_.setInterval(kFindingIntervalMs);
     connect(&findingTimer_, &QTimer::timeout, this, &Document::takeFindings);
+    caseTimer_.setInterval(kFindingIntervalMs);
+    connect(&caseTimer_, &QTimer::timeout, this, &Document::takeCaseNews);
+    connect(starts_, &Starts::contextChanged, this, [this] { checkCase(); });
     changeTimer_.setInterval(kChangeIntervalMs);
     connect(&changeTimer_, &QTimer::timeout, this, &Document::lookForChanges);
     startGlance();
@@ -183,8 +192,8 @@ void Document::begin()
 
 Document::~Document()
 {
-    const std::size_t findings = caseAssessment_ != nullptr ? caseAssessment_->findings.size() : 0;
-    freeLater(std::move(caseAssessment_), findings);
+    const std::size_t findings = whole_.assessment != nullptr ? whole_.assessment->findings.size() : 0;
+    freeLater(std::move(whole_.assessment), findings);
     stopAll();
     // The jobs use the pool and this object: they end before its members go.
     const QList<JobHandle*> running = findChildren<JobHandle*>(QString(), Qt::FindDirectChildrenOnly);
@@ -240,8 +249,8 @@ void Document::reloadAfterChange(const std::vector<std::string>& dirs)
         checkCache_->forget(partition()->dir);
     }
     ++generation_;
-    caseVerdict_ = {};
-    caseAssessment_.reset();
+    written_ = written_ || !dirs.empty();
+    forgetCase();
     startGlance();
 }
 
@@ -260,7 +269,7 @@ void Document::fail(const core::Error& error)
     const bool namesPath = error.code == core::Errc::Io && args.size() == 2 && localized(args[0]) == shownName(path_);
     failure_ = tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
     error_ = error;
-    checked_.reset();
+    own_ = {};
     findings_.clear(); // they describe files that can no longer be read
     setStage(Stage::Failed);
     emit findingsChanged();
@@ -286,7 +295,8 @@ void Document::startGlance(std::optional<core::Opened> known)
     stopWhatIsShown();
     changeTimer_.stop();
     findingTimer_.stop();
-    queue_.reset();
+    own_.inbox.reset();
+    filtered_ = false;
     setStage(Stage::Opening);
     std::vector<std::string> paths;
     for (const QString& path : paths_) {
@@ -316,13 +326,20 @@ void Document::startGlance(std::optional<core::Opened> known)
 void Document::adoptGlance(std::shared_ptr<const Glance> glance)
 {
     glance_ = std::move(glance);
-    mapped_ = generation_;
+    givenPartition_ = givenPartition_.value_or(core::selectedPartition(glance_->opened));
+    if (std::exchange(mapped_, generation_) != generation_ || !fitsCheckedCase()) {
+        forgetCase();
+    }
+    if (isLogDir() && checkedMap_ == nullptr) {
+        checkedMap_ = glance_->map;
+        replicas_.assign(checkedMap_->replicas.size(), {});
+    }
     fitScope();
     findings_.clear();
-    case_.reset();
+    case_ = isLogDir() ? wholeCase_ : nullptr;
     checkMs_ = 0;
     error_.reset();
-    checked_.reset();
+    own_ = {};
     depth_ = core::Depth::Walk;
     collecting_ = false;
     batchIndexes_.clear();
@@ -332,7 +349,7 @@ void Document::adoptGlance(std::shared_ptr<const Glance> glance)
     checkCache_->focusOn(partition());
     stage_ = partition() != nullptr ? Stage::Checking : Stage::Ready;
     starts_->adopt(*glance_);
-    verdict_ = isLogDir() ? caseVerdict_ : core::verdictOf({}, {}, coverage());
+    verdict_ = assessment() != nullptr ? assessment()->verdict : core::verdictOf({}, {}, coverage());
     emit glanceReady();
     emit findingsChanged();
     emit verdictChanged();
@@ -350,7 +367,7 @@ core::CaseInput Document::input() const
         input.opened.what = core::Opened::What::PartitionDir;
         input.opened.file.clear();
     }
-    if (place_.value_or(QString()).isEmpty()) {
+    if (isAsGiven()) {
         input.paths = glance_->dataPaths;
     }
     return input;
@@ -374,37 +391,53 @@ std::shared_ptr<const core::ClusterState> Document::cluster() const
 void Document::recogniseCase()
 {
     using SharedCase = std::shared_ptr<const core::Case>;
-    run<SharedCase>(
+    using Cases = std::pair<SharedCase, SharedCase>; // of what is shown, and the whole one
+    std::optional<core::CaseInput> around;           // the repair of a replica may change the others
+    if (!isLogDir() && glance_->opened.logDirs != nullptr) {
+        around = {core::selectPartition(glance_->opened, {}), glance_->dataPaths};
+    }
+    run<Cases>(
         this, QStringLiteral("case"), QString(),
         [inputs = glance_->dataPaths.empty() && !isPrediction() ? std::vector<core::CaseInput>() : std::vector{input()},
-         evidence = glance_->evidence, backups = backupRoot_ ? backupRoot_() : std::string()](
-            const core::RunContext& context) -> core::Result<SharedCase> {
-            auto subject = std::make_shared<core::Case>(inputs, core::StartOptions{}, context, evidence.get());
-            subject->readChanges(backups, context);
+         around, isWhole = isLogDir(), known = wholeCase_, evidence = glance_->evidence,
+         backups =
+             backupRoot_ ? backupRoot_() : std::string()](const core::RunContext& context) -> core::Result<Cases> {
+            const auto open = [&](const std::vector<core::CaseInput>& these) {
+                auto subject = std::make_shared<core::Case>(these, core::StartOptions{}, context, evidence.get());
+                subject->readChanges(backups, context);
+                return SharedCase(std::move(subject));
+            };
+            const SharedCase shown = isWhole && known != nullptr ? known : open(inputs);
+            const SharedCase whole = isWhole ? shown : around && known == nullptr ? open({*around}) : known;
             if (context.stopRequested()) { // it may lack the settings and the version
                 return core::Error{core::Errc::Cancelled, {}};
             }
-            return SharedCase(std::move(subject));
+            return Cases(shown, whole);
         },
-        [this](const core::Result<SharedCase>& result) {
+        [this](const core::Result<Cases>& result) {
             if (stage_ == Stage::Opening || stage_ == Stage::Failed) {
                 return;
             }
             if (result) {
-                case_ = result.value();
-                starts_->adopt(*case_);
+                std::tie(case_, wholeCase_) = result.value();
+                starts_->adopt(case_->assuming({}));
                 adoptCase();
             } else if (partition() != nullptr) {
                 checkClock_.start();
                 endPass(result.error());
             } else if (result.error().code == core::Errc::Cancelled) {
                 recogniseCase(); // the list of partitions cannot do without it
+            } else {
+                endCaseCheck(result.error());
             }
         });
 }
 
 void Document::applyChoices()
 {
+    if (wholeCase_ != nullptr) {
+        wholeCase_ = std::make_shared<const core::Case>(wholeCase_->assuming(given()));
+    }
     if (case_ != nullptr) {
         case_ = std::make_shared<const core::Case>(case_->assuming(given()));
         settings_ = partition() != nullptr ? case_->brokerOf(*partition()).settingsOf(*partition())
@@ -421,9 +454,11 @@ void Document::adoptCase()
     }
     starts_->settingsChanged();
     emit settingsReady();
-    if (partition() != nullptr) {
+    filtered_ = false;
+    if (partition() != nullptr && !filterCase()) {
         check(core::Depth::Walk);
     }
+    checkCase();
 }
 
 void Document::setGivenSettings(core::Settings given)
@@ -441,9 +476,14 @@ void Document::setNow(std::optional<core::TimestampMs> time)
     }
 }
 
+QString Document::slotKey(const QObject* receiver, const QString& name)
+{
+    return QString::number(reinterpret_cast<quintptr>(receiver), 16) + QLatin1Char('/') + name;
+}
+
 void Document::adopt(QObject* receiver, const JobSlot& slot, JobHandle* job)
 {
-    const QString key = QString::number(reinterpret_cast<quintptr>(receiver), 16) + QLatin1Char('/') + slot.name;
+    const QString key = slotKey(receiver, slot.name);
     if (JobHandle* older = slots_.value(key).first) {
         older->stop();
         older->disconnect(receiver);
@@ -489,8 +529,7 @@ std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
         return nullptr;
     }
     const QString slot = QStringLiteral("batches/%1").arg(segment.value);
-    const QString key = QString::number(reinterpret_cast<quintptr>(this), 16) + QLatin1Char('/') + slot;
-    if (slots_.contains(key)) {
+    if (slots_.contains(slotKey(this, slot))) {
         return nullptr; // on its way
     }
     const std::shared_ptr<const Glance> glance = glance_;
@@ -567,12 +606,10 @@ void Document::lookForChanges()
     run<bool>(
         this, QStringLiteral("changes"), QString(),
         [glance = glance_](const core::RunContext&) -> core::Result<bool> {
-            const core::Directory& directory = *glance->opened.directory;
             if (glance->partition != nullptr) {
-                const auto entries = directory.list(glance->partition->dir);
-                return !entries || !sameFiles(glance->partition->files, entries.value());
+                return hasChanged(*glance->partition);
             }
-            const auto entries = directory.list({});
+            const auto entries = glance->opened.directory->list({});
             return !entries || !sameFiles(glance->root->files, entries.value());
         },
         [this](const core::Result<bool>& result) {

@@ -24,7 +24,7 @@
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"
 #include "core/segment/walk.h"
-#include "ui/document/scope.h"
+#include "ui/document/case_reading.h"
 #include "ui/document/starts.h"
 #include "ui/jobs/job.h"
 
@@ -46,6 +46,9 @@ struct Glance {
 
     bool hasSeveralLogDirs() const { return cleanShutdowns.size() > 1; }
 };
+
+/// The directory no longer has the files that were listed.
+bool hasChanged(const core::PartitionDir& partition);
 
 /// Where every batch of a segment starts, for tables with a row a batch. Made by one walk of the headers. Batches past
 /// the first 4 GiB of a file are left out: no broker reads them.
@@ -83,6 +86,9 @@ public:
     /// What a start would leave: nothing of it is on disk, so nothing of it is repaired.
     explicit Document(LogDirAfter after, QString title, QObject* parent = nullptr);
     ~Document() override;
+
+    /// Where the journals are by which the case knows earlier changes. It counts from the next time that it is read.
+    void setBackupRoot(std::function<std::string()> root) { backupRoot_ = std::move(root); }
 
     QString path() const { return path_; }
     const QStringList& paths() const { return paths_; }
@@ -149,12 +155,22 @@ public:
     const CaseReplica* openReplica() const; // null above the partitions
     /// All copies of the open partition, itself included.
     std::vector<CaseReplica> replicasOfPartition() const;
-    /// The finished check of the open replica, or else of the whole case; null until then.
-    std::shared_ptr<const core::Assessment> assessment() const;
-    /// That of the whole case, also while a replica is open. Null unless the overview has checked these files.
-    std::shared_ptr<const core::Assessment> caseAssessment() const { return caseAssessment_; }
-    /// The overview tells what it has found so far, and at last its assessment.
-    void setCaseVerdict(core::Verdict verdict, std::shared_ptr<const core::Assessment> finished);
+    /// All brokers, with what the user chose. Null until hasSettings(); it may stay so for a replica of a single log
+    /// dir.
+    std::shared_ptr<const core::Case> wholeCase() const { return wholeCase_; }
+    /// What is shown is what the paths name, rather than a part of it or what lies around it.
+    bool isAsGiven() const;
+
+    /// Of the open replica, or else of the whole case. Null until the check has ended; its steps follow later.
+    SharedAssessment assessment() const;
+    /// That of the whole case, also while a replica is open. Null unless the case was shown since its files changed.
+    SharedAssessment caseAssessment() const { return whole_.assessment; }
+    /// assessment() is the case's, or a part of it.
+    bool usesCaseAssessment() const { return isLogDir() || filtered_; }
+    /// The check and the rehearsal of its steps have ended, or were stopped.
+    bool isAssessed() const;
+    /// What replicasChecked() refers to; null until the case is shown. Its content is that of caseMap().
+    std::shared_ptr<const CaseMap> checkedMap() const { return checkedMap_; }
 
     /// Increases when earlier results may no longer describe the files. Navigation keeps it.
     quint64 generation() const { return generation_; }
@@ -164,6 +180,7 @@ public:
     void reload();
     /// The same after a repair, undo or resume of these partition dirs.
     void reloadAfterChange(const std::vector<std::string>& dirs);
+    bool hasWritten() const { return written_; }
     std::shared_ptr<core::CheckCache> checkCache() const { return checkCache_; }
     /// Checks once more, this deep.
     void check(core::Depth depth);
@@ -208,6 +225,8 @@ signals:
     void settingsReady();   // hasSettings() became true, or the settings changed
     void findingsChanged();
     void verdictChanged();
+    void assessed(); // isAssessed() became true
+    void replicasChecked(const ui::ReplicaNews& news);
     void batchIndexReady(core::Offset segment);
     void jobStarted(ui::JobHandle* job);
     void jobFinished(ui::JobHandle* job);
@@ -216,9 +235,29 @@ signals:
     void filesChanged(); // files on disk are no longer as they were read
 
 private:
-    struct FindingQueue; // from the check's thread to this one
+    friend struct DocumentProbe; // for tests
+
+    /// One run of assess() and advise().
+    struct Check {
+        enum State : std::uint8_t { None, Reading, Advising, Ended };
+        State state = None;
+        std::shared_ptr<const core::Case> subject = {};
+        core::AssessOptions options = {};
+        std::shared_ptr<CheckInbox> inbox = {}; // also tells this run from an earlier one
+        SharedAssessment assessment = {};
+    };
     void startPass(core::Depth depth);
-    void endPass(const core::Result<std::shared_ptr<const core::Assessment>>& result);
+    void endPass(const core::Result<SharedAssessment>& result);
+    void checkCase(bool withRecords = false);
+    void endCaseCheck(const core::Result<SharedAssessment>& result);
+    void takeCaseNews();
+    void forgetCase();
+    bool fitsCheckedCase() const;
+    bool isCaseCheckCurrent() const;
+    bool filterCase();
+    void advise(Check& check, const JobSlot& slot);
+    void publishCheck();
+    static QString slotKey(const QObject* receiver, const QString& name);
     void publishFindings();
     void refreshVerdict();
     void begin();
@@ -237,6 +276,7 @@ private:
     void keepBatchIndex(qint64 segment, std::shared_ptr<const BatchIndex> index);
     void lookForChanges();
 
+    std::function<std::string()> backupRoot_;
     QString path_;
     QStringList paths_;
     quint64 generation_ = 0;
@@ -244,8 +284,18 @@ private:
     std::optional<QString> place_; // what is shown of the log dir: nothing chosen, "" itself, or a partition dir
     Scope scope_;                  // to which Up leads from a replica
     quint64 mapped_ = 0;           // the generation of glance_
-    core::Verdict caseVerdict_;
-    std::shared_ptr<const core::Assessment> caseAssessment_;
+    std::optional<std::string> givenPartition_; // that the paths name; empty: none
+    bool written_ = false;
+    std::shared_ptr<const core::Case> wholeCase_;
+    Check whole_;
+    core::StartOptions wholeGiven_;         // what `whole_` is for
+    std::vector<core::Finding> worstSoFar_; // at most one
+    std::optional<core::Error> wholeError_;
+    std::shared_ptr<const CaseMap> checkedMap_;
+    std::vector<ReplicaStatus> replicas_; // as in `checkedMap_`
+    QTimer caseTimer_;
+    Check own_;             // of the open replica, while files and choices are the same
+    bool filtered_ = false; // `own_` did not run, and has a part of `whole_`
     Stage stage_ = Stage::Opening;
     QString failure_;
     std::shared_ptr<const Glance> glance_;
@@ -259,13 +309,11 @@ private:
     core::Depth depth_ = core::Depth::Walk;
     qint64 checkMs_ = 0;
     QElapsedTimer checkClock_;
-    std::shared_ptr<FindingQueue> queue_;
     QTimer findingTimer_;
     QTimer changeTimer_;
-    bool collecting_ = false;                         // a further check: its findings replace the others when it ends
-    bool withRecords_ = false;                        // asked for, whatever the size
-    std::shared_ptr<const core::Assessment> checked_; // of the last pass, while files and choices are the same
-    std::optional<core::Error> error_;                // why opening or checking ended early
+    bool collecting_ = false;          // a further check: its findings replace the others when it ends
+    bool withRecords_ = false;         // asked for, whatever the size
+    std::optional<core::Error> error_; // why opening or checking ended early
     bool following_ = false;
     bool changeReported_ = false;
     QThreadPool pool_;

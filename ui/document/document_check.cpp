@@ -1,19 +1,33 @@
-// The document's check of its partition: an assessment of the batches, which answers soon, then one of the records.
+// The only checks of the window. A case is assessed once, and a replica that is opened from it shows its part of that.
+// Otherwise the replica has its own: one of the batches, which answers soon, then one of the records. The steps are
+// rehearsed afterwards, so that the findings do not wait for them.
 
 #include <iterator>
-#include <mutex>
 
+#include "core/advice/advise.h"
 #include "ui/document/document.h"
+#include "ui/jobs/free_later.h"
 
 namespace ui {
 
-struct Document::FindingQueue {
-    std::mutex mutex;
-    std::vector<core::Finding> waiting;
-};
+namespace {
+
+core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, const core::RunContext& context)
+{
+    if (assessment.isCancelled() || context.stopRequested()) {
+        return core::Error{core::Errc::Cancelled, "stopped"};
+    }
+    return std::make_shared<const core::Assessment>(std::move(assessment));
+}
+
+} // namespace
 
 void Document::check(core::Depth depth)
 {
+    if (isLogDir()) {
+        whole_.state = Check::None;
+        checkCase(depth == core::Depth::Decode);
+    }
     if (partition() != nullptr && case_ == nullptr && stage_ == Stage::Ready) { // stopped before it was recognised
         setStage(Stage::Checking);
         recogniseCase();
@@ -22,18 +36,18 @@ void Document::check(core::Depth depth)
         return;
     }
     withRecords_ = depth == core::Depth::Decode;
-    const bool walked = stage_ == Stage::Ready && checked_ != nullptr && depth_ == core::Depth::Walk;
+    const bool walked = stage_ == Stage::Ready && own_.assessment != nullptr && depth_ == core::Depth::Walk;
     checkClock_.start();
     if (!walked || !withRecords_) {
-        checked_.reset();
+        own_.assessment.reset();
     }
-    startPass(checked_ != nullptr ? core::Depth::Decode : core::Depth::Walk);
+    startPass(own_.assessment != nullptr ? core::Depth::Decode : core::Depth::Walk);
 }
 
 void Document::judgeAgain()
 {
     if (partition() != nullptr && case_ != nullptr) {
-        checked_.reset();
+        own_.assessment.reset();
         checkClock_.start();
         startPass(stage_ == Stage::Ready ? depth_ : core::Depth::Walk);
     }
@@ -41,45 +55,42 @@ void Document::judgeAgain()
 
 void Document::startPass(core::Depth depth)
 {
-    using SharedAssessment = std::shared_ptr<const core::Assessment>;
     // The findings of the check before stay until this one ends: severity never falls while reading.
     collecting_ = !findings_.empty();
+    filtered_ = false;
     depth_ = depth;
-    queue_ = std::make_shared<FindingQueue>();
-    core::AssessOptions options = core::AssessOptions::atDepth(depth);
-    options.cache = checkCache_;
+    own_ = {Check::Reading, case_, core::AssessOptions::atDepth(depth), std::make_shared<CheckInbox>(),
+            own_.assessment};
+    own_.options.cache = checkCache_;
     error_.reset();
     setStage(Stage::Checking);
     findingTimer_.start();
     run<SharedAssessment>(
         this, QStringLiteral("check"), depth == core::Depth::Walk ? tr("Checking batches") : tr("Checking records"),
-        [subject = case_, options, queue = queue_](const core::RunContext& context) -> core::Result<SharedAssessment> {
-            const auto early = [&queue](core::Finding finding) {
-                const std::scoped_lock lock(queue->mutex);
-                queue->waiting.push_back(std::move(finding));
+        [check = own_](const core::RunContext& context) {
+            const auto early = [&inbox = *check.inbox](core::Finding finding) {
+                const std::scoped_lock lock(inbox.mutex);
+                inbox.findings.push_back(std::move(finding));
             };
-            auto result =
-                std::make_shared<const core::Assessment>(core::assess(*subject, options, context, {.early = early}));
-            return result->isCancelled() ? core::Result<SharedAssessment>(*result->error) : result;
+            return sharedUnlessStopped(core::assess(*check.subject, check.options, context, {.early = early}), context);
         },
-        [this, queue = queue_](const core::Result<SharedAssessment>& result) {
-            if (queue == queue_) { // it is about the files that are shown
+        [this, inbox = own_.inbox](const core::Result<SharedAssessment>& result) {
+            if (inbox == own_.inbox) { // it is about the files that are shown
                 endPass(result);
             }
         });
 }
 
-void Document::endPass(const core::Result<std::shared_ptr<const core::Assessment>>& result)
+void Document::endPass(const core::Result<SharedAssessment>& result)
 {
     findingTimer_.stop();
     if (result) {
-        checked_ = result.value();
-        findings_ = checked_->findings;
+        own_.assessment = result.value();
+        findings_ = own_.assessment->findings;
         publishFindings();
     } else {
         takeFindings();
     }
-    queue_.reset();
     if (result && depth_ == core::Depth::Walk &&
         (withRecords_ || partition()->logBytes() <= core::AssessOptions::kDecodeLimitBytes)) {
         startPass(core::Depth::Decode);
@@ -88,18 +99,189 @@ void Document::endPass(const core::Result<std::shared_ptr<const core::Assessment
     collecting_ = false;
     checkMs_ = checkClock_.elapsed();
     error_ = result ? std::nullopt : std::optional(result.error());
+    own_.state = Check::Ended;
+    if (result && !filtered_) {
+        advise(own_, QStringLiteral("check"));
+    }
     setStage(Stage::Ready);
+    publishCheck();
+}
+
+void Document::advise(Check& check, const JobSlot& slot)
+{
+    check.state = Check::Advising;
+    run<SharedAssessment>(
+        this, slot, check.assessment->verdict.problem.severity ? tr("Rehearsing the repairs") : QString(),
+        [check](const core::RunContext& context) {
+            core::Assessment advised = *check.assessment;
+            core::advise(*check.subject, check.options, advised, context);
+            return sharedUnlessStopped(std::move(advised), context);
+        },
+        [this, &check, inbox = check.inbox](const core::Result<SharedAssessment>& result) {
+            if (inbox != check.inbox) {
+                return;
+            }
+            check.state = Check::Ended;
+            if (result) {
+                freeLater(std::exchange(check.assessment, result.value()), result.value()->findings.size());
+            }
+            if (filtered_ && &check == &whole_) {
+                filterCase();
+            }
+            publishCheck();
+        });
+}
+
+void Document::publishCheck()
+{
+    refreshVerdict();
+    if (isAssessed()) {
+        emit assessed();
+    }
+}
+
+bool Document::isAssessed() const
+{
+    const bool ended = isLogDir()  ? whole_.state == Check::Ended && (wholeError_ || isCaseCheckCurrent())
+                       : filtered_ ? whole_.state != Check::Advising
+                                   : own_.state != Check::Advising;
+    return stage_ == Stage::Failed || (stage_ == Stage::Ready && ended);
+}
+
+SharedAssessment Document::assessment() const
+{
+    return isLogDir() ? whole_.assessment : stage_ == Stage::Ready && !error_ ? own_.assessment : nullptr;
+}
+
+bool Document::isCaseCheckCurrent() const
+{
+    const auto key = [](const core::StartOptions& options) {
+        return std::tuple(options.settings.release, options.settings.isReleaseGiven(), options.settings.given,
+                          options.settings.topics, options.kind, options.now);
+    };
+    return whole_.state != Check::None && key(wholeGiven_) == key(given());
+}
+
+void Document::checkCase(bool withRecords)
+{
+    if (!isLogDir() || case_ == nullptr || stage_ != Stage::Ready || isCaseCheckCurrent()) {
+        return;
+    }
+    withRecords = withRecords || !whole_.options.decodeLimitBytes;
+    whole_ = {Check::Reading, case_,
+              core::AssessOptions::atDepth(withRecords ? std::optional(core::Depth::Decode) : std::nullopt),
+              std::make_shared<CheckInbox>()};
+    whole_.options.cache = checkCache_;
+    wholeGiven_ = given();
+    wholeError_.reset();
+    worstSoFar_.clear();
+    caseTimer_.start();
+    run<SharedAssessment>(
+        this, {QStringLiteral("partitions"), JobSlot::Lasting}, tr("Checking partitions"),
+        [work =
+             CaseReading{glance_->opened.directory, glance_->root, checkedMap_, case_, whole_.options, whole_.inbox}](
+            const core::RunContext& context) { return sharedUnlessStopped(readCase(work, context), context); },
+        [this, inbox = whole_.inbox](const core::Result<SharedAssessment>& result) {
+            if (inbox == whole_.inbox) {
+                endCaseCheck(result);
+            }
+        });
+    refreshVerdict();
+}
+
+void Document::endCaseCheck(const core::Result<SharedAssessment>& result)
+{
+    caseTimer_.stop();
+    if (whole_.inbox != nullptr) {
+        takeCaseNews();
+    }
+    whole_.state = Check::Ended;
+    if (result) {
+        whole_.assessment = result.value();
+        advise(whole_, {QStringLiteral("partitions"), JobSlot::Lasting});
+    } else {
+        wholeError_ = result.error();
+    }
+    publishCheck();
+}
+
+void Document::takeCaseNews()
+{
+    ReplicaNews news;
+    std::vector<core::Finding> worst;
+    {
+        const std::scoped_lock lock(whole_.inbox->mutex);
+        news.swap(whole_.inbox->replicas);
+        worst.swap(whole_.inbox->findings);
+    }
+    for (const auto& [number, status] : news) {
+        replicas_.at(number) = status;
+    }
+    emit replicasChecked(news);
+    if (!worst.empty()) {
+        worstSoFar_ = std::move(worst);
+        refreshVerdict();
+    }
+}
+
+void Document::forgetCase()
+{
+    if (JobHandle* const job = slots_.value(slotKey(this, QStringLiteral("partitions"))).first) {
+        job->stop();
+    }
+    caseTimer_.stop();
+    whole_ = {.options = whole_.options};
+    wholeCase_.reset();
+    wholeError_.reset();
+    worstSoFar_.clear();
+    checkedMap_.reset();
+}
+
+/// The new glance has the same replicas, and the same files in the open one.
+bool Document::fitsCheckedCase() const
+{
+    if (checkedMap_ == nullptr ||
+        !std::ranges::equal(checkedMap_->replicas, caseMap().replicas, {}, &CaseReplica::dir, &CaseReplica::dir)) {
+        return false;
+    }
+    const CaseReplica* const open = openReplica();
+    const std::uint64_t known = open != nullptr ? replicas_.at(checkedMap_->byDir.at(open->dir)).fingerprint : 0;
+    return known == 0 || known == fingerprintOf(*partition());
+}
+
+/// False if the assessment of the case does not fully cover the open replica as it is now.
+bool Document::filterCase()
+{
+    const CaseReplica* const open = openReplica();
+    if (open == nullptr || whole_.assessment == nullptr || !whole_.assessment->verdict.complete ||
+        whole_.assessment->coverage.live || !isCaseCheckCurrent()) {
+        return false;
+    }
+    const std::shared_ptr<const ReplicaShare> share = replicas_.at(checkedMap_->byDir.at(open->dir)).share;
+    if (share == nullptr) {
+        return false;
+    }
+    own_ = {.state = Check::Ended,
+            .assessment = std::make_shared<const core::Assessment>(partOf(*whole_.assessment, open->dir, *share))};
+    if (!std::exchange(filtered_, true)) {
+        stage_ = Stage::Ready; // there is no provisional verdict
+        error_.reset();
+        depth_ = core::Depth::Decode;
+        checkClock_.start();
+        endPass(own_.assessment);
+    }
+    return true;
 }
 
 void Document::takeFindings()
 {
-    if (queue_ == nullptr || collecting_) {
+    if (own_.inbox == nullptr || collecting_) {
         return;
     }
     std::vector<core::Finding> fresh;
     {
-        const std::scoped_lock lock(queue_->mutex);
-        fresh.swap(queue_->waiting);
+        const std::scoped_lock lock(own_.inbox->mutex);
+        fresh.swap(own_.inbox->findings);
     }
     if (!fresh.empty()) {
         findings_.insert(findings_.end(), std::make_move_iterator(fresh.begin()), std::make_move_iterator(fresh.end()));
@@ -116,29 +298,32 @@ void Document::publishFindings()
 
 core::Coverage Document::coverage() const
 {
-    core::Coverage covered = checked_ != nullptr ? checked_->coverage : core::Coverage{};
-    covered.depth = depth_;
-    covered.live = isLive();
-    if (stage_ == Stage::Opening || stage_ == Stage::Checking) {
-        covered.progress = core::Coverage::Progress::Reading;
-    } else if (error_) {
+    const SharedAssessment checked = isLogDir() ? whole_.assessment : own_.assessment;
+    const std::optional<core::Error>& error = isLogDir() && !error_ ? wholeError_ : error_;
+    core::Coverage covered = checked != nullptr ? checked->coverage : core::Coverage{};
+    covered.live = covered.live || isLive();
+    if (!isLogDir()) {
+        covered.depth = depth_;
+    } else if (checked == nullptr) {
+        covered.partitions = caseMap().replicas.size();
+    }
+    const bool reading = stage_ == Stage::Opening || stage_ == Stage::Checking;
+    if (!reading && error) {
         covered.progress = core::Coverage::Progress::Stopped;
-        covered.addUnreadable(*error_);
-    } else if (partition() == nullptr) {
-        covered.progress = core::Coverage::Progress::Reading; // the page of a log dir checks it
+        covered.addUnreadable(*error);
+    } else if (reading || checked == nullptr) {
+        covered.progress = core::Coverage::Progress::Reading;
     }
     return covered;
 }
 
 void Document::refreshVerdict()
 {
-    if (stage_ == Stage::Ready && checked_ != nullptr && !error_) {
-        verdict_ = checked_->verdict;
-    } else if (stage_ == Stage::Ready && isLogDir()) {
-        verdict_ = caseVerdict_;
+    if (const SharedAssessment checked = assessment(); checked != nullptr && stage_ == Stage::Ready) {
+        verdict_ = checked->verdict;
     } else { // provisional: the prediction is often known long before the check ends
         const StartHandle start = stage_ == Stage::Checking ? starts_->current() : nullptr;
-        verdict_ = core::verdictOf(findings_,
+        verdict_ = core::verdictOf(isLogDir() ? worstSoFar_ : findings_,
                                    start != nullptr
                                        ? core::startOutlook(*start, partition()->highWatermark, starts_->isKindKnown())
                                        : core::StartOutlook{},

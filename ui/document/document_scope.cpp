@@ -33,7 +33,7 @@ std::vector<CaseReplica> Document::replicasOfPartition() const
 
 ScopeReader Document::scopeReader() const
 {
-    ScopeReader reader{glance_->opened, glance_->map, scope_, caseAssessment_};
+    ScopeReader reader{glance_->opened, glance_->map, scope_, whole_.assessment};
     if (partition() != nullptr) {
         reader.open = {core::selectedPartition(glance_->opened), partition()->dir, sharedPartition()};
     }
@@ -132,16 +132,9 @@ void Document::goUp()
     }
 }
 
-std::shared_ptr<const core::Assessment> Document::assessment() const
+bool Document::isAsGiven() const
 {
-    return isLogDir() ? caseAssessment() : stage_ == Stage::Ready && !error_ ? checked_ : nullptr;
-}
-
-void Document::setCaseVerdict(core::Verdict verdict, std::shared_ptr<const core::Assessment> finished)
-{
-    caseVerdict_ = std::move(verdict);
-    caseAssessment_ = std::move(finished);
-    refreshVerdict();
+    return hasGlance() && givenPartition_ == core::selectedPartition(glance_->opened);
 }
 
 } // namespace ui

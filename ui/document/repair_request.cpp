@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/format/file_name.h"
 #include "core/health/incident.h"
 #include "core/repair/repair_findings.h"
 
@@ -12,56 +11,9 @@ namespace {
 
 using Verb = RepairRequest::Verb;
 
-RepairRequest way(Verb verb)
-{
-    return {.verb = verb};
-}
-
 bool losesNothing(const core::Finding& finding)
 {
     return canPlan(finding) && finding.repair.automatic && finding.repair.loses.empty();
-}
-
-RepairRequest ownRepair(const core::Finding& finding)
-{
-    return {.verb = Verb::Findings, .ids = {finding.id}};
-}
-
-/// The file of the finding and no other: an index that a broker filled may rightly differ from a rebuilt one.
-RepairRequest rebuildOf(const core::Finding& finding)
-{
-    RepairRequest request;
-    if (finding.segment) {
-        request.rebuild.segments = {*finding.segment};
-    }
-    const core::FileKind kind = core::parseFileName(finding.file).kind;
-    if (kind == core::FileKind::OffsetIndex) {
-        request.rebuild.kinds = {core::IndexKind::OffsetIndex};
-    } else if (kind == core::FileKind::TimeIndex) {
-        request.rebuild.kinds = {core::IndexKind::TimeIndex};
-    }
-    return request;
-}
-
-void addBitRestoration(std::vector<RepairRequest>& ways, std::span<const core::Finding> findings)
-{
-    for (const core::Finding& finding : findings) {
-        if (finding.evidence.find("flippedBit")) {
-            ways.push_back(ownRepair(finding));
-            ways.back().restoreBits = true;
-            return;
-        }
-    }
-}
-
-/// Every other way would lose what the other replicas still have.
-bool addRestore(std::vector<RepairRequest>& ways, std::span<const core::Finding> findings)
-{
-    const std::set<std::string> ids = idsWith(findings, core::RepairVerb::Restore);
-    if (!ids.empty()) {
-        ways.push_back({.verb = Verb::Findings, .ids = ids});
-    }
-    return !ids.empty();
 }
 
 /// The request is about this finding, and it is one of partition.metadata.
@@ -69,7 +21,7 @@ bool asksForId(const RepairRequest& request, const core::Finding& finding)
 {
     const bool named = request.ids.contains(finding.id);
     const bool everything = request.ids.empty() && !finding.has(core::Trait::ForeignTopicId); // that is asked first
-    return request.verb == Verb::Findings && !request.lossless && canPlan(finding) &&
+    return request.verb == Verb::Findings && (named || !request.lossless) && canPlan(finding) &&
            finding.repair.verb == core::RepairVerb::PartitionMetadata && (named || everything);
 }
 
@@ -112,89 +64,52 @@ std::set<std::string> idsWith(std::span<const core::Finding> findings, core::Rep
     return ids;
 }
 
-std::vector<RepairRequest> waysFor(const core::Finding& finding, std::span<const core::Finding> all)
+bool lacksRecords(std::span<const core::Finding> findings)
 {
-    std::vector<RepairRequest> ways;
-    if (!canPlan(finding)) {
-        return ways;
-    }
-    if (addRestore(ways, all) && finding.repair.verb == core::RepairVerb::Restore) {
-        return ways;
-    }
-    switch (finding.repair.verb) {
-    case core::RepairVerb::RebuildIndexes:
-        ways.push_back(rebuildOf(finding));
-        break;
-    case core::RepairVerb::Salvage:
-        addBitRestoration(ways, {&finding, 1});
-        ways.push_back(way(Verb::Salvage));
-        if (!finding.places.empty() && finding.places.front().offset) {
-            ways.push_back({.verb = Verb::Truncate, .to = *finding.places.front().offset});
-        }
-        ways.push_back(way(Verb::Recover));
-        ways.push_back(way(Verb::Refetch));
-        break;
-    default:
-        ways.push_back(ownRepair(finding));
-        if (finding.effect == core::BrokerEffect::Repairs) {
-            ways.push_back(way(Verb::Recover));
-        }
-        break;
-    }
-    return ways;
+    return std::ranges::any_of(findings, [](const core::Finding& each) {
+        return core::provesMissingRecords(each) ||
+               (core::isProblem(each) && each.repair.verb == core::RepairVerb::Restore);
+    });
 }
 
-std::vector<RepairRequest> waysForSeveral()
+std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
+                                           const std::function<bool(const core::Finding&)>& concerns)
 {
-    return {{.verb = Verb::Findings, .lossless = true}, way(Verb::Findings)};
-}
-
-std::vector<RepairRequest> waysForCase(std::span<const core::Finding> findings)
-{
-    std::vector<RepairRequest> ways = {way(Verb::Findings), way(Verb::Findings)};
-    for (const core::Finding& finding : findings) {
-        if (canPlan(finding) && core::isProblem(finding)) {
-            ways.back().ids.insert(finding.id);
-        }
-    }
-    const auto loses = [&](const core::Finding& each) {
-        return ways.back().ids.contains(each.id) && !losesNothing(each);
+    const auto isConcerned = [&](std::size_t incident) {
+        return std::ranges::any_of(assessment.incidents.at(incident).findings,
+                                   [&](std::size_t i) { return concerns(assessment.findings[i]); });
     };
-    if (std::ranges::none_of(findings, loses) || !idsWith(findings, core::RepairVerb::Restore).empty()) {
-        ways.pop_back();
+    std::vector<const core::Step*> steps;
+    for (const core::Step& step : assessment.steps) {
+        if (step.repair != nullptr && std::ranges::any_of(step.incidents, isConcerned)) {
+            steps.push_back(&step);
+        }
     }
-    return ways;
+    return steps;
 }
 
-std::vector<RepairRequest> waysForAll(std::span<const core::Finding> findings)
+bool onlyRebuilds(const core::Assessment& assessment)
 {
-    std::vector<RepairRequest> ways;
-    if (addRestore(ways, findings)) {
-        return ways;
+    const auto needsMore = [](const core::Finding& each) {
+        return core::isProblem(each) && canPlan(each) && each.repair.verb != core::RepairVerb::RebuildIndexes;
+    };
+    return !repairSteps(assessment, core::isProblem).empty() && repairSteps(assessment, needsMore).empty();
+}
+
+std::vector<RepairRequest> expertRepairs(std::span<const core::Finding> findings)
+{
+    std::vector<RepairRequest> requests;
+    const auto corrupt = std::ranges::find_if(findings, [](const core::Finding& each) {
+        return canPlan(each) && each.repair.verb == core::RepairVerb::Salvage;
+    });
+    if (corrupt != findings.end()) {
+        requests = {{.verb = Verb::Findings, .acceptLoss = true}, {.verb = Verb::Salvage}};
+        if (!corrupt->places.empty() && corrupt->places.front().offset) {
+            requests.push_back({.verb = Verb::Truncate, .to = *corrupt->places.front().offset});
+        }
     }
-    const bool damaged = !idsWith(findings, core::RepairVerb::Salvage).empty();
-    if (hasLossless(findings)) {
-        ways.push_back({.verb = Verb::Findings, .lossless = true});
-    }
-    if (damaged) {
-        // Whatever else is repaired in place, a start would cut the log at the damage.
-        std::vector<RepairRequest> first;
-        addBitRestoration(first, findings);
-        first.push_back(way(Verb::Salvage));
-        ways.insert(ways.begin(), first.begin(), first.end());
-        ways.push_back(way(Verb::Recover));
-        ways.push_back(way(Verb::Refetch));
-        return ways;
-    }
-    if (std::ranges::any_of(findings,
-                            [](const core::Finding& finding) { return canPlan(finding) && !losesNothing(finding); })) {
-        ways.push_back(way(Verb::Findings));
-    }
-    ways.push_back(way(Verb::Recover));
-    if (std::ranges::any_of(findings, core::provesMissingRecords)) {
-        ways.push_back(way(Verb::Refetch));
-    }
-    return ways;
+    requests.push_back({.verb = Verb::Recover});
+    return requests;
 }
 
 } // namespace ui

@@ -1,12 +1,12 @@
 #pragma once
-// Which repair requests the plan page offers for the findings. Several requests are alternative fixes.
+// Which repairs the window offers: the rehearsed steps of the assessment, and after them the verbs for experts.
 
 #include <set>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "core/health/catalogue/finding.h"
+#include "core/health/assessment.h"
 #include "core/health/repair_command.h"
 
 namespace ui {
@@ -25,14 +25,15 @@ std::string proposedTopicId(const RepairRequest& request, std::span<const core::
 /// Ids of the findings whose repair is `verb`.
 std::set<std::string> idsWith(std::span<const core::Finding> findings, core::RepairVerb verb);
 
-/// The ways out of one finding, those that lose least first; empty when there is none. `all` are the findings of its
-/// partition, which tell whether other replicas can restore it.
-std::vector<RepairRequest> waysFor(const core::Finding& finding, std::span<const core::Finding> all = {});
-/// The ways out of all findings. Without any: what the broker would do at its next start.
-std::vector<RepairRequest> waysForAll(std::span<const core::Finding> findings);
-/// The ways out for several partitions at once, whose findings are only known when they are checked for the plan.
-std::vector<RepairRequest> waysForSeveral();
-/// The plan of `seglens repair CASE`. Repairs that lose records are offered only if no replica can help.
-std::vector<RepairRequest> waysForCase(std::span<const core::Finding> findings);
+/// Records are missing or corrupt, so an index may be their only trace.
+bool lacksRecords(std::span<const core::Finding> findings);
+
+/// The repairs among the steps, in their order, that serve an incident with such a finding.
+std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
+                                           const std::function<bool(const core::Finding&)>& concerns);
+/// There are repair steps, and they do nothing but rebuild indexes.
+bool onlyRebuilds(const core::Assessment& assessment);
+/// What else can be done to a partition with these findings. None of it was rehearsed.
+std::vector<RepairRequest> expertRepairs(std::span<const core::Finding> findings);
 
 } // namespace ui

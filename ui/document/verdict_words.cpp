@@ -6,6 +6,8 @@
 
 namespace ui {
 
+constexpr std::size_t kMostStepsTold = 8;
+
 std::pair<QString, QString> splitSentence(const QString& text)
 {
     static const QRegularExpression end(QStringLiteral("\\.( |$)|。"));
@@ -13,9 +15,11 @@ std::pair<QString, QString> splitSentence(const QString& text)
     return {text.left(at), at < 0 ? QString() : text.mid(at + 1).trimmed()};
 }
 
-VerdictWords wordVerdict(const core::Verdict& verdict, bool canPlan)
+VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& coverage,
+                         std::span<const core::Step> steps)
 {
-    const core::Recommendation& action = verdict.action;
+    using Button = VerdictWords::Button;
+    using Progress = core::Coverage::Progress;
     VerdictWords words;
     words.look = lookOf(verdict.problem.rating);
     words.headline = wordProblem(verdict.problem);
@@ -26,16 +30,23 @@ VerdictWords wordVerdict(const core::Verdict& verdict, bool canPlan)
     words.start.details += localizedAll(verdict.startup.notes);
     words.start.details.removeDuplicates();
     words.namesSettings = verdict.dependsOnSettings;
-    words.advice = action.advice;
-    words.adviceText = localized(action.headline);
-    words.adviceDetail = localized(action.explanation);
-    // The buttons offer what is left when there is no other replica.
-    const bool repair = action.withoutReplica == Advice::RepairFirst;
-    words.filesToRebuild = canPlan ? action.filesToRebuild : 0;
-    words.planFirst = canPlan && repair && action.repairable && words.filesToRebuild == 0;
-    const bool unplanned = words.filesToRebuild == 0 && !words.planFirst;
-    words.fixFirst = unplanned && words.hasFinding && (repair || action.withoutReplica == Advice::Rebuild);
-    words.previewFirst = unplanned && !words.fixFirst && (repair || action.withoutReplica == Advice::LetTheBroker);
+    for (const core::Step& step : steps.first(std::min(steps.size(), kMostStepsTold))) {
+        words.steps.push_back(localized(core::sentenceOf(step)));
+    }
+    const auto first = std::ranges::find_if(steps, [](const auto& step) { return step.repair || !step.isShared(); });
+    const bool reading = coverage.progress == Progress::Reading;
+    const auto say = [](const char* text) { return localized(core::sentence(text)); };
+    words.adviceText = coverage.live ? say(CORE_TEXT("core", "Broker is running: do not modify files"))
+                       : reading     ? say(CORE_TEXT("core", "Wait for the check to finish"))
+                       : first != steps.end() && !first->repair          ? splitSentence(localized(first->text)).first
+                       : verdict.problem.rating == core::Rating::Healthy ? say(CORE_TEXT("core", "Nothing to do"))
+                                                                         : QString();
+    const bool repairs = std::ranges::any_of(steps, [](const core::Step& step) { return step.repair != nullptr; });
+    words.button = coverage.live || reading                                                 ? Button::None
+                   : repairs                                                                ? Button::Plan
+                   : coverage.progress == Progress::Stopped || !coverage.unreadable.empty() ? Button::CheckAgain
+                   : verdict.problem.severity                                               ? Button::ShowFix
+                                                                                            : Button::None;
     return words;
 }
 

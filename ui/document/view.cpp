@@ -6,47 +6,50 @@
 
 namespace ui {
 
-void Pages::planRepair(std::vector<RepairRequest> ways, std::string aim)
+void Pages::plan(std::optional<RepairRequest> request, std::string aim, std::vector<std::string> dirs)
 {
-    if (ways.empty()) {
-        return;
-    }
-    ways_ = std::move(ways);
+    request_ = std::move(request);
     aim_ = std::move(aim);
-    dirs_.clear();
-    emit repairRequested();
-    emit showRequested(QStringLiteral("plan"));
-}
-
-void Pages::planRepairOf(std::vector<std::string> dirs)
-{
-    ways_.clear();
     dirs_ = std::move(dirs);
     emit repairRequested();
     emit showRequested(QStringLiteral("plan"));
 }
 
+void Pages::planRepair(RepairRequest request)
+{
+    plan(std::move(request), {}, {});
+}
+
+void Pages::planFix(std::string aim)
+{
+    plan({}, std::move(aim), {});
+}
+
+void Pages::planRepairOf(std::vector<std::string> dirs)
+{
+    plan({}, {}, std::move(dirs));
+}
+
 void Pages::planDowngrade()
 {
-    planRepair({RepairRequest{.verb = RepairRequest::Verb::Findings, .lossless = true, .downgrade = true}});
+    planRepair({.verb = RepairRequest::Verb::Findings, .lossless = true, .downgrade = true});
 }
 
 void Pages::forgetRepairs()
 {
-    ways_.clear();
+    request_.reset();
+    aim_.clear();
     dirs_.clear();
 }
 
 void Pages::planRebuild(const core::RebuildRequest& request)
 {
-    RepairRequest way;
-    way.rebuild = request;
-    planRepair({way});
+    planRepair({.rebuild = request});
 }
 
 void Pages::find(const QString& query)
 {
-    show(QStringLiteral("find"));
+    show(QStringLiteral("log"));
     emit findRequested(query);
 }
 
@@ -85,7 +88,7 @@ void exportText(const ViewContext& context, const QString& file, const QString& 
 const ViewSpec* findView(const QString& id)
 {
     for (const ViewSpec& spec : allViews()) {
-        if (id == QLatin1String(spec.id)) {
+        if (id == QLatin1String(spec.id) || (!id.isEmpty() && id == QLatin1String(spec.formerId))) {
             return &spec;
         }
     }

@@ -34,15 +34,16 @@ public:
 
     /// Brings a page to the front ("log", "indexes" ...), or opens a panel ("bytes").
     void show(const QString& viewId) { emit showRequested(viewId); }
-    /// Opens the lookup page on an offset or a time.
+    /// Replays the lookup of an offset or a time on the Indexes page. Without a target: of the selected offset.
     void lookUp(const GoTarget& target)
     {
-        show(QStringLiteral("lookup"));
+        show(QStringLiteral("indexes"));
         emit lookupRequested(target);
     }
-    /// Opens the repair plan page with the ways to choose from, those that lose least first. `aim` is the id of the
-    /// finding that they are to fix; empty: the worst.
-    void planRepair(std::vector<RepairRequest> ways, std::string aim = {});
+    /// Opens the plan page on exactly this request.
+    void planRepair(RepairRequest request);
+    /// Opens it on the steps for the findings with this id; empty: for all.
+    void planFix(std::string aim = {});
     const std::string& repairAim() const { return aim_; }
     /// Opens the Compare page on this replica, named as for Document::openPartition().
     void compareWith(const QString& replica)
@@ -50,7 +51,7 @@ public:
         show(QStringLiteral("compare"));
         emit compareRequested(replica);
     }
-    /// One plan and one undo for these partition dirs of the case; empty: for all of it. The page finds the ways.
+    /// One plan and one undo for these partition dirs of the case; empty: for all of it.
     void planRepairOf(std::vector<std::string> dirs);
     /// Adapts meta.properties of the log dir to the chosen Kafka version, along with the lossless repairs.
     void planDowngrade();
@@ -59,13 +60,13 @@ public:
     void forgetRepairs();
     /// The one way of index files. An empty set of segments: the whole partition.
     void planRebuild(const core::RebuildRequest& request);
-    /// What the plan page shows: the ways that were asked for last. Empty: none, so it finds out by itself.
-    const std::vector<RepairRequest>& repairWays() const { return ways_; }
+    /// Nothing: the plan page takes the steps of the assessment.
+    const std::optional<RepairRequest>& repairRequest() const { return request_; }
     /// Opens a window of its own on the log dir as a start would leave it.
     void showAfter(const LogDirAfter& after, const QString& title) { emit afterRequested(after, title); }
     /// Tells that a file was written that the user asked for, or why it was not.
     void tellWritten(const QString& file, const core::Status& written) { emit fileWritten(file, written); }
-    /// Opens the Find page and searches for `query` (core::parseFindQuery), unless it is empty.
+    /// Opens the Records page and searches for `query` (core::parseFindQuery), unless it is empty.
     void find(const QString& query);
     /// Opens the Records page with this filter.
     void filterLog(const QString& filter);
@@ -87,7 +88,9 @@ signals:
     void fileWritten(const QString& file, const core::Status& written);
 
 private:
-    std::vector<RepairRequest> ways_;
+    void plan(std::optional<RepairRequest> request, std::string aim, std::vector<std::string> dirs);
+
+    std::optional<RepairRequest> request_;
     std::string aim_;
     std::vector<std::string> dirs_;
 };
@@ -147,8 +150,9 @@ enum class ViewPlace {
 enum class ViewDocks { None, Files, Bytes, FilesAndBytes };
 
 struct ViewSpec {
-    const char* id = "";    // "log", as in --view
-    const char* title = ""; // QT_TRANSLATE_NOOP("ui::View", ...)
+    const char* id = "";       // "log", as in --view
+    const char* formerId = ""; // of a page that was merged into this one; it leads here
+    const char* title = "";    // QT_TRANSLATE_NOOP("ui::View", ...)
     /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
     const char* menuText = "";
     const char* shortcut = "";

@@ -53,8 +53,8 @@ FindingDetail::FindingDetail(QWidget* parent)
     auto* head = layRow(nullptr, {{glyph_, 0, Qt::AlignTop}, {sentence_, 1}, {stepper_, 0, Qt::AlignTop}}, {}, 8);
     layColumn(body_, {head, facts_, {lesson_, 0, Qt::AlignLeading}, boxStretch()},
               {kDetailMargin, 10, kDetailMargin, 6}, 8);
-    auto* row = layRow(nullptr, {rebuild_, plan_, command_, bytes_, explain_, {reason_, 1}},
-                       {kDetailMargin, 6, kDetailMargin, 10}, 8);
+    auto* row =
+        layRow(nullptr, {rebuild_, plan_, command_, bytes_, explain_, {reason_, 1}}, {kDetailMargin, 6, 0, 10}, 6);
     layColumn(this, {{scroll_, 1}, row});
     rebuild_->setProperty("primary", true);
     rebuild_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
@@ -65,11 +65,12 @@ FindingDetail::FindingDetail(QWidget* parent)
     setGround(this, Tint::Base);
 }
 
-void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& index)
+void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& index, const QString& steps)
 {
     auto finding = model.finding(index);
     const std::size_t place = model.place(index);
-    if (finding_ == finding && place_ == place && incident_ == model.explanation(index)) {
+    if (std::exchange(steps_, steps) == steps && finding_ == finding && place_ == place &&
+        incident_ == model.explanation(index)) {
         return;
     }
     if (finding_ == nullptr || finding == nullptr || finding_->sentence != finding->sentence) {
@@ -94,9 +95,12 @@ void FindingDetail::setPlanState(bool shown, bool enabled, const QString& reason
 void FindingDetail::setRebuild(bool offered)
 {
     rebuild_->setVisible(offered);
-    plan_->setProperty("primary", !offered);
-    plan_->setFont(offered ? bodyFont() : bold(bodyFont()));
-    plan_->setIcon(offered ? QIcon() : icon(QStringLiteral("wrench"), Tint::OnAccent));
+    //: what to do with a finding: opens the plan of a repair
+    plan_->setText(offered ? tr("Show plan") : tr("Plan repair…"));
+    const bool leads = !offered && finding_ != nullptr && core::isProblem(*finding_);
+    plan_->setProperty("primary", leads);
+    plan_->setFont(leads ? bold(bodyFont()) : bodyFont());
+    plan_->setIcon(!leads ? QIcon() : icon(QStringLiteral("wrench"), Tint::OnAccent));
 }
 
 void FindingDetail::enter()
@@ -116,10 +120,13 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
     const bool isEffect = incident_.cause != nullptr && incident_.cause != finding_;
     const QString all = formatCount(finding.count);
     FactList::Facts facts{
-        {tr("Fix"), localized(first.how)},
-        {tr("For this file"), first.how != finding.repair.how ? localized(finding.repair.how) : QString()},
+        {core::isProblem(finding) || isEffect ? tr("Fix") : tr("Advice"),
+         steps_.isEmpty() ? localized(first.how) : steps_},
+        {tr("For this file"), first.how != finding.repair.how && !steps_.contains(localized(finding.repair.how))
+                                  ? localized(finding.repair.how)
+                                  : QString()},
         {tr("Command"), commandOf(finding)},
-        {tr("Cost"), localized(finding.repair.loses)},
+        {tr("Cost"), steps_.isEmpty() ? localized(finding.repair.loses) : QString()},
         {tr("Broker"), localized(finding.broker)},
         {tr("Likely cause"), localized(isEffect ? incident_.cause->sentence : finding.cause)}};
     if (finding.count > 1) {
@@ -140,9 +147,6 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
 
 void FindingDetail::refresh()
 {
-    const bool rebuild = finding_ != nullptr && finding_->repair.verb == core::RepairVerb::RebuildIndexes;
-    //: what to do with a finding: opens the plan of a repair
-    plan_->setText(rebuild ? tr("Plan rebuild…") : tr("Plan repair…"));
     rebuild_->setText(tr("Rebuild now"));
     rebuild_->setToolTip(tr("Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone."));
     bytes_->setText(tr("Show bytes"));

@@ -22,7 +22,8 @@ class FindingDetail : public QWidget {
 public:
     explicit FindingDetail(QWidget* parent);
 
-    void setFinding(const FindingModel& model, const QModelIndex& index);
+    /// `steps` replace the general fix of its kind.
+    void setFinding(const FindingModel& model, const QModelIndex& index, const QString& steps = {});
     /// Whether the plan button can be used, and the reason when it can't.
     void setPlanState(bool shown, bool enabled, const QString& reason);
     /// Offers to rebuild the index without a plan.
@@ -42,6 +43,7 @@ private:
     FactList::Facts factsOf(const core::Finding& finding) const;
 
     std::shared_ptr<const core::Finding> finding_;
+    QString steps_;
     std::size_t place_ = 0;
     FindingModel::Explanation incident_;
     QWidget* body_;

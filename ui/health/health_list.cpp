@@ -184,6 +184,9 @@ void FindingList::mouseReleaseEvent(QMouseEvent* event)
         setExpanded(at, !isExpanded(at)); // a click on a group folds it
     }
     pressed_ = QPersistentModelIndex();
+    if (at.isValid() && at == currentIndex()) { // another page may have selected something else since
+        emit chosen(at);
+    }
 }
 
 void FindingList::currentChanged(const QModelIndex& current, const QModelIndex& previous)

@@ -19,6 +19,12 @@ namespace {
 constexpr std::size_t kMostUnfolded = 3; // incidents of one kind
 constexpr int kMostTitles = 8;           // named behind a folded group
 
+/// No file has a slash in its name, so this is not the key of a file.
+std::string severityKey(HarmGroup harm)
+{
+    return '/' + std::to_string(static_cast<int>(harm));
+}
+
 } // namespace
 
 FindingModel::~FindingModel()
@@ -105,21 +111,30 @@ void FindingModel::regroup()
             Group& group =
                 groupFor(cause.id + '/' + std::to_string(cause.sentenceVariant) + '/' + fix.id + '/' +
                              std::to_string(fix.fixVariant) + '/' + std::string(core::severityName(incident.severity)),
-                         harmGroupOf(cause));
+                         incident.kind == core::Incident::Kind::Problem ? static_cast<HarmGroup>(incident.severity)
+                                                                        : harmGroupOf(cause));
             group.rows.insert(group.rows.end(), rows.begin(), rows.end());
             group.incidents.push_back(&incident);
         }
     }
-    for (Group& group : groups_) {
-        group.title =
-            core::incidentTitle([&all](std::size_t i) -> const core::Finding& { return all[i]; }, group.incidents);
+    // The verdict bar has the title of the worst incident, and that of a single finding would only repeat it.
+    byKey.clear();
+    for (Group& group : std::exchange(groups_, {})) {
+        const bool leads = groups_.empty() && group.harm < HarmGroup::Info;
+        if (group.incidents.size() <= kMostUnfolded && (leads || group.rows.size() == 1)) {
+            std::ranges::copy(group.rows, std::back_inserter(groupFor(severityKey(group.harm), group.harm).rows));
+            continue;
+        }
+        group.title = leads ? core::findingTitle(all[group.rows.front()])
+                            : core::incidentTitle([&all](std::size_t i) -> const core::Finding& { return all[i]; },
+                                                  group.incidents);
+        groups_.push_back(std::move(group));
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
         if ((by_ != GroupBy::Incident || incidentOf_[i] == nullptr) && passes(all[i])) {
             const HarmGroup harm = harmGroupOf(all[i]);
             const bool byFile = by_ == GroupBy::File && harm != HarmGroup::Normal;
-            // No file has a slash in its name, so a group by severity is none of a file.
-            groupFor(byFile ? all[i].file : '/' + std::to_string(static_cast<int>(harm)), harm).rows.push_back(i);
+            groupFor(byFile ? all[i].file : severityKey(harm), harm).rows.push_back(i);
         }
     }
     // Findings come worst first; only the normal ones can stand among others.

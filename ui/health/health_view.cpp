@@ -22,6 +22,7 @@
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/plan/quick_rebuild.h"
 #include "ui/report/report_work.h"
 
 namespace ui {
@@ -30,6 +31,26 @@ namespace {
 
 constexpr int kProgressMs = 250;
 constexpr int kLateMs = 500; // progress is shown from then on
+
+/// The steps of its incident, without stopping, checking and starting. Empty until they are known, and for a note.
+QString wordSteps(const core::Assessment& assessment, const core::Finding& finding)
+{
+    constexpr qsizetype kMostLines = 8;
+    const auto isIt = [&](std::size_t i) {
+        return assessment.findings[i].id == finding.id && assessment.findings[i].file == finding.file;
+    };
+    QStringList lines;
+    for (const core::Step& step : core::isProblem(finding) ? std::span(assessment.steps) : std::span<core::Step>()) {
+        const bool serves = std::ranges::any_of(step.incidents, [&](std::size_t incident) {
+            return std::ranges::any_of(assessment.incidents[incident].findings, isIt);
+        });
+        if (serves && (step.repair != nullptr || !step.isShared())) {
+            lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.repair ? "" : step.command);
+        }
+    }
+    lines.removeIf([&](const QString& line) { return line.isEmpty() || line == commandOf(finding); });
+    return lines.mid(0, kMostLines).join(u'\n');
+}
 
 } // namespace
 
@@ -63,7 +84,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     setFocusPolicy(Qt::ClickFocus); // the page hands the focus on to the list
 
     Document& document = context_.document;
-    connect(&document, &Document::glanceReady, this, &HealthView::startAnew);
+    connect(&document, &Document::glanceReady, this, &HealthView::refreshFindings);
     connect(&document, &Document::findingsChanged, this, &HealthView::refreshFindings);
     connect(&document, &Document::stageChanged, this, [this] {
         if (context_.document.stage() == Document::Stage::Checking && !progress_.isActive()) {
@@ -74,6 +95,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
         refreshDetail();
         emit loadedChanged();
     });
+    connect(&document, &Document::assessed, this, &HealthView::refreshDetail);
     connect(&progress_, &QTimer::timeout, this, [this] {
         late_ = true;
         progress_.setInterval(kProgressMs);
@@ -88,19 +110,26 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     connect(list_, &FindingList::planWanted, this, &HealthView::plan);
     connect(list_, &FindingList::bytesWanted, this, &HealthView::showBytes);
     connect(detail_, &FindingDetail::planWanted, this, &HealthView::plan);
-    connect(detail_, &FindingDetail::rebuildWanted, this, &HealthView::rebuild);
-    connect(&document, &Document::jobStarted, this, [this] {
-        if (context_.document.isWriting()) { // changes are undone in reverse order
-            rebuilt_.reset();
-            tell({}, false);
+    rebuild_ = new QuickRebuild(context, this);
+    connect(detail_, &FindingDetail::rebuildWanted, this, [this] {
+        if (const auto finding = model_->finding(list_->currentIndex());
+            finding != nullptr && rebuild_->allows(*finding)) {
+            rebuild_->start({finding->id});
         }
+    });
+    connect(rebuild_, &QuickRebuild::changed, this, [this] {
+        changed_->replace({.text = rebuild_->outcome(),
+                           .button = rebuild_->canUndo() ? tr("Undo") : QString(),
+                           .press = [this] { rebuild_->undo(); },
+                           .stays = true,
+                           .warning = rebuild_->hasFailed()});
     });
     connect(detail_, &FindingDetail::bytesWanted, this, &HealthView::showBytes);
     connect(detail_, &FindingDetail::placeWanted, list_, &FindingList::stepPlace);
     connectActions();
     list_->setAccessibleName(tr("Findings"));
     applyFilter();
-    startAnew();
+    refreshFindings();
     onEvent(this, {QEvent::LanguageChange}, [this] {
         list_->setAccessibleName(tr("Findings"));
         refreshState();
@@ -121,9 +150,6 @@ void HealthView::connectActions()
         QStringLiteral("go.nextProblem"), owner, [this] { stepProblem(1); }, any);
     actions.handle(
         QStringLiteral("go.previousProblem"), owner, [this] { stepProblem(-1); }, any);
-    actions.handle(
-        QStringLiteral("repair.undo"), this, [this] { undoRebuild(); },
-        [this] { return rebuilt_ && isVisible(); }); // elsewhere the plan page asks first
     actions.handle(QStringLiteral("edit.filter"), this, [this] { filter_->start(); });
     actions.handle(QStringLiteral("edit.copy"), list_, [this] { list_->copySelected(); });
     actions.handle(QStringLiteral("file.export"), this, [this] { chooseExport(); });
@@ -133,15 +159,6 @@ bool HealthView::isLoaded() const
 {
     const Document::Stage stage = context_.document.stage();
     return stage == Document::Stage::Ready || stage == Document::Stage::Failed;
-}
-
-void HealthView::startAnew()
-{
-    if (pathOnDisk(context_.document) != toldOf_) {
-        rebuilt_.reset();
-        tell({}, false);
-    }
-    refreshFindings();
 }
 
 void HealthView::applyFilter()
@@ -251,7 +268,7 @@ void HealthView::plan()
 {
     const auto finding = model_->finding(list_->currentIndex());
     if (finding != nullptr && canPlan(*finding) && reasonAgainstPlan().isEmpty()) {
-        context_.pages.planRepair(waysFor(*finding, context_.document.findings()), finding->id);
+        context_.pages.planFix(finding->id);
     }
 }
 
@@ -293,11 +310,13 @@ void HealthView::refreshDetail()
 {
     const QModelIndex current = list_->currentIndex();
     const auto finding = model_->finding(current);
-    detail_->setFinding(*model_, current);
+    const SharedAssessment checked = context_.document.assessment();
+    detail_->setFinding(*model_, current,
+                        finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString());
     const bool plannable = finding != nullptr && canPlan(*finding);
     const QString reason = plannable ? reasonAgainstPlan() : QString();
     detail_->setPlanState(plannable, reason.isEmpty(), reason);
-    detail_->setRebuild(canRebuild());
+    detail_->setRebuild(finding != nullptr && rebuild_->allows(*finding));
 }
 
 QString HealthView::checkingSentence() const

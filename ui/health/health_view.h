@@ -12,6 +12,7 @@ class QStackedWidget;
 
 namespace ui {
 
+class QuickRebuild;
 class Banner;
 class FindingDetail;
 class FindingList;
@@ -36,7 +37,6 @@ public:
 
 private:
     void connectActions();
-    void startAnew();
     void refreshFindings();
     void refreshState();
     void refreshDetail();
@@ -46,10 +46,6 @@ private:
     void choose(const QModelIndex& current);
     void stepProblem(int step);
     void plan();
-    bool canRebuild() const;
-    void rebuild();
-    void undoRebuild();
-    void tell(const QString& sentence, bool failed);
     void showBytes();
     void chooseExport();
     /// Empty: these files can be repaired.
@@ -59,14 +55,13 @@ private:
     FindingModel* model_;
     FindingList* list_;
     FindingDetail* detail_;
-    Banner* strip_;                             // what is not known yet
-    Banner* changed_;                           // what the last rebuild did
-    std::optional<core::ChangeRecord> rebuilt_; // while it is the last change
-    std::string toldOf_;                        // the partition that `changed_` is about
+    Banner* strip_;   // what is not known yet
+    Banner* changed_; // what the last rebuild did
     HealthFilter* filter_;
     StatePage* state_;
     QStackedWidget* stack_; // list, or why there is none
     QSplitter* split_;
+    QuickRebuild* rebuild_ = nullptr;
     QTimer progress_;   // while the document is checked
     bool late_ = false; // the check takes long enough to tell how far it is
     bool updating_ = false;

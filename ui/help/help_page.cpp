@@ -219,8 +219,11 @@ void HelpPage::check()
     status_ = tr("Checking the files…");
     document.run<std::vector<core::Diagnosis>>(
         this, QStringLiteral("diagnosis"), status_,
-        [diagnoses = diagnoses_, input, given = document.given()](const core::RunContext& context) {
-            return core::diagnose(diagnoses, core::Case({input}, given, context), context);
+        [diagnoses = diagnoses_, input, given = document.given(), evidence = document.glance().evidence,
+         known = document.isLogDir() || !document.canGoUp() ? document.subject()
+                                                            : nullptr](const core::RunContext& context) {
+            return core::diagnose(diagnoses, known ? *known : core::Case({input}, given, context, evidence.get()),
+                                  context);
         },
         [this, generation = generation_](const core::Result<std::vector<core::Diagnosis>>& result) {
             if (generation != generation_) {
@@ -239,7 +242,7 @@ void HelpPage::check()
         });
 }
 
-std::vector<RepairRequest> HelpPage::repairsFor(const core::Diagnosis& diagnosis) const
+std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosis) const
 {
     if (context_ == nullptr || context_->document.isPrediction() || diagnosis.findings.empty()) {
         return {};
@@ -251,10 +254,13 @@ std::vector<RepairRequest> HelpPage::repairsFor(const core::Diagnosis& diagnosis
         // The zeros are normal, but old brokers reject them, and a rebuild removes them.
         RepairRequest request;
         request.rebuild.segments = {*diagnosis.place.segment};
-        return {request};
+        return request;
     }
     const bool inPartition = core::parsePartitionDirName(finding.dir) || context_->document.partition() != nullptr;
-    return diagnosis.state == State::Confirmed && inPartition ? waysFor(finding) : std::vector<RepairRequest>();
+    if (diagnosis.state != State::Confirmed || !inPartition || !canPlan(finding)) {
+        return {};
+    }
+    return RepairRequest{.verb = RepairRequest::Verb::Findings, .ids = {finding.id}};
 }
 
 void HelpPage::goTo(std::size_t diagnosis, bool plan)
@@ -263,7 +269,7 @@ void HelpPage::goTo(std::size_t diagnosis, bool plan)
     if (!place || context_ == nullptr || !context_->document.hasGlance()) {
         return;
     }
-    destination_ = Destination{*place, plan ? repairsFor(diagnoses_[diagnosis]) : std::vector<RepairRequest>()};
+    destination_ = Destination{*place, plan ? repairFor(diagnoses_[diagnosis]) : std::nullopt};
     Document& document = context_->document;
     if (place->dir.isEmpty() || place->dir == QFile::decodeName(document.glance().opened.partitionDir.c_str())) {
         arrive();
@@ -277,9 +283,9 @@ void HelpPage::arrive()
     const Destination destination = *std::exchange(destination_, std::nullopt);
     context_->pages.show(QStringLiteral("health"));
     context_->selection.select(destination.place, this);
-    if (!destination.repairs.empty()) {
+    if (const std::optional<RepairRequest>& repair = destination.repair) {
         hide(); // the plan needs the width
-        context_->pages.planRepair(destination.repairs);
+        repair->ids.empty() ? context_->pages.planRepair(*repair) : context_->pages.planFix(*repair->ids.begin());
     }
 }
 
@@ -332,7 +338,7 @@ void HelpPage::refresh()
         if (destinationOf(diagnoses_[index])) {
             links = QStringLiteral("[%1](go:%2)").arg(tr("Go to the file")).arg(index);
         }
-        if (index != worst_ && !repairsFor(diagnoses_[index]).empty()) {
+        if (index != worst_ && repairFor(diagnoses_[index])) {
             links += QStringLiteral(" · [%1](plan:%2)").arg(tr("Plan repair…")).arg(index);
         }
         return links.toStdString() + "\n\n";
@@ -346,10 +352,10 @@ void HelpPage::refresh()
     browser_->setMarkdown(QString::fromStdString(narrow_ ? core::withStackedTables(markdown) : markdown));
     applyManualStyle(*browser_->document());
     back_->setEnabled(history_.size() > 1);
-    const auto repairs = diagnoses_.empty() ? std::vector<RepairRequest>() : repairsFor(diagnoses_[worst_]);
-    const bool rebuild = !repairs.empty() && repairs.front().verb == RepairRequest::Verb::Rebuild;
+    const auto repair = diagnoses_.empty() ? std::nullopt : repairFor(diagnoses_[worst_]);
+    const bool rebuild = repair && repair->verb == RepairRequest::Verb::Rebuild;
     plan_->setText(rebuild ? tr("Plan rebuild…") : tr("Plan repair…"));
-    plan_->setVisible(!repairs.empty());
+    plan_->setVisible(repair.has_value());
 }
 
 void HelpPage::retranslate()

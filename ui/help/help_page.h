@@ -44,7 +44,8 @@ private:
     void arrive();
     void retranslate();
     void toggleFloating();
-    std::vector<RepairRequest> repairsFor(const core::Diagnosis& diagnosis) const;
+    /// With an id, it stands for the steps of that finding.
+    std::optional<RepairRequest> repairFor(const core::Diagnosis& diagnosis) const;
 
     QLineEdit* search_;
     QToolButton* back_;
@@ -67,7 +68,7 @@ private:
 
     struct Destination {
         Selection place;
-        std::vector<RepairRequest> repairs;
+        std::optional<RepairRequest> repair;
     };
     std::optional<Destination> destination_; // while its partition is being opened
     bool narrow_ = true;                     // too narrow for tables

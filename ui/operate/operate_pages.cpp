@@ -112,8 +112,17 @@ SheetView::Work DiskUseView::work(const core::SheetQuery& query)
             last->age.start();
             last->storage = storage.value();
         }
+        std::ranges::stable_partition(storage.value().partitions,
+                                      [](const core::PartitionStorage& each) { return !each.dir.starts_with("__"); });
         core::Sheet sheet = core::storageSheet(storage.value());
         std::ranges::reverse(sheet.tables);
+        if (core::SheetTable& partitions = sheet.tables.front(); storage.value().logDirs.size() > 1) {
+            // Only the log dir tells the replicas apart, so it follows the name.
+            std::rotate(partitions.columns.begin() + 1, partitions.columns.end() - 1, partitions.columns.end());
+            for (core::SheetRow& row : partitions.rows) {
+                std::rotate(row.cells.begin() + 1, row.cells.end() - 1, row.cells.end());
+            }
+        }
         sheet.tables.resize(single ? 1 : sheet.tables.size());
         return withNotesAsDetails(std::move(sheet));
     };

@@ -1,5 +1,5 @@
 #pragma once
-// One incident: its consequence, and when unfolded the proof and the steps. A step that Seglens can do is a button.
+// One incident: its consequence, and when unfolded the proof and the steps.
 
 #include <QWidget>
 
@@ -10,7 +10,6 @@
 
 class QAbstractButton;
 class QBoxLayout;
-class QPushButton;
 
 namespace ui {
 
@@ -19,7 +18,7 @@ class IncidentCard : public QWidget {
 public:
     /// `incident` is one of `assessment`.
     IncidentCard(const ViewContext& context, std::shared_ptr<const core::Assessment> assessment,
-                 const core::CaseIncident& incident, QWidget* parent);
+                 const core::CaseIncident& incident, bool withSteps, QWidget* parent);
 
     QAbstractButton* header() const { return header_; }
     void setUnfolded(bool unfolded);
@@ -33,23 +32,14 @@ private:
     QWidget* placeLink(const core::Finding& finding);
     void addReplicas(QBoxLayout& column, QBoxLayout& links);
     void listFindings(QBoxLayout& column, int position);
-    void addSteps(QBoxLayout& column);
-    void addStep(QBoxLayout& column, std::span<const core::Step> places);
-    QPushButton* planButton(const core::Step& step, const QString& text);
-    QPushButton* helperButton(const core::Step& step);
 
     ViewContext context_;
     std::shared_ptr<const core::Assessment> assessment_;
     const core::CaseIncident& incident_;
     Look look_;
+    bool withSteps_;
     QAbstractButton* header_;
     QWidget* body_ = nullptr; // made on first use
-    bool hasPrimaryButton_ = false;
 };
-
-/// Its window has room for a whole sentence on a button.
-bool isRoomy(const QWidget& widget);
-/// A command that the user has to run, with a button that copies it.
-QWidget* commandLine(const std::string& command, QWidget* parent);
 
 } // namespace ui

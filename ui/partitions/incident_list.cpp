@@ -13,6 +13,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/partitions/incident_card.h"
+#include "ui/partitions/step_list.h"
 
 namespace ui {
 
@@ -44,8 +45,12 @@ QBoxLayout* IncidentList::addSection()
 void IncidentList::refresh()
 {
     const Document& document = context_.document;
-    if (std::exchange(assessment_, document.assessment()) != document.assessment()) {
-        unfolded_ = nullptr;
+    const SharedAssessment before = std::exchange(assessment_, document.assessment());
+    if (unfolded_ != nullptr) { // it stays open when the steps arrive
+        const std::size_t index = unfolded_->index;
+        const bool same = assessment_ != nullptr && index < assessment_->incidents.size() &&
+                          assessment_->incidents[index].title == unfolded_->title;
+        unfolded_ = same ? &assessment_->incidents[index] : nullptr;
     }
     cards_.clear();
     if (QWidget* const old = takeWidget()) { // one of its buttons may have led here
@@ -79,10 +84,19 @@ void IncidentList::refresh()
     if (problems.empty()) {
         addState(verdict, !(verdict.problem.severity && verdict.complete));
     }
+    oneList_ = problems.size() > 1 && std::ranges::any_of(assessment_->steps, [](const core::Step& step) {
+                   return step.kind == core::StepSpec::Stop || step.kind == core::StepSpec::Repair;
+               });
     const std::size_t shown = std::min(first.size(), kCardsAtOnce);
     addCards(std::span(first).first(shown), column_->count());
     addMore({first.begin() + static_cast<std::ptrdiff_t>(shown), first.end()},
             tr("%Ln more", nullptr, static_cast<int>(first.size() - shown)));
+    if (oneList_) {
+        addProcedure(std::span(problems).first(shown));
+    }
+    if (!problems.empty() && !document.isAssessed()) {
+        addSection()->addWidget(plainLabel(tr("Rehearsing the repairs…"), widget()));
+    }
     if (!problems.empty()) {
         addMore(notes, tr("%Ln note(s)", nullptr, static_cast<int>(notes.size())));
     }
@@ -109,7 +123,6 @@ void IncidentList::addState(const core::Verdict& verdict, bool inScope)
     title->setFont(headlineFont());
     section->addLayout(layRow(nullptr, {sign, {title, 1}}, {}, scaled(12)));
     QStringList details = elsewhere || unfolded_ != nullptr ? QStringList() : words.details;
-    details << (verdict.complete ? QString() : words.adviceDetail);
     details.removeIf([&words](const QString& each) { return each.isEmpty() || words.notChecked.contains(each); });
     for (const QString& detail : details) {
         section->addWidget(plainLabel(detail, widget()));
@@ -120,7 +133,9 @@ void IncidentList::addState(const core::Verdict& verdict, bool inScope)
 void IncidentList::addCards(std::span<const core::CaseIncident* const> incidents, int position)
 {
     for (const core::CaseIncident* const incident : incidents) {
-        auto* const card = new IncidentCard(context_, assessment_, *incident, widget());
+        auto* const card =
+            new IncidentCard(context_, assessment_, *incident,
+                             !oneList_ || incident->first.kind != core::Incident::Kind::Problem, widget());
         card->setUnfolded(incident == unfolded_);
         column_->insertWidget(position++, card);
         cards_.push_back(card);
@@ -133,6 +148,22 @@ void IncidentList::addCards(std::span<const core::CaseIncident* const> incidents
             }
         });
     }
+}
+
+/// Steps that stop or repair a broker serve several incidents, so all of them are one list.
+void IncidentList::addProcedure(std::span<const core::CaseIncident* const> incidents)
+{
+    std::vector<core::Step> steps;
+    std::ranges::copy_if(assessment_->steps, std::back_inserter(steps), [&](const core::Step& step) {
+        return (step.isShared() && context_.document.scope() == Scope{}) ||
+               std::ranges::find_first_of(step.incidents, incidents, {}, {}, &core::CaseIncident::index) !=
+                   step.incidents.end();
+    });
+    QBoxLayout* const section = addSection();
+    QLabel* const title = plainLabel(localized(core::sentence(CORE_TEXT("core", "What to do"))), widget());
+    title->setFont(headlineFont());
+    section->addWidget(title);
+    section->addWidget(new StepList(context_, assessment_, steps, nullptr, widget()));
 }
 
 void IncidentList::addMore(std::vector<const core::CaseIncident*> incidents, const QString& text)

@@ -29,6 +29,7 @@ private:
     void addState(const core::Verdict& verdict, bool inScope);
     void addCards(std::span<const core::CaseIncident* const> incidents, int position);
     void addMore(std::vector<const core::CaseIncident*> incidents, const QString& text);
+    void addProcedure(std::span<const core::CaseIncident* const> incidents);
     void addCaveats(const core::Assessment& assessment);
     QBoxLayout* addSection();
 
@@ -37,6 +38,7 @@ private:
     QBoxLayout* column_ = nullptr;
     QList<IncidentCard*> cards_;
     const core::CaseIncident* unfolded_ = nullptr; // in assessment_
+    bool oneList_ = false;                         // the steps of the problems follow their cards
 };
 
 } // namespace ui

@@ -2,6 +2,7 @@
 
 #include <QDateTime>
 #include <QPainter>
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ constexpr std::int64_t kEventsDayMs = 86'400'000;
 /// A log does not name its time zone, so its times are shown as they are written.
 QString loggedTime(std::int64_t ms, const char* format)
 {
-    return QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(QString::fromLatin1(format));
+    return QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()).toString(QString::fromLatin1(format));
 }
 
 } // namespace
@@ -41,7 +42,10 @@ LogEvents::LogEvents(QWidget* parent)
 LogEvents::Lane LogEvents::laneOf(const core::LogStory& story)
 {
     using End = core::LoggedRun::End;
-    Lane lane{story.nodeId ? tr("Broker %1").arg(*story.nodeId) : tr("Broker"), story.runs};
+    Lane lane{story.nodeId     ? tr("Broker %1").arg(*story.nodeId)
+              : story.ofBroker ? tr("Broker")
+                               : tr("Other log"),
+              story.runs};
     for (const core::LogMatch& match : story.matches) {
         const bool fatal = match.standing < core::Standing::Current;
         if (match.last.at.time > 0 && (fatal || match.last.level >= core::LogLevel::Error)) {

@@ -68,7 +68,7 @@ void PartitionsModel::setContext(std::shared_ptr<const core::ClusterState> clust
     }
 }
 
-bool PartitionsModel::update(std::vector<std::pair<std::size_t, ReplicaStatus>> changed)
+bool PartitionsModel::update(ReplicaNews changed)
 {
     bool moved = false;
     for (auto& [number, status] : changed) {

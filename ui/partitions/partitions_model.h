@@ -6,21 +6,11 @@
 #include <optional>
 #include <vector>
 
-#include "ui/document/scope.h"
+#include "ui/document/case_reading.h"
 #include "ui/look/table_model.h"
 #include "ui/look/tints.h"
 
 namespace ui {
-
-struct ReplicaStatus {
-    std::optional<Look> look = {}; // nothing until it is checked; Info: not all of it could be read
-    core::Text note = {};          // its worst problem, or why it could not be read
-    std::uint64_t bytes = 0;
-    std::optional<core::Offset> end = {};
-    std::uint64_t fingerprint = 0; // of its files when they were read
-
-    bool hasProblem() const { return look.value_or(Look::Info) < Look::Ok; }
-};
 
 class PartitionsModel : public TableModel {
     Q_OBJECT
@@ -43,7 +33,7 @@ public:
     /// The leaders, and the replicas that are assigned but absent. Both may be null.
     void setContext(std::shared_ptr<const core::ClusterState> cluster, const core::Assessment* assessment);
     /// True if the rows are no longer in order.
-    bool update(std::vector<std::pair<std::size_t, ReplicaStatus>> changed);
+    bool update(ReplicaNews changed);
     void arrange(const Scope& scope, const QString& filter);
 
     const CaseMap& map() const { return *map_; }

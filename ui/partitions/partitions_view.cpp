@@ -14,17 +14,15 @@
 #include "ui/look/fonts.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
-#include "ui/partitions/incident_card.h"
 #include "ui/partitions/incident_list.h"
 #include "ui/partitions/log_events.h"
 #include "ui/partitions/partition_map.h"
-#include "ui/partitions/partitions_work.h"
+#include "ui/partitions/step_list.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kRefreshMs = 100;
 constexpr auto kOnlyRow = QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows;
 
 /// The newest metadata; null unless it speaks for all brokers.
@@ -69,18 +67,29 @@ PartitionsView::PartitionsView(const ViewContext& context, QWidget* parent)
     });
     connect(filter_, &QLineEdit::textChanged, this, &PartitionsView::arrange);
     connect(filter_, &QLineEdit::returnPressed, this, [this] { open(map_->currentIndex()); });
-    context.actions.handle(QStringLiteral("analyse.checkRecords"), this, [this] { decodeAll(); });
+    context.actions.handle(QStringLiteral("analyse.checkRecords"), this,
+                           [this] { context_.document.check(core::Depth::Decode); });
     context.actions.handle(QStringLiteral("edit.filter"), this, [this] { filter_->setFocus(Qt::ShortcutFocusReason); });
-    newsTimer_.setInterval(kRefreshMs);
-    connect(&newsTimer_, &QTimer::timeout, this, &PartitionsView::takeNews);
-    const auto show = [this] {
-        load();
-        refresh();
-    };
-    connect(&context.document, &Document::glanceReady, this, show);
+    connect(&context.document, &Document::glanceReady, this, &PartitionsView::load);
     connect(&context.document, &Document::settingsReady, this, &PartitionsView::load);
-    connect(&context.document.starts(), &Starts::contextChanged, this, &PartitionsView::load);
-    show();
+    connect(&context.document, &Document::verdictChanged, this, [this] {
+        if (context_.document.isLogDir() && !context_.document.isAssessed() &&
+            shown_.lock() != context_.document.assessment()) {
+            load();
+        }
+    });
+    connect(&context.document, &Document::assessed, this, [this] {
+        if (context_.document.isLogDir()) {
+            load();
+            emit loadedChanged();
+        }
+    });
+    connect(&context.document, &Document::replicasChecked, this, [this](const ReplicaNews& news) {
+        if (listed_ == context_.document.checkedMap() && model_->update(news) && !hasChosenSeveral()) {
+            arrange();
+        }
+    });
+    load();
     afterRestyle(this, [this] { refresh(); });
 }
 
@@ -89,7 +98,7 @@ QWidget* PartitionsView::makeSide()
     auto* side = new QWidget(this);
     auto* controls = layRow(nullptr,
                             {{legend_ = new ElidedLabel(side), 1},
-                             decode_ = newButton(side, "", [this] { decodeAll(); }),
+                             decode_ = newButton(side, "", [this] { context_.document.check(core::Depth::Decode); }),
                              filter_ = new QLineEdit(side)},
                             {scaled(12), 5, scaled(8), 5}, 8);
     filter_->setClearButtonEnabled(true);
@@ -98,133 +107,28 @@ QWidget* PartitionsView::makeSide()
     return side;
 }
 
-bool PartitionsView::isUpToDate() const
+bool PartitionsView::isLoaded() const
 {
-    const Document& document = context_.document;
-    const auto key = [](const core::StartOptions& options) {
-        return std::tuple(options.settings.release, options.settings.isReleaseGiven(), options.settings.given,
-                          options.settings.topics, options.kind, options.now);
-    };
-    return checked_ != nullptr && generation_ == document.generation() &&
-           checked_->partitionDirs == document.glance().partitionDirs &&
-           checked_->foreignDirs == document.glance().foreignDirs &&
-           (!document.hasSettings() || key(given_) == key(document.given()));
-}
-
-void PartitionsView::followPartition()
-{
-    const CaseReplica* const open = context_.document.openReplica();
-    const auto place = open != nullptr ? model_->map().byDir.find(open->dir) : model_->map().byDir.end();
-    if (place == model_->map().byDir.end()) {
-        return;
-    }
-    current_ = open->dir;
-    const std::uint64_t known = model_->status()[place->second].fingerprint;
-    if (known != 0 && known != fingerprintOf(*context_.document.partition())) {
-        checked_.reset();
-    }
-}
-
-void PartitionsView::decodeAll()
-{
-    decodeAll_ = true;
-    checked_.reset();
-    load();
+    return !context_.document.isLogDir() || context_.document.isAssessed();
 }
 
 void PartitionsView::load()
 {
-    Document& document = context_.document;
-    if (!document.isLogDir()) {
-        followPartition();
+    const Document& document = context_.document;
+    if (const CaseReplica* const open = document.openReplica()) {
+        current_ = open->dir;
+    }
+    if (!document.isLogDir() || document.checkedMap() == nullptr) {
         return;
     }
-    if (isUpToDate()) {
-        return;
+    if (std::exchange(listed_, document.checkedMap()) != document.checkedMap()) {
+        model_->setCase(listed_);
     }
-    if (std::exchange(listed_, document.sharedGlance()) != document.sharedGlance()) {
-        checked_.reset();
-        loaded_ = false;
-        inbox_.reset();
-        newsTimer_.stop();
-        worst_.clear();
-        model_->setCase(document.glance().map);
-        publish({.progress = core::Coverage::Progress::Reading});
-    }
+    shown_ = document.assessment();
     if (document.hasSettings()) {
-        check();
-        refresh();
-    }
-}
-
-void PartitionsView::publish(core::Coverage coverage)
-{
-    coverage.partitions = model_->status().size();
-    coverage.live = context_.document.isLive();
-    context_.document.setCaseVerdict(core::verdictOf(worst_, {}, coverage), nullptr);
-}
-
-void PartitionsView::check()
-{
-    using SharedAssessment = std::shared_ptr<const core::Assessment>;
-    Document& document = context_.document;
-    listed_.reset();
-    checked_ = document.sharedGlance();
-    generation_ = document.generation();
-    given_ = document.given();
-    // The page collects results on a timer: an event for each would keep the UI thread from handling input.
-    inbox_ = std::make_shared<PartitionsInbox>();
-    PartitionsWork work{checked_, document.subject(),
-                        core::AssessOptions::atDepth(decodeAll_ ? std::optional(core::Depth::Decode) : std::nullopt),
-                        inbox_};
-    work.options.cache = document.checkCache();
-    const std::shared_ptr<const core::ClusterState> cluster = leadersOf(*document.subject());
-    model_->setContext(cluster, nullptr);
-    newsTimer_.start();
-    document.run<SharedAssessment>(
-        this, {QStringLiteral("partitions"), JobSlot::Lasting}, tr("Checking partitions"),
-        [work = std::move(work)](const core::RunContext& context) { return readPartitions(work, context); },
-        [this, inbox = inbox_, cluster](const core::Result<SharedAssessment>& result) {
-            if (inbox == inbox_) {
-                model_->setContext(cluster, result ? result.value().get() : nullptr);
-                finish(result);
-            }
-        });
-}
-
-void PartitionsView::finish(const core::Result<std::shared_ptr<const core::Assessment>>& result)
-{
-    newsTimer_.stop();
-    takeNews();
-    loaded_ = true;
-    if (result && generation_ == context_.document.generation()) {
-        context_.document.setCaseVerdict(result.value()->verdict, result.value());
-    } else if (result) { // the files have changed since, so its steps may no longer apply
-        context_.document.setCaseVerdict(result.value()->verdict,
-                                         context_.document.isStale() ? result.value() : nullptr);
-    } else {
-        core::Coverage coverage{.progress = core::Coverage::Progress::Stopped};
-        coverage.addUnreadable(result.error());
-        publish(coverage);
+        model_->setContext(leadersOf(*document.subject()), document.assessment().get());
     }
     refresh();
-    emit loadedChanged();
-}
-
-void PartitionsView::takeNews()
-{
-    PartitionsNews news;
-    {
-        const std::scoped_lock lock(inbox_->mutex);
-        std::swap(news, inbox_->news);
-    }
-    if (model_->update(std::move(news.replicas)) && !hasChosenSeveral()) {
-        arrange();
-    }
-    if (news.worst) {
-        worst_ = {std::move(*news.worst)};
-        publish({.progress = core::Coverage::Progress::Reading});
-    }
 }
 
 void PartitionsView::arrange()
@@ -297,7 +201,7 @@ void PartitionsView::open(const QModelIndex& index, const QString& page)
 void PartitionsView::fillMenu(QMenu* menu, const QModelIndex& index)
 {
     menu->addAction(tr("Open"), this, [this, at = QPersistentModelIndex(index)] { open(at); });
-    for (const char* const id : {"log", "find", "groups", "transactions", "disk"}) {
+    for (const char* const id : {"log", "groups", "transactions", "disk"}) {
         const QString page = QString::fromLatin1(id);
         menu->addAction(View::tr(findView(page)->title), this,
                         [this, page, at = QPersistentModelIndex(index)] { open(at, page); });
@@ -332,7 +236,7 @@ std::vector<std::string> PartitionsView::dirsToPlan() const
     }
     const Scope scope = context_.document.scope();
     std::vector<std::string> dirs;
-    if (scope == Scope{} && context_.document.glance().hasSeveralLogDirs()) {
+    if (scope == Scope{}) {
         return dirs; // the whole case, with its absent replicas and root files
     }
     for (std::size_t i = 0; i < model_->status().size(); ++i) {
@@ -347,7 +251,8 @@ std::vector<std::string> PartitionsView::dirsToPlan() const
 bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
-    const bool anyProblem = document.verdict().action.repairable || !nextWithProblem({}, 1).isEmpty();
+    const SharedAssessment result = document.assessment();
+    const bool anyProblem = result != nullptr && !repairSteps(*result, core::isProblem).empty();
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));
 }
 

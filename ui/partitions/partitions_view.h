@@ -1,8 +1,5 @@
 #pragma once
-// The overview of a case: its incidents, the partition map, and the events in the brokers' logs. It also runs the check
-// of the whole case, and tells the document the result.
-
-#include <QTimer>
+// The overview of a case: its incidents, the partition map, and the events in the brokers' logs.
 
 #include "ui/document/view.h"
 #include "ui/partitions/partitions_model.h"
@@ -17,21 +14,17 @@ class ElidedLabel;
 class IncidentList;
 class LogEvents;
 class PartitionMap;
-struct Glance;
-struct PartitionsInbox;
 
 class PartitionsView : public View {
     Q_OBJECT
 public:
     PartitionsView(const ViewContext& context, QWidget* parent);
 
-    bool isLoaded() const override { return loaded_; }
-    /// Checks again, with the records of every partition.
-    void decodeAll();
+    bool isLoaded() const override;
     /// The replicas in the selected rows.
     std::vector<std::string> chosenDirs() const;
     bool hasChosenSeveral() const;
-    /// The chosen partitions where there are several, else all in scope that have a problem.
+    /// The chosen partitions where there are several, else all in scope that have a problem. Empty: the whole case.
     std::vector<std::string> dirsToPlan() const;
     bool canPlan() const;
     /// The replica with a problem after or before `dir`, worst first; empty if there is no other.
@@ -49,12 +42,6 @@ protected:
 private:
     QWidget* makeSide();
     void load();
-    void check();
-    void finish(const core::Result<std::shared_ptr<const core::Assessment>>& result);
-    void publish(core::Coverage coverage);
-    void takeNews();
-    void followPartition();
-    bool isUpToDate() const;
     void arrange();
     void refresh();
     void open(const QModelIndex& index, const QString& page = {});
@@ -69,18 +56,10 @@ private:
     ElidedLabel* legend_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QPushButton* decode_ = nullptr;
-    std::string current_;                  // the replica under the cursor, which outlasts a new order of the rows
-    std::shared_ptr<const Glance> listed_; // while its rows wait for their check
-    std::vector<core::Finding> worst_;     // so far; at most one
-    // What the results are for. No glance: they are out of date.
-    std::shared_ptr<const Glance> checked_;
-    core::StartOptions given_;
-    quint64 generation_ = 0;
-    bool decodeAll_ = false;
-    QTimer newsTimer_;
+    std::string current_; // the replica under the cursor, which outlasts a new order of the rows
+    std::shared_ptr<const CaseMap> listed_;
+    std::weak_ptr<const core::Assessment> shown_;
     bool roomy_ = false;
-    bool loaded_ = false;
-    std::shared_ptr<PartitionsInbox> inbox_; // of the running check
 };
 
 } // namespace ui

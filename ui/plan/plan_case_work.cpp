@@ -2,10 +2,11 @@
 
 #include <algorithm>
 
-#include "core/repair/plan_case.h"
+#include "core/repair/case_repair.h"
 #include "core/repair/restore_pieces.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/document/change_work.h"
+#include "ui/document/document.h"
 
 namespace ui {
 
@@ -51,33 +52,21 @@ void addTransfers(std::vector<Transfer>& transfers, const core::SurveyedPartitio
     }
 }
 
-/// What the command needs to cover the same replicas. Empty if one of them has no directory to name.
-std::vector<std::string> pathsOf(const core::Case& subject, const std::set<std::string>& names,
-                                 const std::vector<core::RepairPlan>& plans)
+/// Where the batches of a donor lie is only known for the files as they were checked.
+bool isStillTrue(const core::Assessment& found)
 {
-    if (names.empty() && subject.brokers().size() > 1) {
-        return subject.inputs().front().paths;
-    }
-    std::vector<std::string> paths;
-    for (const core::CaseLogDir& logDir : subject.logDirs()) {
-        for (const std::string& dir : names.empty() ? std::set{std::string()} : names) {
-            if (const auto found = logDir.directory->find(dir); dir.empty() || (found && found.value())) {
-                paths.push_back(logDir.directory->displayPath(dir));
-            }
-        }
-    }
-    const bool creates = std::ranges::any_of(plans, [](const core::RepairPlan& plan) {
-        return std::ranges::count(plan.steps, core::StepKind::MakeDir, &core::PlanStep::kind) > 0;
+    return std::ranges::none_of(found.replicas, [](const core::SurveyedPartition& surveyed) {
+        return std::ranges::any_of(surveyed.files, [](const auto& replica) {
+            return !replica.files.files.empty() && hasChanged(replica.files);
+        });
     });
-    return creates && !names.empty() ? std::vector<std::string>() : paths;
 }
 
 } // namespace
 
-core::Case caseToRepair(const PlanSource& source, const core::RunContext& context)
+core::Case replicasToRepair(const PlanSource& source)
 {
-    core::Case whole({source.input}, source.given, context, source.evidence.get());
-    whole.readChanges(source.backupRoot, context);
+    const core::Case& whole = *source.subject;
     std::vector<std::string> replicas;
     for (const core::CaseLogDir& logDir : whole.logDirs()) {
         for (const std::string& name : source.ofCase.value_or(std::set<std::string>())) {
@@ -90,26 +79,30 @@ core::Case caseToRepair(const PlanSource& source, const core::RunContext& contex
 core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request,
                                          const core::RunContext& context)
 {
-    const core::Case subject = caseToRepair(source, context);
-    request.start = source.given;
-    if (core::restoresFromReplicas(request)) {
-        request.ids.clear(); // naming them would allow giving up offsets that an unseen broker may have
+    const core::Assessment* const found = source.found && isStillTrue(*source.found) ? source.found.get() : nullptr;
+    const core::Case subject = found != nullptr ? *source.subject : replicasToRepair(source);
+    request.start = subject.given();
+    if (std::set<std::string> names = source.ofCase.value_or(std::set<std::string>()); !names.empty()) {
+        const auto isExcluded = [&](const std::string& name) { return !request.partitions.contains(name); };
+        if (!std::ranges::all_of(names, isExcluded)) {
+            std::erase_if(names, isExcluded);
+        }
+        request.partitions = std::move(names);
     }
     PlannedRepair planned;
     core::RepairEvents events;
     events.restored = [&](const core::SurveyedPartition& surveyed, std::size_t replica) {
         addTransfers(planned.transfers, surveyed, replica, context);
     };
-    core::Result<std::vector<core::RepairPlan>> made = core::planCaseRepair(subject, request, context, events);
+    core::Result<std::vector<core::RepairPlan>> made = core::planCaseRepair(subject, request, context, events, found);
     if (!made) {
         return made.error();
     }
     std::vector<core::RepairPlan>& plans = made.value();
-    const std::vector<std::string> paths = pathsOf(subject, source.ofCase.value_or(std::set<std::string>()), plans);
     core::RepairPlan all;
     all.verb = "repair";
-    all.command = paths.empty() ? "" : core::commandLineOf(request, paths);
-    for (core::RepairPlan& plan : plans) {
+    all.command = core::commandLineOf(request, subject.paths());
+    for (const core::RepairPlan& plan : plans) {
         const auto logDir = std::ranges::find(subject.logDirs(), plan.rootPath, [](const core::CaseLogDir& each) {
             return each.directory->diskPath().value_or("");
         });
@@ -122,19 +115,13 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
             omission.file = core::joinPath(name, omission.file);
             all.omissions.push_back(std::move(omission));
         }
-        // Each replica of a partition loses the same offsets, but so can two partitions of one broker.
-        std::vector<core::LostRange> elsewhere = all.lost;
-        for (const core::LostRange& lost : plan.lost) {
-            const auto same = std::ranges::find_if(elsewhere, [&](const core::LostRange& other) {
-                return lost.from < lost.to && other.from == lost.from && other.to == lost.to;
+        // Each replica of a partition loses the same offsets.
+        std::ranges::copy_if(plan.lost, std::back_inserter(all.lost), [&all](const core::LostRange& lost) {
+            return std::ranges::none_of(all.lost, [&lost](const core::LostRange& other) {
+                return lost.from < lost.to && other.dir == lost.dir && other.from == lost.from && other.to == lost.to;
             });
-            if (same == elsewhere.end()) {
-                all.lost.push_back(lost);
-            } else {
-                elsewhere.erase(same);
-            }
-        }
-        plan.command = all.command.empty() ? plan.command : all.command;
+        });
+        std::ranges::copy(plan.transactions, std::back_inserter(all.transactions));
     }
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.steps.empty(); });
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(all));

@@ -6,7 +6,7 @@
 namespace ui {
 
 /// All brokers of the input, with the partitions of the source in view.
-core::Case caseToRepair(const PlanSource& source, const core::RunContext& context);
+core::Case replicasToRepair(const PlanSource& source);
 core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request,
                                          const core::RunContext& context);
 

@@ -78,13 +78,18 @@ void PlanChecks::refresh()
             continue;
         }
         const bool ok = lines_[i].ok;
-        cell.glyph->setPixmap(glyph(ok ? Look::Ok : Look::Block, scaled(15), devicePixelRatioF()));
+        cell.glyph->setPixmap(glyph(lines_[i].unverified ? Look::Info
+                                    : ok                 ? Look::Ok
+                                                         : Look::Block,
+                                    scaled(15), devicePixelRatioF()));
         cell.text->setFont(ok ? secondaryFont() : bold(secondaryFont()));
         setInk(cell.text, ok ? tints.color(Tint::Text) : tints.foreground(Look::Block));
         const QString sentence = localized(lines_[i].text);
         cell.text->setText(sentence);
         //: a condition of a repair, as a screen reader speaks it
-        cell.text->setAccessibleName(ok ? tr("Passed: %1").arg(sentence) : tr("Failed: %1").arg(sentence));
+        cell.text->setAccessibleName(lines_[i].unverified ? sentence
+                                     : ok                 ? tr("Passed: %1").arg(sentence)
+                                                          : tr("Failed: %1").arg(sentence));
     }
 }
 

@@ -10,16 +10,17 @@
 
 namespace ui {
 
-PlanCost wordCost(const std::vector<core::LostRange>& lost, const std::optional<core::Result<PlanOutcome>>& outcome)
+PlanCost wordCost(const core::RepairPlan& plan, const std::optional<core::Result<PlanOutcome>>& outcome)
 {
-    PlanCost cost{wordLoss(lost)};
+    PlanCost cost{plan.lost.empty() && !plan.transactions.empty()
+                      ? QCoreApplication::translate("ui::Plan", "Changes the outcome of a transaction")
+                      : wordLoss(plan.lost)};
     const core::Rating rating = outcome && *outcome ? outcome->value().rating() : core::Rating::Unknown;
-    // As for a startup, bytes without a complete batch are no loss to consumers.
-    if (std::ranges::any_of(lost, [](const core::LostRange& range) { return range.from < range.to; })) {
+    if (losesRecords(plan)) {
         cost.look = Look::Loss;
     } else if (rating == core::Rating::Healthy) {
         cost.look = Look::Ok;
-    } else if (lost.empty()) {
+    } else if (plan.lost.empty()) {
         cost.loss = QCoreApplication::translate("ui::Plan", "Removes no records");
     }
     if (outcome && *outcome) {
@@ -33,7 +34,7 @@ PlanCost wordCost(const std::vector<core::LostRange>& lost, const std::optional<
     return cost;
 }
 
-StartWords wordOutcome(const PlanOutcome& outcome, const std::vector<core::LostRange>& lost)
+StartWords wordOutcome(const PlanOutcome& outcome, const core::RepairPlan& plan)
 {
     const core::Problem& problem = outcome.verdict.problem;
     const core::NextStartup& startup = outcome.verdict.startup;
@@ -41,13 +42,12 @@ StartWords wordOutcome(const PlanOutcome& outcome, const std::vector<core::LostR
     if (startup.rating != core::Rating::Unknown) {
         parts.push_back(localized(startup.headline));
     }
-    if (wordCost(lost, outcome).look == Look::Loss) { // the plan says which
+    if (losesRecords(plan)) { // the plan says which
         parts.push_back(QCoreApplication::translate("ui::Plan", "Loses records"));
     }
     parts.push_back(wordProblem(problem));
     const Look look = lookOf(outcome.rating());
-    return {wordCost(lost, outcome).look == Look::Loss ? std::min(look, Look::Loss) : look,
-            parts.join(QStringLiteral(" · ")),
+    return {losesRecords(plan) ? std::min(look, Look::Loss) : look, parts.join(QStringLiteral(" · ")),
             localizedAll(startup.rating == core::Rating::Blocked ? startup.details : problem.details)};
 }
 

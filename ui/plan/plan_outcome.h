@@ -21,9 +21,9 @@ struct PlanCost {
     QString remaining = {};
     std::optional<Look> remainingLook = {};
 };
-PlanCost wordCost(const std::vector<core::LostRange>& lost, const std::optional<core::Result<PlanOutcome>>& outcome);
+PlanCost wordCost(const core::RepairPlan& plan, const std::optional<core::Result<PlanOutcome>>& outcome);
 
 /// "Starts · Loses records · No problems found"; details: the findings that stay.
-StartWords wordOutcome(const PlanOutcome& outcome, const std::vector<core::LostRange>& lost);
+StartWords wordOutcome(const PlanOutcome& outcome, const core::RepairPlan& plan);
 
 } // namespace ui

@@ -5,7 +5,7 @@
 #include <QProgressBar>
 #include <QTableView>
 
-#include "core/repair/plan_case.h"
+#include "core/repair/case_repair.h"
 #include "ui/document/actions.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -40,9 +40,12 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent, bool belowReplic
     }
     Document& document = context_.document;
     connect(&document, &Document::glanceReady, this, &PlanView::takeGlance);
-    connect(&document, &Document::settingsChanged, this, &PlanView::takeSettings);
-    connect(&document, &Document::stageChanged, this, &PlanView::takeStage);
-    connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings);
+    // Queued, so that the check for the new choices has begun.
+    connect(&document, &Document::settingsChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
+    for (const auto progressed : {&Document::stageChanged, &Document::settingsReady, &Document::assessed}) {
+        connect(&document, progressed, this, &PlanView::takeStage, Qt::QueuedConnection);
+    }
+    connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
     connect(&document, &Document::verdictChanged, this, &PlanView::refreshStrips);
     connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
     connect(&document, &Document::filesChanged, this, &PlanView::lookAhead);
@@ -79,8 +82,7 @@ void PlanView::connectActions()
 bool PlanView::isLoaded() const
 {
     const bool planned = state_ == State::Ready && stepCount() > 0;
-    return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_) &&
-           (ways_.size() == 1 || allWeighed() || context_.document.jobs().empty());
+    return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_);
 }
 
 std::string PlanView::backupRoot() const
@@ -91,8 +93,11 @@ std::string PlanView::backupRoot() const
 bool PlanView::isOfCase(const RepairRequest& way) const
 {
     const Document& document = context_.document;
+    const auto replicasDiffer = [checked = document.assessment()] { return checked && !checked->replicas.empty(); };
     return document.hasGlance() && document.glance().opened.logDirs != nullptr &&
-           (belowReplicas_ || (document.isLogDir() ? !way.downgrade : core::restoresFromReplicas(way)));
+           way.verb == RepairRequest::Verb::Findings && !way.downgrade &&
+           (belowReplicas_ || document.isLogDir() ||
+            (way.ids.empty() ? replicasDiffer() : core::restoresFromReplicas(way)));
 }
 
 bool PlanView::isOfSeveral() const
@@ -102,8 +107,15 @@ bool PlanView::isOfSeveral() const
 
 std::vector<std::string> PlanView::dirs() const
 {
-    const std::vector<std::string>& chosen = context_.pages.repairDirs();
-    return chosen.empty() ? context_.document.glance().partitionDirs : chosen;
+    if (!context_.pages.repairDirs().empty() || plan() == nullptr) {
+        return context_.pages.repairDirs();
+    }
+    std::set<std::string> changed;
+    for (const core::PlanStep& step : plan()->steps) {
+        changed.insert(step.dir);
+    }
+    changed.erase("");
+    return {changed.begin(), changed.end()};
 }
 
 std::set<std::string> PlanView::casePartitions() const
@@ -128,8 +140,9 @@ QString PlanView::partitionName() const
         return context_.document.title();
     }
     const std::vector<std::string> several = isOfCase(way()) ? std::vector(names.begin(), names.end()) : dirs();
-    return several.size() == 1 ? escapedName(several.front())
-                               : tr("%Ln partition(s)", nullptr, static_cast<int>(several.size()));
+    return several.empty()       ? tr("this case")
+           : several.size() == 1 ? escapedName(several.front())
+                                 : tr("%Ln partition(s)", nullptr, static_cast<int>(several.size()));
 }
 
 int PlanView::stepCount() const
@@ -256,6 +269,11 @@ void PlanView::setState(State state)
 QString PlanView::answer() const
 {
     return answer_->text();
+}
+
+QString PlanView::losses() const
+{
+    return losses_->text();
 }
 
 QString PlanView::note() const

@@ -71,6 +71,7 @@ public:
     /// How things stand after the plan that is shown; no headline where none is.
     StartWords withPlan() const;
     QString answer() const;
+    QString losses() const;
     QString note() const; // what speaks against it, or went wrong
 
 signals:
@@ -87,22 +88,13 @@ private:
     void startAnew();
     void takeGlance();
     void takeSettings();
-    void setWays(const std::vector<RepairRequest>& requests);
-    void setUnasked();
+    void setWays(std::vector<Way> ways);
+    std::vector<Way> offeredWays() const;
     void makePlan();
     void chooseWay(std::size_t way);
-    void planWay(std::size_t way);
-    void planOthers();
-    bool fixes(const Way& way) const;
-    bool allWeighed() const;
-    std::vector<std::size_t> bestFirst() const;
-    void chooseBest();
     void lookAfter();
-    void checkOthers();
     void takeOutcome(const core::Result<PlanOutcome>& outcome);
-    bool waitsForFindings(std::size_t way) const;
     void takeStage();
-    void takePlan(std::size_t way, const core::Result<PlannedRepair>& result);
     void showPlan();
     void forgetPlans();
     void planAgain();
@@ -155,6 +147,8 @@ private:
     State state_ = State::Idle;
     struct Way {
         RepairRequest request;
+        core::Text step = {}; // what the assessment says of it
+        bool forExperts = false;
         std::optional<PlannedRepair> planned = {};
         QString failure = {};                                  // why there is no plan
         std::optional<core::Result<PlanOutcome>> outcome = {}; // of `planned`
@@ -163,12 +157,12 @@ private:
 
     const bool belowReplicas_;
     bool wholeCase_ = false;                  // rather than the open partition
-    bool picked_ = false;                     // the user chose the way
-    std::string aim_;                         // the id of the finding to fix; empty: the worst
+    bool waiting_ = false;                    // for the document to end its check
+    std::string aim_;                         // the id of the finding to fix; empty: all
     std::vector<Way> ways_ = {Way{}};         // never empty
     std::size_t way_ = 0;                     // the chosen one
     std::optional<std::string> typedTopicId_; // by a person, for these ways
-    bool asked_ = false;                      // for these ways
+    bool asked_ = false;                      // for this request, rather than the steps
     std::string path_;                        // of the partition that the plan is for
     PlannedRepair planned_;
     std::optional<core::ChangeRecord> change_;         // made by this page
@@ -187,6 +181,7 @@ private:
     QLabel* glyph_ = nullptr;
     ElidedLabel* answer_ = nullptr;
     ElidedLabel* detail_ = nullptr;
+    ElidedLabel* losses_ = nullptr;
     HarmLegend* legend_ = nullptr;
     ChoiceButtons* scope_ = nullptr;
     ChoiceButtons* level_ = nullptr; // batches or files

@@ -39,9 +39,13 @@ void PlanView::askToExecute()
     } else if (canExecute()) {
         const QString folder = escapedName(backupRoot());
         const QString backup = tr("The originals are backed up to %1 first. Undo restores them.").arg(folder);
+        const bool loses = losesRecords(*plan());
         ask(tr("Change %Ln file(s) of %1?", nullptr, stepCount()).arg(partitionName()),
-            plan()->lost.empty() ? backup : wordLoss(plan()->lost) + u'\n' + backup, tr("Execute"),
+            (losses() + u'\n' + backup).trimmed(), loses ? tr("Accept the loss and execute") : tr("Execute"),
             [this] { execute(); });
+        if (loses) { // a second Enter must not give records up
+            question_->setDefaultButton(QMessageBox::Cancel);
+        }
     }
 }
 

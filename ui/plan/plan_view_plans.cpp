@@ -4,9 +4,6 @@
 #include <QFileDialog>
 #include <QTableView>
 
-#include <numeric>
-
-#include "core/segment/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/words.h"
@@ -16,40 +13,46 @@
 #include "ui/plan/plan_topic_id.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
+#include "ui/plan/plan_ways.h"
 
 namespace ui {
 
-void PlanView::setWays(const std::vector<RepairRequest>& requests)
+void PlanView::setWays(std::vector<Way> ways)
 {
-    ways_.clear();
-    for (const RepairRequest& request : requests) {
-        ways_.push_back({request});
-    }
+    ways_ = std::move(ways);
     way_ = 0;
-    picked_ = false;
     typedTopicId_.reset();
     setChange(std::nullopt);
     copied_.clear();
 }
 
-/// The page was opened by itself: the findings say what there is to plan, once they are known.
-void PlanView::setUnasked()
+/// The repair steps for what is in view, and for one replica the repairs for experts.
+std::vector<PlanView::Way> PlanView::offeredWays() const
 {
-    asked_ = false;
-    aim_.clear();
+    using Verb = RepairRequest::Verb;
     const Document& document = context_.document;
-    if (document.isLogDir()) {
-        std::vector<core::Finding> findings;
-        if (const std::shared_ptr<const core::Assessment> known = document.assessment(); known && isOfCase({})) {
-            std::ranges::copy_if(
-                known->findings, std::back_inserter(findings), [names = casePartitions()](const core::Finding& each) {
-                    return core::isProblem(each) && (names.empty() || names.contains(core::lastName(each.partition())));
-                });
-        }
-        setWays(isOfCase({}) ? waysForCase(findings) : waysForSeveral());
-        return;
+    const SharedAssessment checked =
+        wholeCase_ && document.caseAssessment() ? document.caseAssessment() : document.assessment();
+    const std::set<std::string> names = document.isLogDir() ? casePartitions() : std::set<std::string>();
+    const auto concerns = [&](const core::Finding& each) {
+        return (aim_.empty() || each.id == aim_) && (names.empty() || names.contains(core::lastName(each.partition())));
+    };
+    std::vector<Way> ways;
+    for (const core::Step* const step : checked ? repairSteps(*checked, concerns) : std::vector<const core::Step*>()) {
+        ways.push_back({*step->repair, step->text});
     }
-    setWays({RepairRequest{.verb = RepairRequest::Verb::Findings}});
+    const bool ofOne = !document.isLogDir() && !belowReplicas_;
+    if (ways.empty()) { // a note, what startup would repair, or what needs a topic ID
+        RepairRequest request{.verb = Verb::Findings, .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
+        request.lossless = !ofOne || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
+        ways.push_back({request});
+    }
+    for (const RepairRequest& request : ofOne ? expertRepairs(document.findings()) : std::vector<RepairRequest>()) {
+        if (!request.acceptLoss || std::ranges::none_of(ways, [](const Way& way) { return way.request.acceptLoss; })) {
+            ways.push_back({request, {}, true});
+        }
+    }
+    return ways;
 }
 
 void PlanView::startAnew()
@@ -57,14 +60,10 @@ void PlanView::startAnew()
     if (isBusy()) {
         return; // the page shows what is being written
     }
-    const std::vector<RepairRequest>& wanted = context_.pages.repairWays();
-    if (wanted.empty() || belowReplicas_) {
-        setUnasked();
-    } else {
-        asked_ = true;
-        aim_ = context_.pages.repairAim();
-        setWays(wanted);
-    }
+    const std::optional<RepairRequest> wanted = belowReplicas_ ? std::nullopt : context_.pages.repairRequest();
+    asked_ = wanted.has_value();
+    aim_ = belowReplicas_ ? std::string() : context_.pages.repairAim();
+    setWays({{wanted.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings})}});
     makePlan();
 }
 
@@ -78,7 +77,9 @@ void PlanView::takeGlance()
         return;
     }
     if (!same) {
-        setUnasked();
+        asked_ = false;
+        aim_.clear();
+        setWays({{{.verb = RepairRequest::Verb::Findings}}});
     }
     makePlan();
 }
@@ -96,7 +97,8 @@ PlanSource PlanView::source(const RepairRequest& way) const
     PlanSource source = planSourceOf(document, backupRoot());
     if (isOfCase(way)) {
         source.ofCase = casePartitions();
-        source.input = {core::selectPartition(document.glance().opened, {}), document.glance().dataPaths};
+        source.subject = document.wholeCase();
+        source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
     } else if (document.isLogDir()) {
         source.dirs = context_.pages.repairDirs();
     }
@@ -143,198 +145,59 @@ void PlanView::makePlan()
         setState(State::Failed);
         return;
     }
-    if (!asked_ && !belowReplicas_ && !document.isLogDir() && document.stage() == Document::Stage::Ready) {
-        setWays(waysForAll(document.findings()));
+    waiting_ =
+        !document.isAssessed() && (!asked_ || way().verb == RepairRequest::Verb::Findings || !document.hasSettings());
+    if (waiting_) {
+        setState(State::Planning);
+        return;
+    }
+    if (!document.hasSettings()) {
+        failure_ = tr("the check was stopped");
+        setState(State::Failed);
+        return;
+    }
+    if (!asked_) {
+        setWays(offeredWays());
     }
     chooseWay(way_);
 }
 
+void PlanView::takeStage()
+{
+    waiting_&& state_ == State::Planning ? makePlan() : refresh();
+}
+
 void PlanView::chooseWay(std::size_t way)
 {
-    if (way >= ways_.size() || isBusy()) {
+    if (way >= ways_.size() || isBusy() || waiting_ || !context_.document.hasSettings()) {
         return;
     }
     way_ = way;
     setChange(std::nullopt);
     copied_.clear();
     forgetPlans();
-    if (ways_[way].planned || !ways_[way].failure.isEmpty() ||
-        ways_[way].request.verb == RepairRequest::Verb::Refetch) {
+    if (ways_[way].planned || !ways_[way].failure.isEmpty()) {
         showPlan();
-        checkOthers();
         return;
     }
     setState(State::Planning);
-    planWay(way);
-}
-
-bool PlanView::waitsForFindings(std::size_t way) const
-{
-    return !context_.document.isLogDir() && !isOfCase(ways_[way].request) &&
-           ways_[way].request.verb == RepairRequest::Verb::Findings &&
-           context_.document.stage() != Document::Stage::Ready;
-}
-
-void PlanView::takeStage()
-{
-    refresh();
-    if (context_.document.stage() != Document::Stage::Ready || isBusy()) {
-        return;
-    }
-    if (context_.document.isLogDir() || belowReplicas_) {
-        return; // a plan of several makes its own check
-    }
-    if (state_ == State::Planning && !asked_) {
-        makePlan();
-    } else if (state_ == State::Planning && ways_[way_].request.verb == RepairRequest::Verb::Findings) {
-        planWay(way_);
-    } else if (state_ == State::Ready && !change_) {
-        planOthers();
-    }
-}
-
-void PlanView::planWay(std::size_t way)
-{
-    if (waitsForFindings(way)) {
-        return; // takeStage() goes on
-    }
     suggestTopicId(ways_[way].request);
-    const bool chosen = way == way_;
-    context_.document.run<PlannedRepair>(
-        this, chosen ? QStringLiteral("plan") : QStringLiteral("plan.other"), tr("Planning the repair"),
-        [source = source(ways_[way].request), request = ways_[way].request](const core::RunContext& context) {
-            return ui::makePlan(source, request, context);
-        },
-        [this, way, round = round_](const core::Result<PlannedRepair>& result) {
-            if (round == round_) {
-                takePlan(way, result);
-            }
-        });
-}
-
-void PlanView::takePlan(std::size_t way, const core::Result<PlannedRepair>& result)
-{
-    if (way >= ways_.size() || isBusy()) {
-        return;
-    }
-    if (!result && result.error().code == core::Errc::Cancelled && waitsForFindings(way)) {
-        return; // a reload stopped it; it is planned again when the findings are there
-    }
-    if (result) {
-        ways_[way].planned = result.value();
-        ways_[way].outcome.reset();
-    } else if (result.error().code != core::Errc::Cancelled || way == way_) {
-        ways_[way].failure = localized(result.error().message());
-    } else {
-        return;
-    }
-    if (way == way_ && state_ == State::Planning) {
-        showPlan();
-    } else {
-        refreshWays();
-    }
-    planOthers();
-    chooseBest();
-}
-
-/// A way counts as a fix until its outcome shows otherwise.
-bool PlanView::fixes(const Way& way) const
-{
-    const Document& document = context_.document;
-    if (!way.planned || way.planned->plan->steps.empty()) {
-        return way.failure.isEmpty() &&
-               (!way.planned || (way.request.topicId.empty() && needsTopicId(way.request, document.findings())));
-    }
-    if (!way.outcome || !*way.outcome) {
-        return true;
-    }
-    const PlanOutcome& after = way.outcome->value();
-    const auto count = [id = aim_.empty() ? document.verdict().problem.id : aim_](std::span<const core::Finding> all) {
-        std::uint64_t places = 0;
-        for (const core::Finding& finding : all) {
-            places += finding.id == id && core::isProblem(finding) ? finding.count : 0;
-        }
-        return places;
-    };
-    const std::uint64_t left = count(after.remaining);
-    return document.isLogDir() ? after.verdict.startup.rating != core::Rating::Blocked
-                               : left == 0 || left < count(document.findings());
-}
-
-bool PlanView::allWeighed() const
-{
-    return std::ranges::all_of(ways_, [](const Way& way) {
-        return way.request.verb == RepairRequest::Verb::Refetch || !way.failure.isEmpty() ||
-               (way.planned && way.outcome);
-    });
-}
-
-/// What fixes the problem, by the offsets that it loses; then advice; then the rest.
-std::vector<std::size_t> PlanView::bestFirst() const
-{
-    std::vector<std::size_t> order(ways_.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    const auto rank = [this](std::size_t i) {
-        const Way& way = ways_[i];
-        std::int64_t lost = 0;
-        for (const core::LostRange& range : way.planned ? way.planned->plan->lost : std::vector<core::LostRange>()) {
-            lost += std::min(core::OffsetSpan{range.from, range.to}.size(), INT64_MAX - lost);
-        }
-        const bool changes = way.planned && !way.planned->plan->steps.empty();
-        return std::tuple(!fixes(way), fixes(way) ? !way.planned : !changes, lost);
-    };
-    if (allWeighed()) {
-        std::ranges::stable_sort(order, {}, rank);
-    }
-    return order;
-}
-
-void PlanView::chooseBest()
-{
-    const bool open = (state_ == State::Ready || state_ == State::Failed) && !change_ && question_.isNull();
-    if (const std::size_t best = bestFirst().front(); open && !picked_ && allWeighed() && best != way_) {
-        chooseWay(best);
-    }
-}
-
-/// What the other ways cost is worked out behind the chosen one's back, one after the other.
-void PlanView::planOthers()
-{
-    for (std::size_t way = 0; way < ways_.size(); ++way) {
-        const Way& each = ways_[way];
-        if (way != way_ && !waitsForFindings(way) && !each.planned && each.failure.isEmpty() &&
-            each.request.verb != RepairRequest::Verb::Refetch) {
-            planWay(way);
-            return;
-        }
-    }
-    checkOthers();
-}
-
-void PlanView::checkOthers()
-{
-    const auto next = std::ranges::find_if(
-        ways_, [this](const Way& each) { return each.planned && !each.outcome && &each != &ways_[way_]; });
-    if (next == ways_.end() || (state_ != State::Ready && state_ != State::Failed) || change_) {
-        return;
-    }
-    context_.document.run<PlanOutcome>(
-        this, QStringLiteral("outcome.other"), tr("Checking the result of the plan"),
-        [source = source(next->request), planned = *next->planned](const core::RunContext& context) {
-            return planOutcome(source, planned.plans(), context);
-        },
-        [this, plan = next->planned->plan](const core::Result<PlanOutcome>& result) {
-            for (Way& each : ways_) {
-                if (each.planned && each.planned->plan == plan) {
-                    each.outcome = result;
-                }
-            }
-            refreshWays();
-            if (result || result.error().code != core::Errc::Cancelled) {
-                checkOthers();
-                chooseBest();
-            }
-        });
+    context_.document.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),
+                                         std::bind_front(ui::makePlan, source(ways_[way].request), ways_[way].request),
+                                         [this, way, round = round_](const core::Result<PlannedRepair>& result) {
+                                             if (round != round_ || way != way_ || state_ != State::Planning) {
+                                                 return;
+                                             }
+                                             if (result) {
+                                                 ways_[way].planned = result.value();
+                                                 ways_[way].outcome.reset();
+                                             } else if (context_.document.stage() == Document::Stage::Opening) {
+                                                 return; // a reload stopped it, and takeGlance() goes on
+                                             } else {
+                                                 ways_[way].failure = localized(result.error().message());
+                                             }
+                                             showPlan();
+                                         });
 }
 
 void PlanView::takeOutcome(const core::Result<PlanOutcome>& outcome)
@@ -348,7 +211,6 @@ void PlanView::takeOutcome(const core::Result<PlanOutcome>& outcome)
     }
     refresh();
     emit outcomeChanged();
-    chooseBest();
 }
 
 void PlanView::showPlan()
@@ -380,7 +242,8 @@ void PlanView::showPlan()
         const auto row = first != plan()->steps.end() ? first - plan()->steps.begin() : 0;
         table_->setCurrentIndex(model_->index(static_cast<int>(row), PlanStepsModel::kStep));
     }
-    if (ways_.size() == 1 && !topicId_->isAncestorOf(QApplication::focusWidget())) {
+    if (const QWidget* const focus = QApplication::focusWidget();
+        !topicId_->isAncestorOf(focus) && !wayCards_->isAncestorOf(focus)) {
         focusNext();
     }
 }
@@ -390,8 +253,8 @@ void PlanView::lookAfter()
 {
     outcome_.reset();
     emit outcomeChanged();
-    if (state_ != State::Ready || plan() == nullptr ||
-        (ways_.size() == 1 && plan()->steps.empty() && isOfCase(way()))) {
+    if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() ||
+        (plan()->steps.empty() && isOfCase(way()))) {
         return;
     }
     if (const auto known = ways_[way_].outcome; known && *known && stepCount() == std::ssize(plan()->steps)) {
@@ -417,7 +280,7 @@ StartWords PlanView::withPlan() const
         return {};
     }
     if (outcome_ && *outcome_) {
-        return wordOutcome(outcome_->value(), plan()->lost);
+        return wordOutcome(outcome_->value(), *plan());
     }
     StartWords words;
     words.headline = outcome_ ? tr("not known") : tr("calculating");
@@ -429,7 +292,7 @@ StartWords PlanView::withPlan() const
 
 void PlanView::planPlace()
 {
-    setWays({RepairRequest{.verb = RepairRequest::Verb::Place, .output = copied_}});
+    setWays({{{.verb = RepairRequest::Verb::Place, .output = copied_}}});
     asked_ = true; // or else the findings would choose the ways again
     makePlan();
 }
@@ -457,7 +320,6 @@ void PlanView::suggestTopicId(RepairRequest& request) const
 void PlanView::takeTopicId(const QString& id)
 {
     typedTopicId_ = id.toStdString();
-    picked_ = true;
     bool changed = false;
     for (Way& way : ways_) {
         if (needsTopicId(way.request, context_.document.findings()) && way.request.topicId != *typedTopicId_) {

@@ -99,10 +99,7 @@ void PlanView::build()
     stack_->addWidget(transfers_);
     stack_->setMinimumHeight(belowReplicas_ ? scaled(54) : 0);
     wayCards_ = new PlanWays(this);
-    connect(wayCards_, &PlanWays::chosen, this, [this](std::size_t way) {
-        picked_ = true;
-        chooseWay(way);
-    });
+    connect(wayCards_, &PlanWays::chosen, this, &PlanView::chooseWay);
     connect(wayCards_, &PlanWays::foldToggled, this, &PlanView::refreshWays);
     partitions_ = new PlanPartitions(this);
     connect(partitions_, &PlanPartitions::stepWanted, this, [this](int step) {
@@ -117,10 +114,12 @@ void PlanView::build()
     footer_ = new QWidget(this);
     setGround(footer_, Tint::Base, Qt::TopEdge);
     checks_ = new PlanChecks(footer_);
+    losses_ = new ElidedLabel(footer_);
+    losses_->setWrapping();
     note_ = new ElidedLabel(footer_);
     note_->setWrapping();
     auto* buttons = layRow(nullptr, {}, {}, 8);
-    layColumn(footer_, {checks_, note_, buttons}, {kMargin, 10, kMargin, 10}, 8);
+    layColumn(footer_, {losses_, checks_, note_, buttons}, {kMargin, 10, kMargin, 10}, 8);
     const auto button = [&](const char* name, const char* iconName, const std::function<void()>& pressed) {
         QPushButton* made = newButton(footer_, name, pressed);
         made->setAutoDefault(true); // Enter presses the one that has the focus
@@ -190,7 +189,7 @@ void PlanView::refreshAnswer()
                                              : wordNothing(way(), partitionName());
         detail = count == 0 ? QString()
                  : wayCards_->isHidden()
-                     ? wordPromise(way(), wordCost(plan()->lost, outcome_).loss)
+                     ? wordPromise(way(), wordCost(*plan(), outcome_).loss)
                      : tr("Nothing is written until you choose Execute."); // the cards tell the loss
         break;
     case State::Executing:
@@ -258,6 +257,8 @@ void PlanView::refreshButtons()
     progress_->setVisible(isBusy());
     stop_->setVisible(isBusy());
     checks_->setVisible(ready && steps);
+    losses_->setText(ready && steps ? wordLosses(*plan()) : QString());
+    losses_->setVisible(!losses_->text().isEmpty());
     QString note;
     if (!failure_.isEmpty() && (refused_ || change_)) {
         note = refused_ ? tr("Nothing was changed: %1.").arg(failure_) : tr("Stopped: %1.").arg(failure_);
@@ -312,9 +313,6 @@ QString PlanView::sentence() const
     case State::Undone:
         return model_->rowCount() == 0 ? tr("The files were restored to their state before the change.") : QString();
     default:
-        if (way().verb == RepairRequest::Verb::Refetch) {
-            return wordRefetch(partitionName());
-        }
         return model_->rowCount() > 0 ? QString()
                : isOfCase(way()) ? tr("There is nothing to restore from another replica, and no lossless repair to "
                                       "make. If there is a problem, the overview has its steps.")
@@ -327,22 +325,16 @@ void PlanView::refreshWays()
     const bool choice = ways_.size() > 1 && (!path_.empty() || isOfCase(way())) &&
                         (state_ == State::Planning || state_ == State::Ready || (state_ == State::Failed && !change_));
     wayCards_->setVisible(choice);
-    const std::vector<std::size_t> order = bestFirst();
-    const bool folds = allWeighed() && ways_[order.front()].planned && fixes(ways_[order.front()]);
     std::vector<PlanWays::Way> cards;
     for (const Way& way : ways_) {
-        RepairRequest request = way.request;
-        request.lossless = request.lossless || (isOfCase(request) && request.ids.empty());
-        const WayWords words = wordWay(request);
-        PlanWays::Way card{words.title, words.sentence, {}, folds && !fixes(way)};
-        if (way.request.verb == RepairRequest::Verb::Refetch) {
-            card.cost = {tr("No data loss if an intact replica is the running leader"), Look::Ok};
-        } else if (!way.failure.isEmpty()) {
+        const WayWords words = wordWay(way.request);
+        PlanWays::Way card{words.title, way.step.empty() ? words.sentence : localized(way.step), {}, way.forExperts};
+        if (!way.failure.isEmpty()) {
             card.cost.loss = tr("Not available here");
         } else if (!way.planned) {
-            card.cost.loss = tr("Calculating");
+            card.cost.loss = &way == &ways_[way_] ? tr("Calculating") : QString();
         } else {
-            card.cost = wordCost(way.planned->plan->lost, way.outcome);
+            card.cost = wordCost(*way.planned->plan, way.outcome);
             if (way.planned->plan->steps.empty()) {
                 card.cost.loss = way.request.topicId.empty() && needsTopicId(way.request, context_.document.findings())
                                      ? tr("Needs the topic id")
@@ -351,7 +343,7 @@ void PlanView::refreshWays()
         }
         cards.push_back(card);
     }
-    wayCards_->setWays(cards, order, way_);
+    wayCards_->setWays(cards, way_);
 }
 
 bool PlanView::wantsTopicId() const
@@ -372,6 +364,7 @@ void PlanView::refreshTopicId()
 void PlanView::refreshStrips()
 {
     constexpr int kRoomForStrips = 300;
+    constexpr int kHeightForStrips = 620; // of the window
     const Document& document = context_.document;
     std::vector<RangeRows::Row> rows;
     const bool ahead = plan() != nullptr && stepCount() > 0 && (state_ == State::Ready || state_ == State::Executing);
@@ -412,7 +405,7 @@ void PlanView::refreshStrips()
             after = without(core::Harm::BadIndex, std::move(after));
         }
         after.ranges = core::joinedRanges(std::move(after.ranges));
-        const PlanCost cost = wordCost(plan()->lost, outcome_);
+        const PlanCost cost = wordCost(*plan(), outcome_);
         const bool broken = !cost.look && cost.remainingLook && !cost.remaining.isEmpty();
         rows.push_back({after,
                         tr("After this plan"),
@@ -424,14 +417,14 @@ void PlanView::refreshStrips()
             rows.push_back({now, tr("Without this plan"), {}, words.headline, words.look});
         }
     }
-    strips_->setVisible(!rows.empty() &&
-                        (!belowReplicas_ || (height() > scaled(kRoomForStrips) && level_->chosen() == 0)));
+    strips_->setVisible(!rows.empty() && (belowReplicas_ ? height() > scaled(kRoomForStrips) && level_->chosen() == 0
+                                                         : window()->height() >= kHeightForStrips));
     std::vector<core::HarmedRange> ranges;
     for (const RangeRows::Row& row : rows) {
         std::ranges::copy(row.log.ranges, std::back_inserter(ranges));
     }
     legend_->setRanges(ranges);
-    legend_->setVisible(!belowReplicas_ && !ranges.empty());
+    legend_->setVisible(!belowReplicas_ && !strips_->isHidden() && !ranges.empty());
     strips_->setRows(std::move(rows));
 }
 
@@ -454,6 +447,8 @@ void PlanView::retranslate()
     setQuiet(command_, fixedFont());
     setQuiet(detail_, secondaryFont());
     answer_->setFont(bold(bodyFont()));
+    losses_->setFont(bold(bodyFont()));
+    setInk(losses_, Tints::current().foreground(Look::Loss));
     note_->setFont(secondaryFont());
     setInk(note_, Tints::current().foreground(Look::Block));
     QHeaderView* header = table_->horizontalHeader();

@@ -130,7 +130,7 @@ PlanWays::PlanWays(QWidget* parent)
     onRestyle(this, [this] { dress(); });
 }
 
-void PlanWays::setWays(const std::vector<Way>& ways, const std::vector<std::size_t>& order, std::size_t chosen)
+void PlanWays::setWays(const std::vector<Way>& ways, std::size_t chosen)
 {
     setting_ = true;
     while (cards_.size() > ways.size()) {
@@ -156,7 +156,7 @@ void PlanWays::setWays(const std::vector<Way>& ways, const std::vector<std::size
     }
     std::vector<QWidget*> column;
     int folded = 0;
-    for (const std::size_t way : order) {
+    for (std::size_t way = 0; way < ways.size(); ++way) {
         if (ways[way].folded && folded++ == 0) {
             column.push_back(fold_);
         }
@@ -171,7 +171,7 @@ void PlanWays::setWays(const std::vector<Way>& ways, const std::vector<std::size
     }
     fold_->setVisible(folded > 0);
     fold_->setArrowType(fold_->isChecked() ? Qt::DownArrow : Qt::RightArrow);
-    fold_->setText(tr("Options that don't fix it (%1)").arg(folded));
+    fold_->setText(tr("Other repairs (%1)").arg(folded));
     setting_ = false;
 }
 

@@ -1,6 +1,5 @@
 #pragma once
-// The ways out as cards, best first; one is chosen. Those that do not fix the problem are folded away. Arrow keys go
-// from card to card.
+// The repairs as cards, of which one is chosen. Those for experts are folded away. Arrow keys go from card to card.
 
 #include <QRadioButton>
 #include <QScrollArea>
@@ -52,8 +51,8 @@ public:
     };
     explicit PlanWays(QWidget* parent);
 
-    /// `order` lists the indexes of `ways` from top to bottom.
-    void setWays(const std::vector<Way>& ways, const std::vector<std::size_t>& order, std::size_t chosen);
+    /// The folded ones come last.
+    void setWays(const std::vector<Way>& ways, std::size_t chosen);
     WayCard* card(std::size_t way) const { return way < cards_.size() ? cards_[way] : nullptr; }
     std::size_t count() const { return cards_.size(); }
 

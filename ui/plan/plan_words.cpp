@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "core/repair/plan_case.h"
+#include "core/advice/loss_text.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -27,9 +27,9 @@ WayWords wordWay(const RepairRequest& way)
         return {Say::tr("Rebuild index files"),
                 Say::tr("Rebuilds them from the logs, as the broker's log recovery would. In place, with undo.")};
     case Verb::Findings:
-        if (core::restoresFromReplicas(way)) {
-            return {Say::tr("Restore from the other replicas"),
-                    Say::tr("Copies only batches that are proven to be the missing ones. In place, with undo.")};
+        if (way.acceptLoss) {
+            return {Say::tr("Repair and accept the loss"),
+                    Say::tr("Removes the corrupt bytes and keeps every valid batch. In place, with undo.")};
         }
         if (way.restoreBits) {
             return {Say::tr("Restore the flipped bit"), Say::tr("One bit explains the CRC mismatch. The plan states "
@@ -55,12 +55,9 @@ WayWords wordWay(const RepairRequest& way)
     case Verb::Place:
         return {Say::tr("Replace the original with the copy"),
                 Say::tr("The original is moved into the backup and the copy takes its name. Undo reverses this.")};
-    case Verb::Refetch:
-        return {Say::tr("Refetch from a replica"),
-                Say::tr("Only while another in-sync replica is the running leader. The broker does the work; "
-                        "follow these steps.")};
+    default:
+        return {};
     }
-    return {};
 }
 
 QString wordLoss(const std::vector<core::LostRange>& lost)
@@ -92,6 +89,23 @@ QString wordLoss(const std::vector<core::LostRange>& lost)
     }
     const int ranges = pluralCount(joined.size());
     return Say::tr("Loses %1 offsets in %Ln range(s)", nullptr, ranges).arg(formatCount(offsets));
+}
+
+bool losesRecords(const core::RepairPlan& plan)
+{
+    // As for a startup, bytes without a complete batch are no loss to consumers.
+    return !plan.transactions.empty() ||
+           std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
+}
+
+QString wordLosses(const core::RepairPlan& plan)
+{
+    std::vector<core::LostRange> lost = plan.lost;
+    for (core::LostRange& range : lost) {
+        range.dir = range.dir.empty() ? core::lastName(plan.partitionPath) : range.dir;
+    }
+    const core::Text text = core::lossText(lost, plan.transactions);
+    return lost.empty() ? localized(text) : Say::tr("What is lost: %1").arg(localized(text));
 }
 
 QString wordPlanning(const RepairRequest& way, const QString& partition)
@@ -132,8 +146,6 @@ QString wordNothing(const RepairRequest& way, const QString& partition)
     switch (way.verb) {
     case Verb::Rebuild:
         return Say::tr("Nothing to rebuild in %1").arg(partition);
-    case Verb::Refetch:
-        return Say::tr("Refetch %1 from another replica").arg(partition);
     default:
         return Say::tr("Nothing to change in %1").arg(partition);
     }
@@ -190,16 +202,6 @@ QString wordPromise(const RepairRequest& way, const QString& loss)
     }
     //: what a plan loses, and that it only is a plan
     return Say::tr("%1. Nothing is written until you choose Execute.").arg(loss);
-}
-
-QString wordRefetch(const QString& partition)
-{
-    return Say::tr("1. Make sure that another replica of %1 is intact, in sync and the running leader. If the cluster "
-                   "is stopped, copy that replica instead: an empty replica can be elected, and then empties the "
-                   "others.\n2. Stop this broker.\n3. Move the directory %1 out of the log "
-                   "directory. Keep it until the replica is back in sync.\n4. Start the broker. It recreates the "
-                   "partition and fetches it from the leader.")
-        .arg(partition);
 }
 
 } // namespace ui

@@ -19,6 +19,10 @@ WayWords wordWay(const RepairRequest& way);
 
 /// "Loses offsets 377 to 818"; without ranges "Loses nothing".
 QString wordLoss(const std::vector<core::LostRange>& lost);
+/// The plan removes records, or changes the outcome of a transaction.
+bool losesRecords(const core::RepairPlan& plan);
+/// Every loss with its partition, in whole sentences. Empty if there is none.
+QString wordLosses(const core::RepairPlan& plan);
 
 /// Headlines of the page.
 QString wordPlanning(const RepairRequest& way, const QString& partition);
@@ -30,7 +34,5 @@ QString wordDone(const RepairRequest& way, const QString& partition, int files);
 QString wordWhyNothing(const RepairRequest& way);
 /// Below the headline of a plan that can be carried out.
 QString wordPromise(const RepairRequest& way, const QString& loss);
-/// The steps of a refetch, which are a person's.
-QString wordRefetch(const QString& partition);
 
 } // namespace ui

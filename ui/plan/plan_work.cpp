@@ -44,12 +44,10 @@ PlanSource planSourceOf(const Document& document, std::string backupRoot)
     if (source.partition != nullptr) {
         source.dirs = {source.partition->dir};
     }
-    source.findings = document.findings();
-    source.input = document.input();
-    source.given = document.given();
+    source.subject = document.subject();
+    source.found = document.isStale() ? nullptr : document.assessment();
     source.decoded = document.depth() == core::Depth::Decode;
     source.backupRoot = std::move(backupRoot);
-    source.evidence = document.glance().evidence;
     return source;
 }
 
@@ -64,7 +62,7 @@ Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot)
     }
     if (planned.parts != nullptr) { // there is no room for the lines of every broker
         constexpr std::size_t kMostObjections = 4;
-        std::erase_if(checks.lines, [](const core::PreflightLine& line) { return line.ok; });
+        std::erase_if(checks.lines, [](const core::PreflightLine& line) { return line.ok && !line.unverified; });
         checks.lines.resize(std::clamp<std::size_t>(checks.lines.size(), 1, kMostObjections),
                             {true, core::sentence(CORE_TEXT("core", "No broker holds .lock where files change, the "
                                                                     "files are as planned, and the backup fits"))});
@@ -76,13 +74,11 @@ core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<
                                             const core::RunContext& context)
 {
     if (source.ofCase) {
-        return core::planOutcome(plans, caseToRepair(source, context), {}, context);
+        return core::planOutcome(plans, replicasToRepair(source), {}, context);
     }
     const auto options =
         core::AssessOptions::atDepth(source.decoded ? std::optional(core::Depth::Decode) : std::nullopt);
-    core::Case subject({source.input}, source.given, context, source.evidence.get());
-    subject.readChanges(source.backupRoot, context);
-    return core::planOutcome(plans.front(), subject, source.dirs, options, context);
+    return core::planOutcome(plans.front(), *source.subject, source.dirs, options, context);
 }
 
 core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest request, const core::RunContext& context)
@@ -90,8 +86,8 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest req
     if (source.ofCase) {
         return makeCasePlan(source, std::move(request), context);
     }
-    request.depth = source.decoded ? std::optional(core::Depth::Decode) : std::nullopt;
-    const core::Case subject({source.input}, source.given, context, source.evidence.get());
+    request.depth = source.decoded ? std::optional(core::Depth::Decode) : request.depth;
+    const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
     if (request.downgrade && source.partition != nullptr) {
         return core::makeError(core::Errc::Refused, CORE_TEXT("core", "a downgrade applies to a whole log dir"));
@@ -101,13 +97,14 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest req
     }
     core::RepairTarget target{source.directory, source.dirs};
     target.namesFromRoot = source.partition == nullptr;
-    if (source.partition != nullptr) {
-        target.findings = source.findings;
-        if (request.isCopy() && request.output.empty()) {
-            request.output = freeOutput(source.directory->diskPath().value_or(""), source.partition->dir);
-        }
+    // In a set of log dirs, the findings of a whole one have other names than a plan for it expects.
+    if (source.found != nullptr && (source.partition != nullptr || subject.logDirs().front().path.empty())) {
+        target.findings = source.found->findings;
     }
-    core::Result<core::RequestedPlan> made = core::planRepair(std::move(target), request, context);
+    if (source.partition != nullptr && request.isCopy() && request.output.empty()) {
+        request.output = freeOutput(source.directory->diskPath().value_or(""), source.partition->dir);
+    }
+    core::Result<core::RequestedPlan> made = core::planRepair(subject, std::move(target), request, context);
     if (!made) {
         return made.error();
     }

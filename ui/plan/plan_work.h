@@ -25,16 +25,14 @@ struct PlanSource {
     std::shared_ptr<const core::Directory> directory;    // the log dir; never null
     std::vector<std::string> dirs;                       // partition dirs that the plan is about; empty: all
     std::shared_ptr<const core::PartitionDir> partition; // where one is opened; null: a log dir is
-    std::vector<core::Finding> findings;
-    core::CaseInput input;
-    core::StartOptions given;
-    bool decoded = false; // the findings are of a check of the records
+    std::shared_ptr<const core::Case> subject;           // the document's; never null
+    std::shared_ptr<const core::Assessment> found;       // of `subject`; null: the plan has to check the files itself
+    bool decoded = false;                                // the findings are of a check of the records
     std::string backupRoot;
-    std::shared_ptr<const core::CaseEvidence> evidence;
     /// The plan covers all brokers: the partitions of these names, or everything if there are none.
     std::optional<std::set<std::string>> ofCase;
 };
-/// For the open partition or the whole log dir.
+/// For the open partition or the whole log dir. The document must have its settings.
 PlanSource planSourceOf(const Document& document, std::string backupRoot);
 
 struct Preflight {

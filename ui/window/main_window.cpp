@@ -53,7 +53,7 @@ namespace ui {
 
 namespace {
 
-constexpr QSize kLeastSize(1000, 640);
+constexpr QSize kLeastSize(900, 520);
 constexpr QSize kUsualSize(1440, 900);
 constexpr QSize kFrameAllowance(16, 48); // the frame is unknown until the window is shown
 
@@ -78,7 +78,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     , preferences_(preferences)
     , recent_(recent)
     , actions_(new ActionRegistry(this))
-    , menus_(new Menus(*actions_, menuBar()))
+    , menuBar_(new QMenuBar(this))
+    , menus_(new Menus(*actions_, menuBar_))
     , go_(new GoField(*actions_, this))
     , lockIcon_(new QLabel(this))
     , lock_(new QLabel(this))
@@ -94,10 +95,12 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     setWindowIcon(QIcon(QStringLiteral(":/icons/seglens.svg")));
     setContextMenuPolicy(Qt::NoContextMenu); // the tool bars can't be hidden
     buildToolBar();
-    verdictTools_ = addBar(verdict_, QStringLiteral("bar.verdict"));
     tabRow_ = new QWidget(this);
     layRow(tabRow_, {});
-    tabTools_ = addBar(tabRow_, QStringLiteral("bar.tabs")); // up here, no dock or banner moves the tabs
+    auto* const rows = new QWidget(this);
+    layColumn(rows, {tabRow_, verdict_});
+    verdict_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    tabTools_ = addBar(rows, QStringLiteral("bar.tabs")); // up here, no dock or banner moves the tabs
     auto* const bannerRow = new QWidget(this); // a tool bar would decide itself whether the banner is visible
     layRow(bannerRow, {banner_});
     bannerTools_ = addBar(bannerRow, QStringLiteral("bar.banner"));
@@ -116,17 +119,12 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     connect(layout_, &WindowLayout::changed, commands_, &WindowActions::refreshChecks);
     connect(go_, &GoField::explainRequested, this, &MainWindow::explain);
     connect(start_, &StartPage::openRequested, this, &MainWindow::open);
-    for (const auto& [request, id] : {std::pair{&VerdictBar::rebuildRequested, "repair.rebuild"},
-                                      std::pair{&VerdictBar::reportRequested, "file.report"},
+    for (const auto& [request, id] : {std::pair{&VerdictBar::reportRequested, "file.report"},
                                       std::pair{&VerdictBar::settingsRequested, "analyse.topicSettings"}}) {
         connect(verdict_, request, actions_->action(QString::fromLatin1(id)), &QAction::trigger);
     }
     connect(verdict_, &VerdictBar::planRequested, this, [this] {
-        if (const PartitionsView* partitions = overview()) { // the action is enabled a moment later than the button
-            workspace_->pages().planRepairOf(partitions->dirsToPlan());
-        } else {
-            actions_->action(QStringLiteral("repair.plan"))->trigger();
-        }
+        workspace_->pages().planRepairOf(overview() != nullptr ? overview()->dirsToPlan() : std::vector<std::string>());
     });
     connect(verdict_, &VerdictBar::findingRequested, this, &MainWindow::showFinding);
     connect(verdict_, &VerdictBar::caseRequested, this,
@@ -237,7 +235,36 @@ void MainWindow::buildToolBar()
     addGap(6);
     tools_->addWidget(lock_);
     addGap(12);
-    addToolBar(tools_);
+    auto* const top = new QWidget(this);
+    layColumn(top, {menuBar_, tools_});
+    setMenuWidget(top);
+}
+
+/// In a low window the tool bar joins the menus, and on the pages that need the height the verdict joins the tabs.
+void MainWindow::fitBars()
+{
+    constexpr int kToolsWidth = 860;
+    const bool low = height() < scaled(WindowLayout::kLowHeight);
+    const int menus = menuBar_->sizeHint().width();
+    const bool ofCase = workspace_ != nullptr && workspace_->document().hasGlance() &&
+                        workspace_->document().caseMap().brokers.size() > 1; // its breadcrumb is longer
+    const bool joined = low && width() >= menus + scaled(ofCase ? kToolsWidth * 5 / 4 : kToolsWidth);
+    tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
+        ->setToolButtonStyle(joined ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    menuBar_->setSizePolicy(joined ? QSizePolicy::Fixed : QSizePolicy::Ignored, QSizePolicy::Fixed);
+    static_cast<QBoxLayout*>(menuWidget()->layout())
+        ->setDirection(joined ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+
+    const bool dense =
+        low && workspace_ != nullptr && (workspace_->page() == u"log" || workspace_->page() == u"indexes");
+    const int tabs = dense ? workspace_->tabs()->sizeHint().width() + scaled(8) : 0;
+    const bool beside = dense && tabs + verdict_->leastWidth() <= width();
+    tabRow_->setMinimumWidth(beside ? tabs : 0);
+    tabRow_->setMaximumWidth(beside ? tabs : QWIDGETSIZE_MAX);
+    static_cast<QBoxLayout*>(tabRow_->parentWidget()->layout())
+        ->setDirection(beside ? QBoxLayout::LeftToRight
+                       : low  ? QBoxLayout::TopToBottom
+                              : QBoxLayout::BottomToTop);
 }
 
 void MainWindow::open(const QString& path)
@@ -331,9 +358,10 @@ void MainWindow::refreshLock()
 {
     const Document* const document = workspace_ != nullptr ? &workspace_->document() : nullptr;
     //: sign in the tool bar: files are being changed; a broker is running, nothing is written
-    lock_->setText(document != nullptr && document->isWriting() ? tr("Writing")
-                   : document != nullptr && document->isLive()  ? tr("Live, read-only")
-                                                                : tr("Read-only"));
+    lock_->setText(document != nullptr && document->isWriting()    ? tr("Writing")
+                   : document != nullptr && document->isLive()     ? tr("Live, read-only")
+                   : document != nullptr && document->hasWritten() ? tr("Files changed")
+                                                                   : tr("Read-only"));
 }
 
 void MainWindow::tellOfArchive()
@@ -399,6 +427,11 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     crumbs_->setWorkspace(workspace_);
     layout_->setWorkspace(workspace_);
     go_->setNavigator(&workspace_->navigator());
+    connect(&workspace_->navigator(), &Navigator::recordReached, this, [this] {
+        if (go_->hasFocus()) {
+            workspace_->focusPage();
+        }
+    });
     status_->setDocument(&document, &workspace_->selection());
     selectors_->setDocument(&document);
     connect(&document.starts(), &Starts::contextChanged, this, [this] {
@@ -434,12 +467,12 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         go_->setCaseMap(workspace_->document().glance().map, workspace_->document().isLogDir());
         repairs_->lookForInterrupted();
     });
-    connect(&document, &Document::stageChanged, this, [this] {
-        refreshState();
-        const Document& read = workspace_->document();
-        if (read.stage() == Document::Stage::Ready && read.partition() != nullptr && read.paths().size() == 1) {
-            recent_.judged(read.path(), read.verdict().problem);
+    connect(&document, &Document::stageChanged, this, &MainWindow::refreshState);
+    connect(&document, &Document::assessed, this, [this, &document] {
+        if (document.isAsGiven() && document.paths().size() == 1) {
+            recent_.judged(document.path(), document.verdict().problem);
         }
+        actions_->refresh();
     });
     connect(&document, &Document::glanceReady, this, &MainWindow::focusPage);
     connect(&document, &Document::stageChanged, this, &MainWindow::focusPage);
@@ -517,17 +550,24 @@ void MainWindow::refreshVerdict()
     }
     const Document& document = workspace_->document();
     const QString page = workspace_->page();
-    VerdictWords words = wordVerdict(document.verdict(), document.isOnDisk());
+    const SharedAssessment result = document.assessment();
+    core::Coverage coverage = document.coverage();
+    if (!document.isAssessed()) {
+        coverage.progress = core::Coverage::Progress::Reading;
+    } else if (result != nullptr && result->verdict.problem.severity && result->steps.empty()) {
+        coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
+    }
+    VerdictWords words = wordVerdict(document.verdict(), coverage,
+                                     result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
     words.namesSettings = words.namesSettings && document.partition() != nullptr;
     BarPlace place{.reports = !document.isPrediction() && (page == u"overview" || page == u"health"),
                    .previews = document.partition() != nullptr && page != u"startup",
                    .assumed = document.starts().isChanged()};
     if (const PartitionsView* const partitions = overview()) {
         wordCase(*partitions, words, place);
-    } else if (const auto result = document.assessment(); result != nullptr && words.look < Look::Ok) {
-        // The health page has this title in its list.
-        place.title =
-            page == u"health" || result->incidents.empty() ? QString() : localized(result->incidents[0].title);
+    } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
+        place.title = localized(result->incidents.front().title);
+        words.look = lookOf(result->incidents.front().first.severity);
     }
     if (const auto whole = document.caseAssessment(); whole != nullptr && (page != u"overview" || document.canGoUp())) {
         for (const core::CaseIncident& incident : whole->incidents) {
@@ -536,26 +576,34 @@ void MainWindow::refreshVerdict()
             }
         }
     }
-    if (auto* plan = qobject_cast<PlanView*>(workspace_->view(page)); plan != nullptr || page == u"replicas") {
-        words.filesToRebuild = 0; // the plan is what is looked at
-        words.planFirst = false;
-        words.fixFirst = false;
+    auto* const plan = qobject_cast<PlanView*>(workspace_->view(page));
+    words.withPlan = plan != nullptr ? plan->withPlan() : StartWords();
+    const bool showsPlan = plan != nullptr || page == u"replicas";
+    const bool rebuilds = (page == u"indexes" || page == u"health") && result != nullptr && onlyRebuilds(*result);
+    if (words.button != VerdictWords::Button::CheckAgain &&
+        (showsPlan || rebuilds || (words.button == VerdictWords::Button::Plan && !document.isOnDisk()))) {
+        words.button = VerdictWords::Button::None; // the page has it
+    }
+    if (showsPlan || (page == u"health" && !place.title.isEmpty())) {
         words.adviceText.clear();
-        words.withPlan = plan != nullptr ? plan->withPlan() : StartWords();
     }
     verdict_->setWords(words, place);
+    fitBars();
 }
 
 void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words, BarPlace& place) const
 {
     const Document& document = workspace_->document();
     const auto result = document.assessment();
-    // The plan of a case covers rebuilds too, and whatever partitions the user selects.
+    using Button = VerdictWords::Button;
     const bool chosen = result != nullptr && document.isOnDisk() && !document.isLive() && partitions.hasChosenSeveral();
-    words.planFirst = words.planFirst || words.filesToRebuild > 0 || chosen;
-    words.filesToRebuild = 0;
-    words.partitionsToPlan =
-        document.caseMap().brokers.size() > 1 ? 0 : static_cast<int>(partitions.dirsToPlan().size());
+    words.button = chosen ? Button::Plan : words.button;
+    if (document.caseMap().brokers.size() == 1) {
+        const std::size_t dirs = partitions.dirsToPlan().size();
+        words.partitionsToPlan =
+            static_cast<int>(dirs > 0 ? static_cast<std::ptrdiff_t>(dirs)
+                                      : std::ranges::count_if(partitions.model().status(), &ReplicaStatus::hasProblem));
+    }
     place.adds = workspace_->page() == u"overview";
     if (result == nullptr) {
         return;
@@ -564,10 +612,11 @@ void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words,
     std::erase_if(problems, [](const auto* each) { return each->first.kind != core::Incident::Kind::Problem; });
     if (place.adds) {
         place.summary = localized(result->summary);
-        words.fixFirst = false;
         // The steps have the button for one incident.
-        std::erase_if(problems, [&](const auto* each) { return !canPlan(result->findings[each->first.fix]); });
-        words.planFirst = chosen || (words.planFirst && (problems.size() > 1 || words.partitionsToPlan > 1));
+        const bool several = chosen || problems.size() > 1 || words.partitionsToPlan > 1;
+        if (words.button == Button::ShowFix || (words.button == Button::Plan && !several)) {
+            words.button = Button::None;
+        }
     } else if (!problems.empty()) {
         place.title = localized(problems.front()->title);
         words.look = lookOf(problems.front()->first.severity);
@@ -585,8 +634,9 @@ void MainWindow::refreshState()
     actions_->setState(open, partition, logDir);
     QWidget* const withoutPath = lesson_ == nullptr ? static_cast<QWidget*>(start_) : lesson_;
     central_->setCurrentWidget(workspace_ == nullptr ? withoutPath : workspace_);
-    verdictTools_->setVisible(partition || (open && workspace_->document().isLogDir()));
-    tabTools_->setVisible(open && workspace_->tabs()->count() > 1);
+    verdict_->setVisible(partition || (open && workspace_->document().isLogDir()));
+    tabRow_->setVisible(open && workspace_->tabs()->count() > 1);
+    tabTools_->setVisible(!verdict_->isHidden() || !tabRow_->isHidden());
     crumbs_->refresh();
     selectors_->setKindWanted(open && workspace_->page() == u"startup");
     refreshLock();
@@ -760,10 +810,10 @@ void MainWindow::retranslate()
     //: short text of the button in the tool bar
     actions_->action(QStringLiteral("file.openFolder"))->setIconText(tr("Open"));
     lock_->setToolTip(tr("Opening never modifies files. Only a repair does, and it can be undone."));
-    verdictTools_->setWindowTitle(tr("Verdict"));
     tools_->setWindowTitle(tr("Tool bar"));
     tabTools_->setWindowTitle(tr("Pages"));
     refreshState();
+    fitBars();
 }
 
 void MainWindow::dress()
@@ -788,6 +838,7 @@ void MainWindow::resizeEvent(QResizeEvent* event)
     QMainWindow::resizeEvent(event);
     layout_->resized();
     go_->fit();
+    fitBars();
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)

@@ -78,23 +78,18 @@ void VerdictBar::setWords(const VerdictWords& words, const BarPlace& place)
 
 VerdictBar::Offer VerdictBar::offer() const
 {
-    if (words_.filesToRebuild > 0) {
-        return {tr("Plan rebuild of %Ln file(s)…", nullptr, static_cast<int>(words_.filesToRebuild)),
-                &VerdictBar::rebuildRequested, true};
-    }
-    if (words_.planFirst) {
+    switch (words_.button) {
+    case VerdictWords::Button::Plan:
         return {words_.partitionsToPlan > 0 ? tr("Plan repair of %Ln partition(s)…", nullptr, words_.partitionsToPlan)
                                             : tr("Plan repair…"),
                 &VerdictBar::planRequested, true};
-    }
-    if (words_.fixFirst) {
+    case VerdictWords::Button::ShowFix:
         return {tr("Show fix"), &VerdictBar::findingRequested};
-    }
-    if (words_.advice == Advice::CheckAgain) {
+    case VerdictWords::Button::CheckAgain:
         return {tr("Check again"), &VerdictBar::checkRequested};
+    default:
+        return {};
     }
-    return words_.previewFirst && place_.previews ? Offer{tr("Preview startup"), &VerdictBar::previewRequested}
-                                                  : Offer{};
 }
 
 QString VerdictBar::startupText() const
@@ -114,13 +109,10 @@ void VerdictBar::refresh()
     headline_->setFont(bold(bodyFont()));
     headline_->setText(!counted.isEmpty() ? counted : !place_.title.isEmpty() ? place_.title : words_.headline);
     aside_->setPalette(Tints::current().quietPalette());
-    // The button says what to do, unless something else has to come first.
-    const bool advises = action.text.isEmpty() || words_.advice == Advice::FetchFirst;
     aside_->setText(!counted.isEmpty()                                ? read
                     : !planned.isEmpty()                              ? planned
                     : words_.look == Look::Info && !words_.hasFinding ? words_.details.value(0)
-                    : advises                                         ? words_.adviceText
-                                                                      : QString());
+                                                                      : words_.adviceText);
     startup_->setText(startupText());
     startup_->setToolTip(literalToolTip(words_.start.details.join(u'\n')));
     settings_->setText(tr("Topic settings"));
@@ -138,7 +130,7 @@ void VerdictBar::refresh()
     report_->setIcon(icon(QStringLiteral("report")));
 
     QStringList known = words_.details;
-    known << words_.adviceText << words_.adviceDetail << planned << words_.withPlan.details
+    known << words_.adviceText << words_.steps << planned << words_.withPlan.details
           << (words_.start.headline.isEmpty() ? QString() : startupText()) << words_.start.details
           << words_.notChecked.mid(0, kMostGapsShown);
     known.removeDuplicates();
@@ -181,6 +173,15 @@ void VerdictBar::fit()
         offerRoom(report_, place_.reports);
     }
     updateGeometry();
+}
+
+int VerdictBar::leastWidth() const
+{
+    int least = 2 * kBarMargin + headline_->sizeHint().width() * 11 / 20;
+    for (const QWidget* const part : std::initializer_list<QWidget*>{glyph_, incidents_, primary_, add_}) {
+        least += part->isHidden() ? 0 : part->sizeHint().width() + kBarSpacing;
+    }
+    return least;
 }
 
 QSize VerdictBar::sizeHint() const

@@ -32,12 +32,13 @@ public:
 
     void setWords(const VerdictWords& words, const BarPlace& place);
     const VerdictWords& words() const { return words_; }
+    /// With its button, and the headline on two lines.
+    int leastWidth() const;
     QSize sizeHint() const override;
     QPushButton* primaryButton() const { return primary_; }
     QPushButton* addButton() const { return add_; }
 
 signals:
-    void rebuildRequested();
     void planRequested();
     void checkRequested();
     void previewRequested();

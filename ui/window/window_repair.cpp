@@ -77,8 +77,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
          {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.salvage", Verb::Salvage},
           std::pair{"repair.other.clean", Verb::Clean}}) {
         actions_.handle(
-            QString::fromLatin1(action), &window_, [plan, verb = verb] { plan({.verb = verb}); },
-            onDisk);
+            QString::fromLatin1(action), &window_, [plan, verb = verb] { plan({.verb = verb}); }, onDisk);
     }
     actions_.handle(
         QString::fromLatin1("repair.other.snapshots"), &window_,

@@ -5,6 +5,7 @@
 #include <QTabBar>
 
 #include "core/report/sheets/sheets.h"
+#include "ui/document/change_work.h"
 #include "ui/document/names.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/fonts.h"
@@ -13,13 +14,12 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/sheets/settings_panel.h"
+#include "ui/timeline/timeline_view.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kTimelineFull = 196;
-constexpr int kTimelineCollapsed = 64;
 constexpr QSize kLeastPageSize(400, 140);
 
 } // namespace
@@ -37,6 +37,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     , state_(new StatePage(this))
 {
     setObjectName(QStringLiteral("workspace"));
+    document_->setBackupRoot([&preferences] { return backupRootOf(preferences); });
     onEvent(this, {QEvent::Resize}, [this] { fitTabs(); });
     auto* column = layColumn(this, {});
     for (const ViewSpec& spec : allViews()) {
@@ -212,8 +213,9 @@ void Workspace::showTab(int tab)
     }
 }
 
-void Workspace::showPage(const QString& id)
+void Workspace::showPage(const QString& wanted)
 {
+    const QString id = findView(wanted) == nullptr ? wanted : QString::fromLatin1(findView(wanted)->id);
     if (!document_->hasGlance()) {
         wanted_ = id;
         return;
@@ -227,7 +229,7 @@ void Workspace::showPage(const QString& id)
         addTab(spec);
     }
     if (document_->isLogDir()) {
-        makeView(*findView(QStringLiteral("overview"))); // it checks the case, whichever page is shown
+        makeView(*findView(QStringLiteral("overview"))); // it follows the check, whichever page is shown
     }
     View* view = makeView(spec);
     if (tabs_->currentIndex() != tabOf(id)) {
@@ -336,7 +338,7 @@ void Workspace::selectFirst()
 void Workspace::setTimelineFull(bool full)
 {
     timelineFull_ = full;
-    timeline_->setFixedHeight(scaled(full ? kTimelineFull : kTimelineCollapsed));
+    timeline_->setFixedHeight(scaled(full ? TimelineView::kExpandedHeight : TimelineView::kCompactHeight));
 }
 
 bool Workspace::isTimelineShown() const
@@ -354,10 +356,7 @@ bool Workspace::isLoaded() const
         return true;
     }
     const View* view = views_.value(page_);
-    // The verdict on a log dir comes from the overview, whichever page is in front.
-    const View* overview = document_->isLogDir() ? views_.value(QStringLiteral("overview")) : nullptr;
-    return stage == Document::Stage::Ready && (overview == nullptr || overview->isLoaded()) &&
-           !document_->starts().isPredicting() && (view == nullptr || view->isLoaded()) &&
+    return document_->isAssessed() && !document_->starts().isPredicting() && (view == nullptr || view->isLoaded()) &&
            (!isTimelineShown() || timeline_->isLoaded());
 }
 

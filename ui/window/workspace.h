@@ -37,7 +37,7 @@ public:
     QTabBar* tabs() const { return tabs_; }
     bool canShow(const QString& id) const;
     /// A page that this path can't have is ignored.
-    void showPage(const QString& id);
+    void showPage(const QString& wanted);
     void focusPage();
     void closePage(const QString& id);
 

@@ -290,6 +290,11 @@ void addComparedRanges(Sheet& sheet, const Comparison& comparison)
             }
         }
     }
+    for (const auto& [from, to] : comparison.commonGaps) {
+        for (SheetStrip& strip : sheet.strips) {
+            strip.spans.push_back({from, to + 1, sentence(CORE_TEXT("core", "missing in both")), SheetTone::Loss});
+        }
+    }
     table.omitted = comparison.rangeCount - comparison.ranges.size();
     sheet.tables.push_back(std::move(table));
 }

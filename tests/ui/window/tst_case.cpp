@@ -13,12 +13,15 @@
 #include <QTabBar>
 #include <QTextBlock>
 
+#include "core/case/work_counts.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window/clipped_text.h"
+#include "tests/ui/window/document_probe.h"
 #include "tests/ui/window_bench.h"
-#include "ui/find/find_view.h"
+#include "ui/document/recent.h"
+#include "ui/document/scope_records.h"
 #include "ui/health/health_list.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
@@ -28,6 +31,7 @@
 #include "ui/partitions/incident_list.h"
 #include "ui/partitions/partition_map.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/partitions/step_list.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
@@ -212,7 +216,7 @@ private Q_SLOTS:
         const QString events = window().findChild<QWidget*>(u"overview.events"_s)->accessibleDescription();
         QCOMPARE(events.count(u"Started"), 4);
         QCOMPARE(events.count(u"Shut down"), 1);
-        for (const QSize size : {QSize(1366, 768), QSize(1000, 640)}) {
+        for (const QSize size : {QSize(1366, 768), QSize(1000, 640), QSize(900, 520)}) {
             window().resize(size);
             settle();
             QTRY_COMPARE(test::clippedTexts(window()).join(u'|'), QString());
@@ -243,7 +247,8 @@ private Q_SLOTS:
         const test::Files before = test::filesIn(cluster().toStdString());
         open(cluster());
         click(u"step.copy"_s);
-        QCOMPARE(QApplication::clipboard()->text(), u"seglens repair "_s + cluster());
+        QCOMPARE(QApplication::clipboard()->text(),
+                 u"seglens repair %1 --lossless --backup %2-backups"_s.arg(cluster(), bench_->demo()));
         click(u"step.plan"_s);
         auto* const plan = window().findChild<ui::PlanView*>();
         QTRY_VERIFY(plan != nullptr && plan->executeButton()->isEnabled());
@@ -265,25 +270,96 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(u"DATA LOSS"_s));
     }
 
-    void eachStepPlansItsOwnCommand()
+    void severalIncidentsHaveOneListAndEachStepPlansItsOwnCommand()
     {
-        flipBit(bench_->orders() + u"/00000000000000000554.log"_s, 100); // besides the corrupt index
+        for (const std::size_t position : {100U, 101U, 102U}) { // besides the corrupt index
+            flipBit(bench_->orders() + u"/00000000000000000554.log"_s, position);
+        }
         open(bench_->demo());
-        QStringList planned;
+        QCOMPARE(window().overview()->incidents().cards().size(), 2);
+        QCOMPARE(window().findChildren<ui::StepList*>().size(), 1);
+        QCOMPARE(texts().count(u"Keep the broker stopped."_s), 1);
         for (const int number : {0, 1}) {
-            if (QAbstractButton* const header = window().overview()->incidents().cards().at(number)->header();
-                !header->isChecked()) {
-                header->click();
-                settle();
-            }
-            click(u"step.copy"_s);
-            click(u"step.plan"_s);
+            const std::vector<const core::Step*> steps =
+                ui::repairSteps(*bench_->document().assessment(), core::isProblem);
+            QCOMPARE(steps.size(), 2U);
+            const core::Step& step = *steps[static_cast<std::size_t>(number)];
+            window().findChildren<QPushButton*>(u"step.plan"_s).at(number)->click();
             QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-            planned << QString::fromStdString(readyPlan()->plan()->command).remove(u" --depth decode"_s);
-            QCOMPARE(planned.back(), QApplication::clipboard()->text());
+            QCOMPARE(readyPlan()->plan()->command, step.command.substr(0, step.command.find(" --backup")));
+            QCOMPARE(readyPlan()->losses(), number == 0 ? QString() : u"What is lost: "_s + ui::localized(step.loses));
             key(Qt::Key_0, Qt::ControlModifier);
         }
-        QCOMPARE(planned.filter(u"--restore-bits"_s).size(), 1);
+    }
+
+    void aRebuildOpensTheCaseOnlyToReloadIt()
+    {
+        const auto work = [] { return QList{core::casesOpened.exchange(0), core::assessmentsMade.exchange(0)}; };
+        work();
+        open(bench_->orders());
+        QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the batches, the records, and the rehearsal on its overlay
+        click(u"health.rebuild"_s);
+        QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
+        QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the plan on its overlay, then the batches and the records
+        QVERIFY(texts().contains(u"Files changed"_s) && !texts().contains(u"Read-only"_s));
+    }
+
+    void aReplicaShowsItsPartOfTheCase()
+    {
+        open(cluster());
+        const core::CaseIncident incident = bench_->document().assessment()->incidents.front();
+        core::assessmentsMade = 0;
+        for (const QString& replica : {u"kafka-1/orders-0"_s, u"kafka-2/orders-0"_s}) {
+            bench_->document().openPartition(replica);
+            settle();
+            QCOMPARE(bench_->document().findings().back().dir, "orders-0");
+            for (const QString& page : {u"health"_s, u"startup"_s}) {
+                clickTab(page);
+                QVERIFY(texts().contains(ui::localized(incident.title)));
+                QCOMPARE(window().verdictBar()->words().look, ui::Look::Loss);
+            }
+        }
+        bench_->document().openPartition(u"kafka-3/payments-1"_s);
+        settle();
+        QCOMPARE(bench_->document().verdict().problem.rating, core::Rating::Healthy);
+        QCOMPARE(bench_->program().recent().entries().front().problem->rating, core::Rating::Loss);
+        key(Qt::Key_0, Qt::ControlModifier);
+        QCOMPARE(core::assessmentsMade.load(), 0U);
+        key(Qt::Key_F12);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+    }
+
+    void aPartHasTheFindingsOfItsOwnCheck()
+    {
+        open(cluster());
+        const auto said = [this] {
+            QStringList all{ui::localized(bench_->document().verdict().startup.headline)};
+            for (const core::Finding& each : bench_->document().findings()) {
+                all << QString::fromStdString(core::joinPath(each.dir, each.file)) + ui::localized(each.sentence);
+            }
+            return all;
+        };
+        for (const QString& replica : {u"kafka-1/orders-0"_s, u"kafka-3/orders-0"_s, u"kafka-2/payments-1"_s}) {
+            bench_->document().openPartition(replica);
+            settle();
+            QVERIFY(bench_->document().usesCaseAssessment());
+            const QStringList part = said();
+            bench_->document().check(core::Depth::Decode);
+            settle();
+            QVERIFY(!bench_->document().usesCaseAssessment());
+            QCOMPARE(part, said());
+        }
+    }
+
+    void aClickOnTheSelectedFindingSelectsItAgain()
+    {
+        open(bench_->orders());
+        ui::SelectionModel& selection = bench_->workspace().selection();
+        const QString file = selection.current().file;
+        selection.select({.file = u"00000000000000000000.log"_s});
+        const auto* const list = window().findChild<ui::FindingList*>();
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(list->currentIndex()).center());
+        QCOMPARE(selection.current().file, file);
     }
 
     void aPlanKeepsToTheSelectedPartitions()
@@ -336,13 +412,16 @@ private Q_SLOTS:
         QVERIFY(window().findChild<QMessageBox*>() == nullptr);
     }
 
-    void aStepForOneOfSeveralLogDirsShowsItsCommand()
+    void aStepRepairsOneOfSeveralLogDirs()
     {
         test::writeFile(cluster().toStdString() + "/kafka-2/replication-offset-checkpoint",
                         test::ByteVector(4, std::byte{'x'}));
         open(cluster());
-        QVERIFY(shows(u"seglens repair %1/kafka-2 --finding ck-malformed"_s.arg(cluster())));
-        QVERIFY(window().overview()->incidents().cards().front()->findChild<QPushButton*>(u"step.plan"_s) == nullptr);
+        window().findChildren<QPushButton*>(u"step.plan"_s).back()->click();
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        QCOMPARE(std::ranges::count(readyPlan()->plan()->steps, "kafka-2/replication-offset-checkpoint",
+                                    &core::PlanStep::path),
+                 1);
     }
 
     void theEndOfTheCheckKeepsTheSelection_data()
@@ -361,7 +440,7 @@ private Q_SLOTS:
         open(cluster());
         ui::Document& document = bench_->document();
         const auto checked = document.caseAssessment();
-        document.setCaseVerdict(checked->verdict, nullptr); // as while it runs
+        ui::DocumentProbe::setCaseAssessment(document, nullptr); // as while it runs
         choose(u"topic"_s, u"orders"_s);
         key(Qt::Key_2, Qt::ControlModifier);
         bench_->workspace().pages().filterLog(u"offset = 100"_s);
@@ -371,35 +450,31 @@ private Q_SLOTS:
         QTest::mouseClick(page->table()->viewport(), Qt::LeftButton, {},
                           page->table()->visualRect(page->model().index(1, ui::RecordListModel::Key)).center());
         QCOMPARE(bench_->workspace().selection().current().dir, u"kafka-1/orders-1"_s);
-        bench_->workspace().pages().find(u"key:"_s + page->model().at(1).key.value());
-        settle();
-        auto* const find = window().findChild<ui::FindView*>();
-        key(Qt::Key_F3);
-        const QString hit = row(*find->table()->model(), find->table()->currentIndex().row());
-        const QSignalSpy resets(find->table()->model(), &QAbstractItemModel::modelReset);
+        const QSignalSpy resets(&page->model(), &QAbstractItemModel::modelReset);
 
-        document.setCaseVerdict(checked->verdict, std::make_shared<const core::Assessment>(*checked));
+        ui::DocumentProbe::setCaseAssessment(document, std::make_shared<const core::Assessment>(*checked));
         QTRY_VERIFY(document.findChildren<ui::JobHandle*>().isEmpty() && window().isLoaded());
         QCOMPARE(resets.isEmpty(), !corrupt);
-        QCOMPARE(row(*find->table()->model(), find->table()->currentIndex().row()).section(u'(', 0, 0),
-                 hit.section(u'(', 0, 0));
-        clickTab(u"log"_s);
         QTRY_COMPARE(page->table()->currentIndex().row(), 1);
         QCOMPARE(bench_->workspace().selection().current().dir,
                  corrupt ? u"kafka-2/orders-1"_s : u"kafka-1/orders-1"_s);
     }
 
-    void lookupMarksTheBadEntry()
+    void aRecordSelectedWhileTheReplicaChangesStays()
     {
-        open(bench_->orders());
-        key(Qt::Key_G, Qt::ControlModifier | Qt::ShiftModifier);
-        key(Qt::Key_A, Qt::ControlModifier);
-        QTest::keyClicks(QApplication::focusWidget(), u"1990"_s);
-        key(Qt::Key_Return);
-        QVERIFY(shows(u"Entry 2 is wrong"_s) && sheetRows(u"step2"_s).contains(u"1,981|31,228"));
-        click(u"showRecord"_s);
-        const ui::Selection entry = bench_->workspace().selection().current();
-        QVERIFY(entry.file == u"00000000000000001700.index" && entry.pos == 16);
+        open(cluster());
+        choose(u"topic"_s, u"orders"_s);
+        bench_->workspace().pages().filterLog(u"offset = 100"_s);
+        settle();
+        const auto* const page = window().findChild<ui::LogView*>();
+        QTRY_COMPARE(page->model().rowCount(), 3);
+        ui::SelectionModel& selection = bench_->workspace().selection();
+        const ui::Selection later = page->model().at(2).selection;
+        selection.select(page->model().at(1).selection);
+        emit ui::ScopeRecords::of(bench_->document()).replicasChanged();
+        selection.select(later);
+        QTRY_VERIFY(bench_->document().jobs().empty() && window().isLoaded());
+        QVERIFY(selection.current() == later);
     }
 
     void recordsComeFromAnIntactReplica()
@@ -438,6 +513,36 @@ private Q_SLOTS:
         QTest::keyClick(page->findChild<QComboBox*>(), Qt::Key_Up);
         settle();
         QVERIFY(ui::localized(page->sheet().answer.front()).startsWith(u"Broker 1 and Broker 2 "));
+    }
+
+    void compareShowsAHoleThatBothHave()
+    {
+        const QString copy = bench_->demo() + u"-copy"_s;
+        for (const QString& name : QDir(bench_->orders()).entryList({u"00000000000000000554.*"_s})) {
+            QVERIFY(QFile::remove(bench_->orders() + u'/' + name));
+        }
+        test::copyTree(bench_->orders().toStdString(), copy.toStdString());
+        bench_->open({});
+        window().open(bench_->orders());
+        window().compareWith(copy);
+        settle();
+        const auto* const page = qobject_cast<ui::SheetView*>(bench_->workspace().view(u"compare"_s));
+        QTRY_COMPARE(page->sheet().strips.size(), 2U);
+        for (const core::SheetStrip& strip : page->sheet().strips) {
+            QVERIFY(strip.spans.back().from == core::Offset{554} && strip.spans.back().tone == core::SheetTone::Loss);
+        }
+    }
+
+    void aBrokerThatCannotBeDetectedGetsNoTick()
+    {
+        const QString lone = bench_->demo() + u"-lone/orders-0"_s;
+        QVERIFY(QDir().mkpath(bench_->demo() + u"-lone"_s));
+        test::copyTree(bench_->orders().toStdString(), lone.toStdString());
+        open(lone);
+        key(Qt::Key_F12);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        const auto* const line = readyPlan()->checks().findChild<ui::ElidedLabel*>();
+        QVERIFY(line->text().endsWith(u"cannot be detected.") && !line->accessibleName().startsWith(u"Passed"));
     }
 
     void compareWithoutAPeerSaysWhatBIs()
@@ -479,7 +584,6 @@ private Q_SLOTS:
         test::copyTree(test::fixture("situations/31-one-damage-among-fifty-empty-partitions"), copy.toStdString());
         open(copy);
         click(u"step.plan"_s);
-        QCOMPARE(bench_->document().title(), u"orders-0"_s);
         const auto* const plan = window().findChild<ui::PlanView*>();
         QTRY_VERIFY_WITH_TIMEOUT(plan != nullptr && plan->state() == ui::PlanView::State::Ready, 20'000);
         QVERIFY2(plan->plan()->command.find("--restore-bits") != std::string::npos, plan->plan()->command.c_str());
@@ -492,10 +596,10 @@ private Q_SLOTS:
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const QList<ui::IncidentCard*> cards = window().overview()->incidents().cards();
-        QVERIFY(cards.size() >= 2 && !shows(u"Copy the missing batches"_s));
+        QVERIFY(cards.size() >= 2 && !shows(u"Records are corrupt or missing"_s));
         cards[1]->header()->setFocus();
         key(Qt::Key_Space);
-        QVERIFY(shows(u"Copy the missing batches"_s) && !cards[0]->header()->isChecked());
+        QVERIFY(shows(u"Records are corrupt or missing"_s) && !cards[0]->header()->isChecked());
     }
 
     void theBreadcrumbNarrowsAndBackRetraces()
@@ -592,6 +696,8 @@ private Q_SLOTS:
         QVERIFY(bench_->document().title() == u"payments-0" && bench_->workspace().page() == u"log");
         key(Qt::Key_Left, Qt::AltModifier);
         clickTab(u"disk"_s);
+        QVERIFY2(sheetRows(u"partition-use"_s).section(u'|', 1, 1).endsWith(u"kafka-1"),
+                 qPrintable(sheetRows(u"partition-use"_s)));
         QCOMPARE(sheetRows(u"partition-use"_s).count(u"payments-"), 6);
         QVERIFY(!sheetRows(u"partition-use"_s).contains(u"orders"));
     }
@@ -623,18 +729,15 @@ private Q_SLOTS:
     {
         open(cluster());
         type(u"key:A-14140"_s); // the last order, which only broker 3 has
-        auto* const find = window().findChild<ui::FindView*>();
-        QCOMPARE(find->table()->model()->rowCount(), 1);
-        QVERIFY(row(*find->table()->model(), 0).startsWith(u"879|orders-0 (Broker 3)|"));
-        find->table()->setFocus();
-        find->table()->setCurrentIndex(find->table()->model()->index(0, 0));
-        key(Qt::Key_Return);
-        QCOMPARE(bench_->document().place(), u"kafka-3/orders-0"_s);
+        settle();
+        const ui::RecordListModel& found = window().findChild<ui::LogView*>()->model();
+        QCOMPARE(found.rowCount(), 1);
+        QVERIFY2(row(found, 0).contains(u"orders-0 (Broker 3)|879|"), qPrintable(row(found, 0)));
+        QCOMPARE(bench_->workspace().selection().current().dir, u"kafka-3/orders-0"_s);
         QVERIFY(bench_->workspace().selection().current().offset == core::Offset{879});
-        key(Qt::Key_Left, Qt::AltModifier);
-        QCOMPARE(find->table()->model()->rowCount(), 1);
         choose(u"broker"_s, u"Broker 1"_s);
-        QCOMPARE(find->table()->model()->rowCount(), 0);
+        settle();
+        QVERIFY(window().findChild<ui::LogView*>()->countText().startsWith(u"0 matches"));
     }
 
     void aBundleOfLogsOpensAndTakesFiles()

@@ -169,7 +169,7 @@ private Q_SLOTS:
             QVERIFY2(!blocks || bar.start.look == ui::Look::Block, finding.id.c_str());
             QVERIFY2(finding.effect == core::BrokerEffect::Repairs || bar.start.look != ui::Look::Ok,
                      finding.id.c_str());
-            QVERIFY(bar.advice != core::Advice::NothingToDo);
+            QVERIFY(bar.adviceText != u"Nothing to do");
         }
         if (worst == ui::Look::Ok) {
             QVERIFY(bar.look >= ui::Look::Ok || bar.look == bar.start.look);
@@ -181,9 +181,9 @@ private Q_SLOTS:
             detail += label->text() + u'\n';
         }
         QVERIFY2(detail.contains(bar.details.front()), qPrintable(detail));
-        if (bar.advice == core::Advice::RepairFirst || bar.advice == core::Advice::Rebuild) {
-            const QString button = bench.window().verdictBar()->primaryButton()->text();
-            QVERIFY2(button.startsWith(u"Plan "_s) || button == u"Show fix"_s, qPrintable(button));
+        const core::Assessment& checked = *bench.document().assessment();
+        if (!ui::repairSteps(checked, core::isProblem).empty() && !ui::onlyRebuilds(checked)) {
+            QCOMPARE(bench.window().verdictBar()->primaryButton()->text(), u"Plan repair…"_s);
         }
     }
 };

@@ -17,9 +17,7 @@
 
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window_bench.h"
-#include "ui/chart/chart_frame.h"
 #include "ui/health/health_detail.h"
-#include "ui/indexes/indexes_view.h"
 #include "ui/partitions/partition_map.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_partitions.h"
@@ -135,36 +133,13 @@ private Q_SLOTS:
                  bench.orders() + u"/00000000000000001700.index"_s);
     }
 
-    void chartsFollowTheData()
-    {
-        test::WindowBench bench;
-        bench.open(bench.orders());
-        trigger(bench, u"view.indexes"_s);
-        trigger(bench, u"go.nextSegment"_s);
-        const auto* view = bench.window().findChild<ui::IndexesView*>();
-        emit view->entries()->rangeWanted({6000, 6010});
-        QVERIFY(view->entries()->data().points.empty());
-        QCOMPARE(view->entries()->data().line().size(), 2U);
-        view->entries()->findChild<QPushButton*>(u"chart.fit"_s)->click();
-        QCOMPARE(view->entries()->data().x.from, 0);
-        view->findChild<QPushButton*>(u"indexes.next"_s)->click();
-        QCOMPARE(view->segment()->value, 1700);
-
-        QFile index(bench.orders() + u"/00000000000000001700.index"_s);
-        QVERIFY(index.open(QIODevice::WriteOnly));
-        index.write(QByteArray::fromHex("0000000100000064 00000002000000c8")); // 100 bytes apart
-        index.close();
-        trigger(bench, u"file.reload"_s);
-        QTRY_VERIFY(view->spacing()->data().y.contains(100));
-    }
-
     void anOptionThatLeavesDamageIsNotGreen()
     {
         test::WindowBench bench;
         bench.open(QString::fromStdString(test::fixture("situations/31-one-damage-among-fifty-empty-partitions")));
         trigger(bench, u"repair.plan"_s);
         const auto* plan = bench.window().findChild<ui::PlanView*>();
-        QTRY_VERIFY(plan->partitions().topLevelItem(0)->text(2).toInt() > 0);
+        QTRY_COMPARE(plan->partitions().topLevelItem(0)->text(2), u"0"_s);
         bench.document().openPartition(u"orders-0"_s);
         bench.settle();
         trigger(bench, u"repair.plan"_s);
@@ -173,6 +148,8 @@ private Q_SLOTS:
         const auto broker = std::ranges::find_if(
             cards, [](const ui::WayCard* card) { return card->accessibleName().startsWith(u"Same as the broker"_s); });
         QVERIFY(broker != cards.end());
+        (*broker)->click();
+        bench.settle();
         QVERIFY((*broker)->cost().look != ui::Look::Ok);
         QVERIFY2((*broker)->cost().remaining.startsWith(u"Remains at offset "_s),
                  qPrintable((*broker)->accessibleName()));

@@ -1,0 +1,16 @@
+#pragma once
+// In a header, because each suite is compiled inside a namespace of its own.
+
+#include "ui/document/document.h"
+
+namespace ui {
+
+struct DocumentProbe {
+    static void setCaseAssessment(Document& document, SharedAssessment assessment)
+    {
+        document.whole_.assessment = std::move(assessment);
+        document.refreshVerdict();
+    }
+};
+
+} // namespace ui

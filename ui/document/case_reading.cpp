@@ -1,0 +1,227 @@
+#include "ui/document/case_reading.h"
+
+#include <QHashFunctions>
+
+#include <algorithm>
+#include <map>
+
+#include "core/io/path.h"
+
+namespace ui {
+
+namespace {
+
+class Reading {
+public:
+    Reading(const CaseReading& work, const core::RunContext& context)
+        : work_(work)
+        , map_(*work.map)
+        , status_(map_.replicas.size())
+        , context_(context)
+        , inner_(context)
+    {
+        inner_.progress = [this](std::uint64_t bytes, std::uint64_t) {
+            // Predicting a start goes over the same bytes again.
+            reached_ = std::max(reached_, std::min(done_ + bytes, total_));
+            context_.report(reached_, total_);
+        };
+    }
+
+    core::Assessment run()
+    {
+        for (std::size_t i = 0; i < status_.size() && !context_.stopRequested(); ++i) {
+            if (!map_.replicas[i].foreign) {
+                glanceAt(i);
+            }
+        }
+        core::AssessEvents events;
+        events.finding = [this](core::Finding finding) { take(std::move(finding)); };
+        events.partition = [this](const core::PartitionChecked& one) {
+            if (!context_.stopRequested()) {
+                takePartition(one);
+            }
+            return true;
+        };
+        return core::assess(*work_.subject, work_.options, inner_, events);
+    }
+
+private:
+    void publish(std::size_t i) const
+    {
+        const std::scoped_lock lock(work_.inbox->mutex);
+        work_.inbox->replicas.emplace_back(i, status_[i]);
+    }
+
+    void glanceAt(std::size_t i)
+    {
+        ReplicaStatus& status = status_[i];
+        const auto partition = core::glancePartition(work_.directory, map_.replicas[i].dir, work_.root);
+        if (!partition) {
+            status.look = Look::Info;
+            status.note = partition.error().message();
+        } else {
+            for (const core::NamedFile& file : partition.value().files) {
+                status.bytes += file.entry.size;
+            }
+            status.fingerprint = fingerprintOf(partition.value());
+            status.end = core::glanceLogEnd(partition.value());
+            total_ += partition.value().logBytes();
+        }
+        publish(i);
+    }
+
+    void take(core::Finding finding)
+    {
+        if (!core::isProblem(finding)) {
+            return;
+        }
+        if (const CaseReplica* const replica = map_.replicaOf(finding)) {
+            const auto i = static_cast<std::size_t>(replica - map_.replicas.data());
+            if (lookOf(finding.severity) < status_[i].look.value_or(Look::Ok) || !status_[i].hasProblem()) {
+                status_[i].look = lookOf(finding.severity);
+                status_[i].note = finding.sentence;
+                publish(i);
+            }
+        }
+        if (finding.severity < worst_) {
+            worst_ = finding.severity;
+            const std::scoped_lock lock(work_.inbox->mutex);
+            work_.inbox->findings = {std::move(finding)};
+        }
+    }
+
+    void takePartition(const core::PartitionChecked& one)
+    {
+        done_ += one.files.logBytes();
+        context_.report(std::max(reached_, done_), total_);
+        const auto place = map_.byDir.find(one.name);
+        if (place == map_.byDir.end()) { // it came after the list was made
+            return;
+        }
+        ReplicaStatus& status = status_[place->second];
+        if (!status.hasProblem()) {
+            status.look = one.coverage.isComplete() ? Look::Ok : Look::Info;
+            status.note = one.coverage.unreadable.empty() ? status.note : one.coverage.unreadable.front();
+        }
+        if (one.coverage.isComplete() && one.coverage.depth == core::Depth::Decode) {
+            ReplicaShare share{one.logDir, one.outlook, one.scanned};
+            share.outlook.add(one.firstMinutes);
+            share.outlook.brokers = share.outlook.known ? 1 : 0;
+            status.share = std::make_shared<const ReplicaShare>(std::move(share));
+        }
+        publish(place->second);
+    }
+
+    const CaseReading& work_;
+    const CaseMap& map_;
+    std::vector<ReplicaStatus> status_;
+    const core::RunContext& context_;
+    core::RunContext inner_;
+    core::Severity worst_ = core::Severity::Info;
+    std::uint64_t total_ = 0;
+    std::uint64_t done_ = 0;    // bytes of partitions that are checked
+    std::uint64_t reached_ = 0; // as it was reported
+};
+
+using Renumbering = std::map<std::size_t, std::size_t>;
+
+std::vector<std::size_t> renumbered(const std::vector<std::size_t>& numbers, const Renumbering& kept)
+{
+    std::vector<std::size_t> left;
+    for (const std::size_t number : numbers) {
+        if (const auto place = kept.find(number); place != kept.end()) {
+            left.push_back(place->second);
+        }
+    }
+    return left;
+}
+
+/// An incident keeps its title and severity, even if its cause lies on another broker.
+Renumbering keepIncidents(core::Assessment& part, const core::Assessment& whole, const Renumbering& findings)
+{
+    Renumbering kept;
+    for (const core::CaseIncident& incident : whole.incidents) {
+        std::vector<std::size_t> own = renumbered(incident.findings, findings);
+        if (own.empty()) {
+            continue;
+        }
+        core::CaseIncident& copy = part.incidents.emplace_back(incident);
+        copy.index = kept[incident.index] = part.incidents.size() - 1;
+        copy.first.cause = own.front();
+        copy.first.fix = findings.contains(incident.first.fix) ? findings.at(incident.first.fix) : own.front();
+        copy.first.related = renumbered(incident.first.related, findings);
+        copy.repeats = renumbered(incident.repeats, findings);
+        copy.findings = std::move(own);
+    }
+    return kept;
+}
+
+} // namespace
+
+std::uint64_t fingerprintOf(const core::PartitionDir& partition)
+{
+    std::size_t hash = 0;
+    for (const core::NamedFile& file : partition.files) {
+        hash = qHashMulti(hash, file.entry.size, file.entry.mtimeMs);
+    }
+    return hash;
+}
+
+core::Assessment readCase(const CaseReading& work, const core::RunContext& context)
+{
+    return Reading(work, context).run();
+}
+
+core::Assessment partOf(const core::Assessment& whole, const std::string& dir, const ReplicaShare& share)
+{
+    core::Assessment part{.summary = whole.summary,
+                          .findings = {},
+                          .incidents = {},
+                          .verdict = {},
+                          .coverage = whole.coverage,
+                          .outlook = share.outlook,
+                          .scanned = share.scanned};
+    const std::string prefix = dir.substr(0, dir.rfind('/') + 1);
+    Renumbering findings;
+    for (std::size_t i = 0; i < whole.findings.size(); ++i) {
+        const core::Finding& finding = whole.findings[i];
+        // A routine finding about the log dir itself sums up its partitions, and says nothing about this one.
+        const bool sumsUp = finding.has(core::Trait::Routine) && !finding.has(core::Trait::Logged) &&
+                            (finding.file.empty() || finding.file + '/' == prefix);
+        if (finding.partition().empty() ? finding.logDir != share.logDir || sumsUp : finding.partition() != dir) {
+            continue;
+        }
+        findings[i] = part.findings.size();
+        core::Finding& own = part.findings.emplace_back(finding);
+        for (std::string* const path : {own.dir.empty() ? &own.file : &own.dir, &own.lineOf}) {
+            path->erase(0, core::joinPath(*path, "_").starts_with(prefix) ? prefix.size() : 0);
+        }
+        if (own.dir.empty() && own.effect <= core::BrokerEffect::DirOffline && !part.outlook.failure) {
+            part.outlook.failure = whole.outlook.failure;
+            part.outlook.retry = whole.outlook.retry;
+        }
+    }
+    const Renumbering incidents = keepIncidents(part, whole, findings);
+    for (core::Step step : whole.steps) {
+        step.incidents = renumbered(step.incidents, incidents);
+        if (!step.incidents.empty()) {
+            part.steps.push_back(std::move(step));
+        }
+    }
+    std::ranges::copy_if(whole.replicas, std::back_inserter(part.replicas),
+                         [&dir](const auto& each) { return each.partition.name == core::lastName(dir); });
+    part.coverage.partitions = 1;
+    part.coverage.undecodedPartitions = 0;
+    part.coverage.startKnown = part.outlook.known;
+    part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
+    for (core::Incident& own : part.verdict.incidents) {
+        for (const core::CaseIncident& incident : part.incidents) {
+            if (own.kind == core::Incident::Kind::Problem && std::ranges::count(incident.findings, own.cause) > 0) {
+                own.severity = std::min(own.severity, incident.first.severity);
+            }
+        }
+    }
+    return part;
+}
+
+} // namespace ui

@@ -1,0 +1,58 @@
+#pragma once
+// The assessment of a whole case: how a job makes it replica by replica, and what of it concerns one replica.
+
+#include <memory>
+#include <mutex>
+#include <vector>
+
+#include "ui/document/scope.h"
+#include "ui/look/tints.h"
+
+namespace ui {
+
+using SharedAssessment = std::shared_ptr<const core::Assessment>;
+
+/// The share of one replica in the totals of an assessment.
+struct ReplicaShare {
+    std::size_t logDir = 0;
+    core::StartOutlook outlook;
+    core::CheckScanned scanned;
+};
+
+struct ReplicaStatus {
+    std::optional<Look> look = {}; // nothing until it is checked; Info: not all of it could be read
+    core::Text note = {};          // its worst problem, or why it could not be read
+    std::uint64_t bytes = 0;
+    std::optional<core::Offset> end = {};
+    std::uint64_t fingerprint = 0;                  // of its files when they were read
+    std::shared_ptr<const ReplicaShare> share = {}; // null unless all its records were read
+
+    bool hasProblem() const { return look.value_or(Look::Info) < Look::Ok; }
+};
+using ReplicaNews = std::vector<std::pair<std::size_t, ReplicaStatus>>; // by their index in the CaseMap
+
+/// What a check has found since the document last looked. An event for each would keep the UI thread from its input.
+struct CheckInbox {
+    std::mutex mutex;
+    std::vector<core::Finding> findings; // of a case, only one that is worse than all before
+    ReplicaNews replicas;
+};
+
+struct CaseReading {
+    std::shared_ptr<const core::Directory> directory;
+    std::shared_ptr<const core::RootState> root;
+    std::shared_ptr<const CaseMap> map;
+    std::shared_ptr<const core::Case> subject;
+    core::AssessOptions options;
+    std::shared_ptr<CheckInbox> inbox;
+};
+/// Glances at every replica, then assesses them all.
+core::Assessment readCase(const CaseReading& work, const core::RunContext& context);
+
+/// Changes when a file of the partition changes.
+std::uint64_t fingerprintOf(const core::PartitionDir& partition);
+
+/// The findings, incidents and steps that concern the replica `dir`, with the names that they have in its log dir.
+core::Assessment partOf(const core::Assessment& whole, const std::string& dir, const ReplicaShare& share);
+
+} // namespace ui

@@ -1,0 +1,197 @@
+#include "ui/partitions/step_list.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QToolButton>
+
+#include "core/health/incident_text.h"
+#include "core/io/path.h"
+#include "ui/document/document.h"
+#include "ui/document/names.h"
+#include "ui/document/selection.h"
+#include "ui/document/verdict_words.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/sheets/sheet_parts.h"
+
+namespace ui {
+
+namespace {
+
+QLabel* stepNumber(int number, QWidget* parent)
+{
+    const Tints tints = Tints::current();
+    const int side = scaled(24);
+    QPixmap disc(QSize(side, side) * parent->devicePixelRatioF());
+    disc.setDevicePixelRatio(parent->devicePixelRatioF());
+    disc.fill(Qt::transparent);
+    QPainter painter(&disc);
+    const QRectF box(0, 0, side, side);
+    drawRounded(&painter, box, Qt::NoPen, tints.background(Look::Info), side / 2.0);
+    drawElided(&painter, box, QString::number(number), bold(secondaryFont()), tints.color(Tint::Text),
+               Qt::AlignHCenter);
+    painter.end();
+    auto* const label = new QLabel(parent);
+    label->setPixmap(disc);
+    label->setAccessibleName(QString::number(number));
+    label->setFixedSize(side, scaled(28));
+    return label;
+}
+
+QToolButton* copyButton(const std::string& command, QWidget* parent)
+{
+    QToolButton* const copy =
+        newIconButton(parent, "copy", "step.copy", [command] { copyText(QString::fromStdString(command)); });
+    copy->setAccessibleName(StepList::tr("Copy command"));
+    copy->setToolTip(literalToolTip(copy->accessibleName() + u'\n' + QString::fromStdString(command)));
+    return copy;
+}
+
+/// Opens a replica on `page`, and goes on when it is there.
+void visitAnd(const ViewContext& context, const std::string& dir, const QString& page, std::function<void()> next)
+{
+    Document& document = context.document;
+    context.selection.visit(decodedName(dir), {}, page);
+    QObject::connect(
+        &document, &Document::glanceReady, &context.pages,
+        [&document, dir, next = std::move(next)] {
+            if (document.place() == decodedName(dir)) {
+                next();
+            }
+        },
+        Qt::SingleShotConnection);
+}
+
+} // namespace
+
+bool isRoomy(const QWidget& widget)
+{
+    return widget.window()->width() >= scaled(1300);
+}
+
+QWidget* commandLine(const std::string& command, QWidget* parent)
+{
+    auto* const box = new SheetBox(core::SheetTone::Plain, parent);
+    auto* const text = new ElidedLabel(box); // unlike a QLabel, it also wraps inside a long path
+    text->setFont(fixedFont());
+    text->setWrapping();
+    text->setText(QString::fromStdString(command));
+    layRow(box, {{text, 1}, {copyButton(command, box), 0, Qt::AlignTop}}, {scaled(8), 2, 2, 2}, kUsualSpacing);
+    return box;
+}
+
+StepList::StepList(const ViewContext& context, SharedAssessment assessment, std::span<const core::Step> steps,
+                   const core::CaseIncident* incident, QWidget* parent)
+    : QWidget(parent)
+    , context_(context)
+    , assessment_(std::move(assessment))
+    , incident_(incident)
+{
+    QBoxLayout* const column = layColumn(this, {}, {0, scaled(3), 0, 0}, scaled(8));
+    int number = 0;
+    for (auto step = steps.begin(); step != steps.end();) {
+        // The same step in several places is worded once.
+        const auto next = std::find_if(step + 1, steps.end(), [step](const core::Step& each) {
+            return each.text != step->text || each.loses != step->loses || each.repair != step->repair;
+        });
+        if (!step->text.empty()) {
+            QBoxLayout* const parts = layColumn(nullptr, {}, {}, scaled(4));
+            column->addLayout(
+                layRow(nullptr, {{stepNumber(++number, this), 0, Qt::AlignTop}, {parts, 1}}, {}, scaled(12)));
+            addStep(*parts, {step, next});
+        }
+        step = next;
+    }
+}
+
+void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
+{
+    const core::Step& step = places.front();
+    QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(8));
+    column.addLayout(row);
+    QString text = localized(core::sentenceOf(step));
+    if (const QString name = escapedName(core::lastName(step.partition));
+        incident_ == nullptr && places.size() == 1 && !step.isShared() && !text.contains(name)) {
+        text = localized(core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(core::lastName(step.partition)),
+                                                                      core::arg::text(core::sentenceOf(step))}));
+    }
+    if (step.repair != nullptr) {
+        const auto [first, rest] = splitSentence(text);
+        const bool fits = isRoomy(*this) && fontMetrics().horizontalAdvance(first) < scaled(330);
+        row->addWidget(planButton(step, fits ? first + u'…' : tr("Plan repair…")), 0, Qt::AlignTop);
+        text = fits ? rest : text;
+    }
+    QLabel* const label = plainLabel(text, this);
+    label->setContentsMargins(0, scaled(5), 0, scaled(4)); // its first line is beside the number
+    label->setAlignment(Qt::AlignTop);
+    row->addWidget(label, 1);
+    QPushButton* const helper = helperButton(step);
+    if (helper != nullptr) {
+        row->addWidget(helper, 0, Qt::AlignTop);
+    }
+    // The records are only shown here. The command exports them byte for byte.
+    if (step.repair != nullptr || (helper != nullptr && helper->objectName() != u"step.records")) {
+        row->addWidget(copyButton(step.command, this), 0, Qt::AlignTop);
+        return;
+    }
+    for (const core::Step& place : places) {
+        if (!place.command.empty()) {
+            column.addWidget(commandLine(place.command, this));
+        }
+    }
+}
+
+/// Opens the plan of exactly this step's command.
+QPushButton* StepList::planButton(const core::Step& step, const QString& text)
+{
+    QPushButton* const button =
+        newButton(this, "step.plan", [this, request = step.repair] { context_.pages.planRepair(*request); });
+    button->setText(QString(text).replace(u'&', QStringLiteral("&&")));
+    if (!std::exchange(hasPrimaryButton_, true)) {
+        button->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
+        button->setProperty("primary", true);
+        button->setFont(bold(bodyFont()));
+    }
+    return button;
+}
+
+/// For a command that is no repair. Null unless the window can help with it.
+QPushButton* StepList::helperButton(const core::Step& step)
+{
+    const auto made = [this](const char* name, const QString& text, const std::function<void()>& pressed) {
+        QPushButton* const button = newButton(this, name, pressed);
+        button->setText(text);
+        return button;
+    };
+    const auto trigger = [this](const char* id) {
+        return [action = context_.actions.action(QString::fromLatin1(id))] { action->trigger(); };
+    };
+    if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
+        return made("step.check", tr("Check now"), trigger("file.reload"));
+    }
+    if (step.kind == core::StepSpec::Fetch) {
+        return made("step.add", tr("Add the copy…"), trigger("file.addFolder"));
+    }
+    if (step.kind == core::StepSpec::Groups) {
+        return made("step.groups", tr("Show groups"), trigger("view.groups"));
+    }
+    const core::Finding& fix =
+        assessment_
+            ->findings[(incident_ != nullptr ? *incident_ : assessment_->incidents.at(step.incidents.at(0))).first.fix];
+    const std::optional<core::TextArg> from = core::factOf(fix, "offset");
+    if (step.kind != core::StepSpec::Export || !from || context_.document.caseMap().find(fix.partition()) == nullptr) {
+        return nullptr;
+    }
+    return made("step.records", tr("Show records"), [this, dir = fix.partition(), offset = from->number] {
+        visitAnd(context_, dir, QStringLiteral("log"),
+                 [&pages = context_.pages, offset] { pages.filterLog(QStringLiteral("offset >= %1").arg(offset)); });
+    });
+}
+
+} // namespace ui
