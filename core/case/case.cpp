@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/case/open_case.h"
+#include "core/case/work_counts.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/insight/retention.h"
@@ -120,6 +121,7 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     : inputs_(std::move(inputs))
     , given_(std::move(given))
 {
+    ++casesOpened;
     gatherEvidence(evidence, context);
     std::map<std::string, std::size_t> known;
     for (std::size_t i = 0; i < inputs_.size(); ++i) {

@@ -46,6 +46,8 @@ struct PartitionChecked {
     StartHandle start = {}; // null if none was predicted
     StartOutlook outlook = {};
     Coverage coverage = {};
+    CheckScanned scanned = {};
+    StartOutlook firstMinutes = {}; // what retention and the coordinator add to `outlook`
 };
 
 /// For showing progress. Each may be empty.

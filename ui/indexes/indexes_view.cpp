@@ -194,7 +194,9 @@ void IndexesView::restart(core::Offset changedFrom)
 {
     const auto before = std::exchange(partition_, context_.document.sharedPartition());
     const bool reloaded = changedFrom.value == INT64_MIN;
-    if (before == nullptr || partition_ == nullptr || before->dir != partition_->dir || (reloaded && !isVisible())) {
+    const auto pathOf = [](const core::PartitionDir& replica) { return replica.directory->displayPath(replica.dir); };
+    if (before == nullptr || partition_ == nullptr || pathOf(*before) != pathOf(*partition_) ||
+        (reloaded && !isVisible())) {
         base_.reset();
         lookup_->clear();
     }
