@@ -326,7 +326,9 @@ private:
         for (const std::vector<Step>& steps : byIncident) {
             const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind);
             for (const std::size_t i : stop != steps.end() ? stop->brokers : std::vector<std::size_t>()) {
-                restarted.insert(case_.brokers()[i].nodeId);
+                if (!case_.brokers()[i].running) {
+                    restarted.insert(case_.brokers()[i].nodeId);
+                }
             }
         }
         std::vector<StepBroker> brokers;

@@ -15,6 +15,7 @@ constexpr std::size_t kMostNamedLosses = 20;
 struct PartitionLoss {
     std::vector<OffsetSpan> offsets;
     std::map<Offset, std::uint64_t> records; // valid ones whose offsets others have, by the first offset
+    std::uint64_t misplaced = 0;             // in valid batches that repeat earlier offsets
     std::uint64_t bytes = 0;                 // that hold no offset
 };
 
@@ -25,7 +26,9 @@ Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransactio
     std::map<std::string, PartitionLoss> partitions;
     for (const LostRange& range : lost) {
         PartitionLoss& loss = partitions[range.dir];
-        if (range.records > 0) {
+        if (range.records > 0 && range.bytes > 0) {
+            loss.misplaced += range.records;
+        } else if (range.records > 0) {
             loss.records[range.from] = std::max(loss.records[range.from], range.records);
         } else if (range.from < range.to) {
             loss.offsets.push_back({range.from, range.to});
@@ -44,6 +47,12 @@ Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransactio
                               "%n intact record of %1 at offset %2"},
                              {arg::path(dir), arg::offset(first.value)},
                              static_cast<std::int64_t>(records)});
+        }
+        if (loss.misplaced > 0) {
+            items.push_back({{CORE_TEXT_N("core", "%n records of %1 in batches that repeat earlier offsets"),
+                              "%n record of %1 in a batch that repeats an earlier offset"},
+                             {arg::path(dir)},
+                             static_cast<std::int64_t>(loss.misplaced)});
         }
         if (loss.offsets.empty() && loss.records.empty() && loss.bytes > 0) {
             items.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),

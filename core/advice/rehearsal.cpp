@@ -197,7 +197,8 @@ private:
     bool mayBeLossless(const Finding& finding) const
     {
         const bool restores = finding.repair.verb == RepairVerb::Restore && (state_ || finding.repair.loses.empty());
-        return restores || hasOneFlippedBit(finding) || (state_ && finding.has(Trait::LostMarker));
+        return restores || hasOneFlippedBit(finding) ||
+               (state_ && (finding.has(Trait::LostMarker) || unblocksRestore(finding, assessment_.replicas)));
     }
 
     void offerLossless()
@@ -400,7 +401,7 @@ private:
         if (fix.repair.verb == RepairVerb::Salvage) {
             return sentence(request.lossless
                                 ? CORE_TEXT("core", "Write the lost transaction marker again.")
-                                : CORE_TEXT("core", "Remove the corrupt bytes, and keep every valid batch."));
+                                : CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."));
         }
         const std::vector<const Finding*> open = openProblems(candidate);
         return open.empty() || std::ranges::count(open, &fix) > 0 ? fix.repair.how : open.front()->repair.how;

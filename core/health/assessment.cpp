@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/case/work_counts.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
@@ -14,6 +15,7 @@
 #include "core/health/logged_cause.h"
 #include "core/health/own_directory.h"
 #include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_findings.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
@@ -132,29 +134,23 @@ private:
         if (ofReplica.has(Trait::Refetched)) {
             refetched_.emplace(ofReplica.logDir, ofReplica.dir);
         }
-        if (ofReplica.has(Trait::Refetched) || (isProblem(ofReplica) && ofReplica.repair.verb == RepairVerb::Restore)) {
-            Severity& worst = outcomes_.try_emplace({ofReplica.logDir, ofReplica.dir}, Severity::Info).first->second;
-            worst = std::min(worst, ofReplica.severity);
+        if (ReplicaOutcome::isStatedBy(ofReplica)) {
+            outcomes_[{ofReplica.logDir, ofReplica.dir}].add(ofReplica);
         }
     }
 
-    /// What one replica lacks is a loss only if it is one in the outcome of its partition.
     void agreeWithOutcome(Finding& finding) const
     {
-        if (finding.severity < Severity::Loss || finding.has(Trait::Replicas)) {
+        if (outcomes_.empty()) {
             return;
         }
-        const auto outcome = outcomes_.find({finding.logDir, finding.partition()});
-        if (outcome == outcomes_.end()) {
-            return;
-        }
-        const bool ofBatches = finding.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap |
-                                           Trait::MissingRecords | Trait::BeyondLogEnd);
-        const bool isLoss = finding.severity == Severity::Loss;
-        if (refetched_.contains(outcome->first) ? ofBatches || (isLoss && !finding.has(Trait::TimeIndex))
-                                                : ofBatches && isLoss && finding.cost.records == 0) {
-            finding.severity = std::max(finding.severity, outcome->second);
-            finding.cost = {};
+        // A broker catches up with the quorum before it looks for strays.
+        const bool byStaleMetadata =
+            finding.has(Trait::ForeignTopicId) && refetched_.contains({finding.logDir, kClusterMetadataDir}) &&
+            case_.brokerOf(finding.logDir).cluster != nullptr && case_.brokerOf(finding.logDir).cluster->topics.empty();
+        const auto outcome = outcomes_.find({finding.logDir, byStaleMetadata ? kClusterMetadataDir : finding.partition()});
+        if (outcome != outcomes_.end() && (byStaleMetadata || outcome->second.explains(finding))) {
+            outcome->second.cap(finding);
         }
     }
 
@@ -374,7 +370,7 @@ private:
     const AssessEvents& events_;
     const CaseView outside_; // stands for the disks of the broker that are only context
     ReadFailures failures_;
-    std::map<std::pair<std::size_t, std::string>, Severity> outcomes_; // of the replicas that others can restore
+    std::map<std::pair<std::size_t, std::string>, ReplicaOutcome> outcomes_; // of the replicas that others can restore
     ReplicaNames refetched_;
     bool mayAdopt_ = false;
     Assessment result_;
@@ -406,6 +402,7 @@ bool Assessment::losesOnlyInReplicaIncidents() const
 Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,
                   const AssessEvents& events)
 {
+    ++assessmentsMade;
     return Assessor(subject, options, context, events).run();
 }
 

@@ -284,6 +284,13 @@ private:
                broker_.cluster->isReplicaChanging(partition.metadata->topicId, {file->entry.mtimeMs});
     }
 
+    /// The broker catches up with the quorum before it looks for strays.
+    bool refetchesAllMetadata(std::size_t logDir) const
+    {
+        return broker_.cluster != nullptr && broker_.cluster->topics.empty() &&
+               refetched_.contains({logDir, kClusterMetadataDir});
+    }
+
     void predict(std::size_t logDir, PartitionChecked& one, std::optional<Error> error, std::vector<Finding>& findings)
     {
         const PartitionDir& partition = one.files;
@@ -292,7 +299,7 @@ private:
                     predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
                 one.start = start.value();
                 one.outlook = startOutlook(*one.start, partition.highWatermark, isStartKnown(partition));
-                one.outlook.stray = isChanging(partition) ? Text{} : one.outlook.stray;
+                one.outlook.stray = isChanging(partition) || refetchesAllMetadata(one.logDir) ? Text{} : one.outlook.stray;
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
                 if (refetched_.contains({one.logDir, partition.dir}) && !one.outlook.failure) {
@@ -315,17 +322,17 @@ private:
         std::ranges::copy(one.coverage.unreadable, std::back_inserter(checked_.coverage.unreadable));
     }
 
-    void addFirstMinutes(const PartitionChecked& one, const std::vector<Finding>& findings)
+    void addFirstMinutes(PartitionChecked& one, const std::vector<Finding>& findings)
     {
         const StartOutlook& start = one.outlook;
         if (!start.known || start.failure || start.lostRecords > 0 || !start.stray.empty() ||
             !liveKeyOf(one.files.name)) {
             return;
         }
-        checked_.outlook.timedOutTransactions += std::uint64_t{
+        one.firstMinutes.timedOutTransactions = std::uint64_t{
             std::ranges::any_of(findings, [](const Finding& each) { return each.has(Trait::AbortedByCoordinator); })};
         if (options_.depth != Depth::Glance) {
-            addRetention(checked_.outlook, one.files, one.settings, broker_.timeOf(one.files), options_.uploads.get(),
+            addRetention(one.firstMinutes, one.files, one.settings, broker_.timeOf(one.files), options_.uploads.get(),
                          context_);
         }
     }
@@ -403,6 +410,8 @@ private:
                              .coverage = {.depth = own.depth, .rootFiles = facts.root->known}};
         predict(logDir, one, scanned ? std::nullopt : std::optional(scanned.error()), findings);
         addFirstMinutes(one, findings);
+        checked_.outlook.add(one.firstMinutes);
+        one.scanned = scanned ? scanned.value() : CheckScanned();
         cached.reset();
         for (Finding& finding : findings) {
             tell(events_.finding, logDir, std::move(finding));

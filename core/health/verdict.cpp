@@ -342,7 +342,9 @@ void Coverage::addUnreadable(const Error& error)
     if (error.code == Errc::Cancelled) {
         progress = Progress::Stopped;
     } else {
-        unreadable.push_back(sentence(CORE_TEXT("core", "Read error: %1."), {arg::error(error)}));
+        unreadable.push_back(sentence(error.code == Errc::Io ? CORE_TEXT("core", "Read error: %1.")
+                                                             : CORE_TEXT("core", "Not checked: %1."),
+                                      {arg::error(error)}));
     }
 }
 

@@ -1,6 +1,7 @@
 #include "core/repair/case_repair.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_check.h"
@@ -15,7 +16,8 @@ namespace core {
 namespace {
 
 /// Each round but the last changes a log, which takes at most: restore, bits, restore, loss, restore, derived files.
-constexpr int kMostRounds = 8;
+/// A compacted partition takes a round for each replica.
+constexpr int kMostRounds = 16;
 
 constexpr Traits kOfDerivedFiles =
     Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
@@ -57,6 +59,14 @@ SurveyedPartition* surveyAmong(std::vector<SurveyedPartition>& surveys, std::siz
     return found == surveys.end() ? nullptr : &*found;
 }
 
+/// Its batches with a wrong header may hold what the other replicas lack.
+std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
+{
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    const auto found = std::ranges::find_if(needs, &ReplicaNeeds::manual);
+    return found == needs.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - needs.begin()));
+}
+
 void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& wanted, bool mayRemove,
                  const std::function<void(const Error&)>& unmet)
 {
@@ -66,7 +76,7 @@ void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& 
         bool repaired = false;
         for (const Finding& finding : findings) {
             if (finding.id == id) {
-                const bool elsewhere = finding.repair.verb == RepairVerb::Restore ||
+                const bool elsewhere = finding.repair.verb == RepairVerb::Restore || finding.has(Trait::Replicas) ||
                                        (needsRemoving(finding) && (mayRemove || finding.has(Trait::LostMarker)));
                 const std::optional<Text> refusal = elsewhere ? std::nullopt : whyNotRepaired(finding, wanted);
                 why = why ? why : refusal;
@@ -254,8 +264,12 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
         }
         // A marker that other files prove needs no other replica either.
         surveyed.partition.noOtherCopies = allowed == AllowedLoss::Any || alone;
-        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
-            const Replica replica{surveyed.partition.replicas[i].place, surveyed.partition.name};
+        const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
+        std::vector<std::size_t> longestFirst(surveyed.comparison.needs.size());
+        std::iota(longestFirst.begin(), longestFirst.end(), std::size_t{0});
+        std::ranges::stable_sort(longestFirst, std::greater(), [&](std::size_t i) { return replicas[i].end; });
+        for (const std::size_t i : longestFirst) {
+            const Replica replica{replicas[i].place, surveyed.partition.name};
             if (!isAsked(replica.first, replica.second) ||
                 !needsRestoring(surveyed.partition, surveyed.comparison, i) || !isFirstTry(replica, way)) {
                 continue;
@@ -266,6 +280,10 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
             }
             if (restored.value()) {
                 changed.insert(replica);
+                // Once it is whole, its keys may contradict the donor from which the next one would be copied.
+                if (way == Way::Lossless && replicas[i].cleanedTo > Offset{}) {
+                    break;
+                }
             }
         }
         surveyed.partition.noOtherCopies = false;
@@ -285,10 +303,17 @@ Result<bool> CaseRepair::restore(SurveyedPartition& surveyed, std::size_t replic
         }
     }
     LogDirWork& work = workOf(at.first);
-    Result<RepairOutcome> outcome = surveyed.partition.replicas[replica].running
-                                        ? makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
-                                                    {arg::path(surveyed.files[replica].shown)})
-                                        : restoreReplica(work.stage(), request, context_);
+    const std::optional<std::size_t> first =
+        allowed == AllowedLoss::None ? std::nullopt : replicaWithWrongHeaders(surveyed);
+    Result<RepairOutcome> outcome =
+        surveyed.partition.replicas[replica].running
+            ? makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
+                        {arg::path(surveyed.files[replica].shown)})
+        : first ? makeError(Errc::Refused,
+                            CORE_TEXT("core", "%1 has batches with a valid CRC and a wrong header, which may hold "
+                                              "the missing records"),
+                            {arg::path(surveyed.files[*first].shown)})
+                : restoreReplica(work.stage(), request, context_);
     if (!outcome) {
         if (outcome.error().code != Errc::Refused) {
             return outcome.error();
@@ -372,8 +397,13 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
         }
         if (awaitsRestore(replica)) {
             std::erase_if(findings, [this](const Finding& each) {
-                return !(request_.restoreBits && each.has(Trait::WrongCrc)) && !request_.ids.contains(each.id);
+                // Rebuilt from a log with a gap, these files would be false witnesses of its transactions.
+                const bool named = request_.ids.contains(each.id) && !each.has(Trait::TxnIndex | Trait::Snapshot);
+                return !(request_.restoreBits && each.has(Trait::WrongCrc)) && !named;
             });
+        }
+        for (Finding& finding : findings) {
+            finding.repair.automatic = finding.repair.automatic || unblocksRestore(finding, surveys_);
         }
         FindingRepairRequest wanted = findingRequest();
         wanted.settings = settingsOf(replica);
@@ -524,6 +554,14 @@ Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& 
         return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
                          {arg::path(dir)});
     }
+    // Salvage keeps the first batch with each offset, and that may be a foreign one.
+    const Offset reached = std::ranges::max(before->partition.replicas, {}, &ReplicaState::formerEnd).formerEnd;
+    if (way_ == Way::Lossy && replicaWithWrongHeaders(*before) && now->comparison.end > reached) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
+                                           "belong to another log"),
+                         {arg::path(dir), arg::offset(reached.value)});
+    }
     // What one replica gives up is no loss while another has it.
     const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
     std::vector<LostRange> announced;
@@ -646,11 +684,24 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
             plans.push_back(std::move(plan).value());
         }
     }
-    if (repair.refusal() && std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); })) {
+    // Whoever asks for everything must not take a few lesser repairs for the restore.
+    const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.changedLogs();
+    if (repair.refusal() &&
+        (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); }))) {
         return *repair.refusal();
     }
     undoTogether(plans);
     return plans;
+}
+
+bool unblocksRestore(const Finding& finding, std::span<const SurveyedPartition> surveys)
+{
+    return finding.repair.verb == RepairVerb::PatchHeader && isProblem(finding) &&
+           std::ranges::any_of(surveys, [&](const SurveyedPartition& each) {
+               const std::size_t replica = replicaIn(each, finding.logDir);
+               return each.partition.name == lastName(finding.partition()) && each.files.size() > 1 &&
+                      replica < each.comparison.needs.size() && each.comparison.needs[replica].manual;
+           });
 }
 
 bool restoresFromReplicas(const RepairRequest& request)

@@ -32,6 +32,8 @@ public:
     const std::vector<Finding>& findings() const { return findings_; }
     /// The first reason why a restore was left out, in this partition or in any.
     std::optional<Error> refusal(const std::string& dir = {}) const;
+    /// The last request restored or gave up batches.
+    bool changedLogs() const { return changedLogs_; }
     /// By log dir.
     const std::map<std::size_t, LogDirWork>& work() const { return work_; }
 
@@ -94,6 +96,8 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
                                                const RunContext& context, const RepairEvents& events = {},
                                                const Assessment* found = nullptr);
 
+/// Its repair corrects the header of a batch that no other replica has, so it is part of restoring the partition.
+bool unblocksRestore(const Finding& finding, std::span<const SurveyedPartition> surveys);
 /// It names a finding that only other replicas can repair.
 bool restoresFromReplicas(const RepairRequest& request);
 

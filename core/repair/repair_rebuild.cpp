@@ -173,7 +173,7 @@ private:
         if (recovered.obstacle) {
             work_.omit(recovered.obstacle, segmentFileName(*recovered.obstacle, ".log"), recovered.obstacleWhy);
         }
-        if (const std::optional<Text> why = replacesFiles(recovered) ? whyProducerFilesStay(work_) : std::nullopt) {
+        if (const std::optional<Text> why = changesWitnesses(recovered) ? whyProducerFilesStay(work_) : std::nullopt) {
             work_.omit({}, {}, *why);
             return;
         }
@@ -185,9 +185,15 @@ private:
         }
     }
 
-    /// Only a file that is there can be the last trace of a transaction marker.
-    bool replacesFiles(const RecoveredAlone& recovered) const
+    /// A file that is there can be the last trace of a transaction marker, and a new index would pass for one.
+    bool changesWitnesses(const RecoveredAlone& recovered) const
     {
+        const auto getsTxnIndex = [&](const Segment& segment) {
+            return !segment.txnIndex && recovered.after->open(recovered.in(segmentFileName(segment.base, ".txnindex")));
+        };
+        if (wants(IndexKind::TxnIndex) && std::ranges::any_of(partition_.segments, getsTxnIndex)) {
+            return true;
+        }
         return std::ranges::any_of(partition_.files, [&](const NamedFile& file) {
             const bool wanted = (file.name.kind == FileKind::TxnIndex && wants(IndexKind::TxnIndex)) ||
                                 (file.name.kind == FileKind::ProducerSnapshot && wants(IndexKind::Snapshot));

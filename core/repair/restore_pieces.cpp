@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/format/file_name.h"
 #include "core/health/replicas/partition_outcome.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/io/pages_behind.h"
@@ -34,8 +35,10 @@ public:
         log_.replaced = true;
         if (state_.absent || needs_.outdated || needs_.otherTopic) {
             requireOneState(fills);
+            requireAgreedKeys(fills);
         } else if (state_.hasDeletedKeys() || appendsCleanedBatches() || !matchCompactedHoles(fills)) {
             fills = wholeCopy();
+            requireAgreedKeys(fills);
         } else if (needs_.dropsTail) {
             addOwn(fills, state_.start);
         } else {
@@ -47,6 +50,7 @@ public:
             }
         }
         for (const ReplicaFill& fill : fills) {
+            requireUndisputed(fill);
             if (!log_.proofs.contains(fill.donor)) {
                 log_.proofs[fill.donor] = proofOf(fill.donor);
             }
@@ -58,6 +62,34 @@ public:
 
 private:
     TextArg nameOf(std::size_t replica) const { return arg::path(surveyed_.files[replica].shown); }
+
+    /// A copy of one side of a dispute would later count as a second vote, and overrule the other side.
+    void requireUndisputed(const ReplicaFill& fill) const
+    {
+        const OffsetSet disputed = surveyed_.files[fill.donor].disputed.from(fill.offsets.from).below(fill.offsets.to);
+        if (fill.donor != target_ && !disputed.empty()) {
+            refuse(sentence(CORE_TEXT("core", "%1 and another replica have different records at offset %2, and no "
+                                              "third one decides. Run seglens compare on them, and repair without the "
+                                              "wrong one first."),
+                            {nameOf(fill.donor), arg::offset(disputed.first().value)}));
+        }
+    }
+
+    /// The same for the keys of a compacted log. Those that only this replica has are RestoredLog::unproven.
+    void requireAgreedKeys(const std::vector<ReplicaFill>& fills) const
+    {
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            const std::optional<ExtraKeys>& keys = replicas_[i].extraKeys;
+            const auto takesSides = [&](const ReplicaFill& fill) {
+                return fill.donor != target_ && (fill.donor == i || fill.donor == keys->other);
+            };
+            if (i != target_ && keys && !keys->deleted && std::ranges::any_of(fills, takesSides)) {
+                refuse(sentence(CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
+                                                  "whether they were deleted or lost."),
+                                {nameOf(i), nameOf(keys->other), arg::offset(keys->first.value)}));
+            }
+        }
+    }
 
     /// Where the offset index lets the search for `offset` begin, if its entry is right.
     std::uint64_t hintFor(const RestorePiece& piece, const FileContent& log, Offset offset) const
@@ -142,10 +174,26 @@ private:
                firstEpochConflict(replicas_[donor], state_).value_or(offsets.to) >= offsets.to;
     }
 
+    /// The indexes that remain of this replica's lost segments are those of the donor's batches.
+    bool hasSameIndexes(std::size_t donor, OffsetSpan offsets) const
+    {
+        const std::vector<RestorePiece> pieces = piecesOf({offsets, donor});
+        return !pieces.empty() && std::ranges::all_of(pieces, [&](const RestorePiece& piece) {
+            const std::string name = segmentFileName(piece.run.segment, ".index");
+            const Result<FileContent> own = openFile(surveyed_.files[target_].files, name);
+            const Result<FileContent> theirs = openFile(surveyed_.files[donor].files, name);
+            return piece.run.segment >= offsets.from && own && theirs && own.value().usedBytes() > 0 &&
+                   std::ranges::equal(own.value().bytes(), theirs.value().bytes());
+        });
+    }
+
     bool fitsExactly(std::size_t donor, const ReplicaHole& hole) const
     {
-        if (hole.bytes == 0 || !hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys()) {
+        if (!hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys()) {
             return false;
+        }
+        if (hole.bytes == 0) {
+            return hasSameIndexes(donor, hole.offsets);
         }
         std::uint64_t bytes = 0;
         for (const RestorePiece& piece : piecesOf({hole.offsets, donor})) {

@@ -67,23 +67,26 @@ void replaceInFile(const std::string& file, const std::string& from, const std::
     test::writeFile(file, test::ofText(content.replace(content.find(from), from.size(), to)));
 }
 
+void removeSegments(const std::string& replica, int first, int last)
+{
+    std::vector<fs::path> files;
+    for (const auto& entry : fs::directory_iterator(replica)) {
+        const std::string base = entry.path().stem();
+        if (base >= fmt::format("{:020}", first) && base <= fmt::format("{:020}", last)) {
+            files.push_back(entry.path());
+        }
+    }
+    for (const fs::path& file : files) {
+        fs::remove(file);
+    }
+}
+
 /// The working directory holds these partitions of a cluster's nodes, with their root files and metadata logs.
 class ClusterBench : public test::StepBench {
 public:
     ClusterBench(const std::string& cluster, const std::set<std::string>& partitions)
     {
-        for (const auto& node : fs::directory_iterator(test::fixture("clusters/" + cluster))) {
-            const fs::path copy = node.path().filename();
-            fs::create_directory(copy);
-            for (const auto& entry : node.is_directory() ? fs::directory_iterator(node) : fs::directory_iterator()) {
-                const std::string name = entry.path().filename();
-                if (!entry.is_directory()) {
-                    fs::copy(entry.path(), copy / name);
-                } else if (name == "__cluster_metadata-0" || partitions.contains(name)) {
-                    test::copyTree(entry.path(), copy / name);
-                }
-            }
-        }
+        test::copyNodes(test::fixture("clusters/" + cluster), {}, partitions);
     }
 
     static std::string screen(const std::string& paths = kPaths)
@@ -105,6 +108,15 @@ public:
         return own.empty() ? "no steps" : follow({{"steps", own}});
     }
 };
+
+/// The snapshot's first 400 offsets, followed by what a follower fetches from the cleaned leader.
+void catchUpFromSnapshot()
+{
+    const std::string replica = replicaOf(3, "comp-0");
+    const std::string cleaned = logBytes(replicaOf(2, "comp-0"));
+    test::writeFile(logOf(replica, 400), test::ofText(cleaned.substr(25305))); // the batch at offset 420
+    test::StepBench::run("rebuild " + replica + " --only index,timeindex,snapshot --yes");
+}
 
 } // namespace
 
@@ -236,15 +248,6 @@ private Q_SLOTS:
         }
     }
 
-    /// The snapshot's first 400 offsets, followed by what a follower fetches from the cleaned leader.
-    static void catchUpFromSnapshot()
-    {
-        const std::string replica = replicaOf(3, "comp-0");
-        const std::string cleaned = logBytes(replicaOf(2, "comp-0"));
-        test::writeFile(logOf(replica, 400), test::ofText(cleaned.substr(25305))); // the batch at offset 420
-        test::StepBench::run("rebuild " + replica + " --only index,timeindex,snapshot --yes");
-    }
-
     void aReplicaThatCaughtUpWithDeletedKeysIsReplaced()
     {
         const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
@@ -296,6 +299,9 @@ private Q_SLOTS:
     {
         const ClusterBench bench("elected-idle", {"back-0"});
         test::writeFile(replicaOf(1, "back-0") + "/leader-epoch-checkpoint", test::ofText("0\n2\n0 0\n4 200\n"));
+        for (const int node : {1, 2, 3}) { // it does not know that election
+            fs::remove_all(replicaOf(node, "__cluster_metadata-0"));
+        }
         const std::string screen = bench.screen();
         VERIFY_SAYS(screen, "seglens records kafka-2/back-0 --from 100");
         QVERIFY2(!mentions(screen, "records kafka-1"), screen.c_str());
@@ -310,20 +316,88 @@ private Q_SLOTS:
         test::writeFile("disk-b/recovery-point-offset-checkpoint", test::ofText("0\n1\nother 0 0\n"));
         const std::string paths = std::string(kPaths) + " disk-b";
         fs::copy("kafka-3/.kafka_cleanshutdown", "disk-b");
-        VERIFY_SAYS(bench.screen(paths), "broker 3 can be elected");
-        // Without a clean member of the ELR, only the last known leader can be elected. That is broker 3 as well.
+        VERIFY_SAYS(bench.screen(paths), "can discard 300 acknowledged records");
         const auto cleanShutdown = [&] {
-            return bench.run("check --jsonl kafka-3 disk-b")
-                .jsonLines()
-                .back()
-                .at("logDirs")
-                .at(0)
-                .at("cleanShutdown")
-                .get<int>();
+            const std::vector<Json> lines = bench.run("check --jsonl kafka-3 disk-b").jsonLines();
+            const auto summary = std::ranges::find_if(lines, [](const Json& line) { return line.contains("logDirs"); });
+            return summary == lines.end() ? 0 : summary->at("logDirs").at(0).value("cleanShutdown", 0);
         };
         QCOMPARE(cleanShutdown(), 336);
         fs::remove("disk-b/.kafka_cleanshutdown");
         QCOMPARE(cleanShutdown(), -1);
+    }
+
+    /// Two replicas that agree would otherwise overrule the only one that has these keys.
+    void anEmptiedCompactedSegmentIsAHole()
+    {
+        const ClusterBench bench("healthy-base", {"comp-0"});
+        fs::resize_file(logOf(replicaOf(3, "comp-0"), 860), 0);
+        fs::remove(logOf(replicaOf(1, "comp-0"), 860));
+        QCOMPARE(bench.followAll(), "");
+        for (const int node : {1, 2, 3}) {
+            QVERIFY(test::readFile(logOf(replicaOf(node, "comp-0"), 860)) ==
+                    test::readFile(logOf(replicaOf(2, "comp-0", "healthy-base"), 860)));
+        }
+    }
+
+    void aCopyDoesNotCastTheDecidingVoteOnKeys()
+    {
+        const ClusterBench bench("healthy-base", {"comp-0"});
+        removeSegments(replicaOf(2, "comp-0"), 440, 440);
+        removeSegments(replicaOf(3, "comp-0"), 440, 9999);
+        overwrite(logOf(replicaOf(1, "comp-0"), 1140), 4315, "\x10"); // in a base offset
+        QCOMPARE(bench.followAll(), "");
+        for (const int node : {1, 2, 3}) {
+            QVERIFY(test::readFile(logOf(replicaOf(node, "comp-0"), 440)) ==
+                    test::readFile(logOf(replicaOf(1, "comp-0", "healthy-base"), 440)));
+        }
+    }
+
+    void aCopyDoesNotCastTheDecidingVoteOnBatches()
+    {
+        const ClusterBench bench("healthy-base", {"tx-0"});
+        overwrite(logOf(replicaOf(3, "tx-0"), 0), 4096, healthyBytes(3, "tx-3").substr(4096, 4096));
+        fs::remove(logOf(replicaOf(1, "tx-0"), 0));
+        VERIFY_SAYS(bench.screen(), "different records at offset 20, and no third one decides");
+        QCOMPARE(bench.run(std::string("repair --yes ") + kPaths).exitCode, 4);
+        QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
+    }
+
+    void aWrongHeaderIsCorrectedBeforeAnythingIsGivenUp()
+    {
+        const ClusterBench bench("healthy-base", {"rf2-2"});
+        overwrite(logOf(replicaOf(1, "rf2-2"), 840), 4096, std::string(4096, '\0'));
+        overwrite(logOf(replicaOf(3, "rf2-2"), 840), 3, "\x01"); // in the first base offset
+        QVERIFY2(!mentions(bench.screen(), "--accept-loss"), bench.screen().c_str());
+        QCOMPARE(bench.followAll(), "");
+        QVERIFY(logBytes(replicaOf(1, "rf2-2")) == healthyBytes(1, "rf2-2"));
+        QVERIFY(logBytes(replicaOf(3, "rf2-2")) == healthyBytes(3, "rf2-2"));
+    }
+
+    /// The marker at offset 504 aborted its transaction.
+    void deletedTransactionIndexesProveNoCommit()
+    {
+        const ClusterBench bench("healthy-base", {"tx-1"});
+        for (const int node : {1, 2, 3}) {
+            overwrite(logOf(replicaOf(node, "tx-1"), 424), 17284, std::string(78, '\0'));
+            for (const auto& entry : fs::directory_iterator(replicaOf(node, "tx-1", "healthy-base"))) {
+                if (entry.path().extension() == ".txnindex") {
+                    fs::remove(replicaOf(node, "tx-1") / entry.path().filename());
+                }
+            }
+        }
+        const std::string before = logBytes(replicaOf(1, "tx-1"));
+        bench.run(std::string("repair --yes --lossless ") + kPaths);
+        QVERIFY(logBytes(replicaOf(1, "tx-1")) == before);
+    }
+
+    /// Retention cuts the leader epochs at once, and the log start offset is checkpointed up to a minute later.
+    void aKillDuringRetentionIsNoDamage()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0"});
+        replaceInFile(replicaOf(3, "plain-0") + "/leader-epoch-checkpoint", "\n0 0\n", "\n0 140\n");
+        fs::remove("kafka-3/.kafka_cleanshutdown");
+        QVERIFY2(!mentions(bench.screen(), "lepoch-mismatch-batches"), bench.screen().c_str());
     }
 
     void runningBrokersAreTakenOneAtATime()
@@ -353,7 +427,7 @@ private Q_SLOTS:
         QVERIFY(logBytes(replicaOf(3, "plain-2")) != healthyBytes(3, "plain-2"));
     }
 
-    void manyPartitionsGetOneTableAndOneCommand()
+    void manyPartitionsGetOneIncidentAndOneCommand()
     {
         const std::set<std::string> partitions{"plain-0", "plain-1", "plain-2", "plain-3", "plain-4", "plain-5"};
         const ClusterBench bench("healthy-base", partitions);
@@ -363,7 +437,7 @@ private Q_SLOTS:
         const QString screen = QString::fromStdString(bench.screen());
         QCOMPARE(screen.count(u"seglens repair"), 1);
         for (const std::string& dir : partitions) {
-            QVERIFY2(screen.contains(QString::fromStdString("kafka-2/" + dir)), qPrintable(screen));
+            QVERIFY2(screen.contains(QString::fromStdString(dir)), qPrintable(screen));
         }
         QCOMPARE(bench.followAll(), "");
     }

@@ -196,7 +196,7 @@ private Q_SLOTS:
         add("d-torn-tails", "orders-0", "replica-incomplete loss;", "can discard 300 acknowledged|intact on broker 3");
         add("e-offsets-flip", "__consumer_offsets-1", "replica-incomplete wrong;",
             "billing and shipping|NOT_COORDINATOR");
-        add("f1-metadata-one", "", "replica-incomplete loss;", "A majority of the voters is intact");
+        add("f1-metadata-one", "", "replica-incomplete degraded;", "A majority of the voters is intact");
         add("f2-metadata-two", "", "replica-incomplete loss;", "roll back its metadata|intact on broker 3");
         add("f3-metadata-salvaged", "", "replica-incomplete fatal;", "stops broker 1|offset 119");
         add("h-unclean-election", "audit-0", "replica-diverged loss;", "only copy of 300 records|--from 500");

@@ -110,7 +110,7 @@ private Q_SLOTS:
         for (const std::string& part :
              {incident.value("title", "?"), std::string("What happened"), std::string("<svg class=\"timeline"),
               std::string("What is at risk"), std::string("-0, 49 to 180"), std::string("What to do"),
-              std::string("seglens check logs<"), std::string("What was checked"), std::string("What was not checked"),
+              std::string("seglens check logs"), std::string("What was checked"), std::string("What was not checked"),
               std::string("<nav>"), std::string("batch-crc-mismatch")}) {
             at = page.find(part, at);
             QVERIFY2(at != std::string::npos, part.c_str());
@@ -138,7 +138,7 @@ private Q_SLOTS:
             const std::string page = test::asText(test::readFile(root + name));
             std::size_t at = 0;
             for (const char* const part : {">300 missing<", ">100 missing<", ">200 at risk<", ">300 at risk<",
-                                           "orders-0, 8500 to 8799", "All saved.", "seglens repair "}) {
+                                           "orders-0, 8500 to 8799", "All saved", "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
@@ -203,7 +203,7 @@ private Q_SLOTS:
                                          "--config-file",
                                          place + "/s.properties"};
         const QString page = QString::fromStdString(test::runCli(args).out);
-        QVERIFY2(page.contains(QRegularExpression(QStringLiteral("seglens repair \\$?'?logs/orders-0"))),
+        QVERIFY2(page.contains(QRegularExpression(QStringLiteral("seglens repair \\$?'?logs\\b"))),
                  qPrintable(page));
         QVERIFY2(!page.contains(u"private") && !page.contains(root.path()), qPrintable(page));
         args.emplace_back("--local-paths");
@@ -248,16 +248,18 @@ private Q_SLOTS:
         QVERIFY(demo.json("short")["repairs"].empty());
     }
 
-    void salvageIsFollowedByPlace()
+    void theVerdictBeforeTheLastRepairIsKept()
     {
         const TicketCase demo;
         const std::string log = demo.logs + "/orders-0/00000000000000000554.log";
         std::vector<std::byte> bytes = test::readFile(log);
         bytes.at(100) ^= std::byte{0xFF};
         test::writeFile(log, bytes);
-        const test::Json before = demo.json("short");
-        for (const std::size_t i : {0U, 1U}) {
-            const test::CliRun run = demo.execute(before["commands"].at(i));
+        const test::Json commands = demo.json("short")["commands"];
+        test::Json before;
+        for (const std::size_t i : {0U, 1U}) { // the demo's index, then the batch
+            before = demo.json("short");
+            const test::CliRun run = demo.execute(commands.at(i));
             QVERIFY2(run.exitCode == 0, run.err.c_str());
         }
         const test::Json after = demo.json("short");
@@ -321,7 +323,7 @@ private Q_SLOTS:
         const std::string page = TicketCase(cluster.path().toStdString()).report("r.md");
         for (const char* words : {"Broker ID: 1, 2", "| broker1/orders-0 | 0 | 3369 | 3369 | 3001 |",
                                   "| broker2/orders-0 | 0 | 3369 | 3369 | 3002 |",
-                                  "logs/broker2 --finding idx-positions-not-increasing --lossless"}) {
+                                  "seglens repair logs --lossless"}) {
             QVERIFY2(page.find(words) != std::string::npos, words);
         }
     }

@@ -146,7 +146,7 @@ bool isCase(Session& session)
     if (paths.front() == "-" || core::isArchive(paths.front())) {
         return false;
     }
-    const core::Result<core::Opened> input = openOnce(session, paths.front());
+    const core::Result<core::Opened> input = core::openInput(paths.front(), session.context());
     const bool specific = arguments.lossless || arguments.acceptLoss || !arguments.findings.empty();
     return input && ((input.value().logDirs != nullptr && input.value().logDirs->brokers().size() > 1) ||
                      (specific && input.value().match == core::Opened::Match::Below));

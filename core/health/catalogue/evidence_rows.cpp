@@ -178,7 +178,7 @@ const CheckRow kEvidenceRows[] = {
                                          "log.dir={ignored} has no effect, because log.dirs={used} takes precedence.")},
                    .consequence = {CORE_TEXT("core", "The broker stores its records in {used}, not in {ignored}.")}}}},
     {.info = {"setting-invalid", Depth::Glance, CORE_TEXT("core", "A setting has an invalid value"),
-              CORE_TEXT("core", "Kafka parses all its settings before it loads a log, and exits at the first value "
+              CORE_TEXT("core", "Kafka parses all its settings before it loads a log. It exits at the first value "
                                 "that is not of the setting's type."),
               kEvidenceSection},
      .facts = {{"source", FactKind::Name, CORE_TEXT("core", "File")},

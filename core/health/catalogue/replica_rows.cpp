@@ -13,13 +13,14 @@ constexpr FactSpec kWhereIntact{"intact", FactKind::Words};
 constexpr FactSpec kMetadataTime{"metadataTime", FactKind::Time, CORE_TEXT("core", "Last record of the metadata log")};
 
 /// A restore also rebuilds the files that are derived from the log.
-constexpr Explains kEffectsOnReplicas{Explains::AllReplicas,
-                                      {Trait::Replicas | Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap |
-                                           Trait::MissingRecords | Trait::BeyondLogEnd | Trait::OffsetIndex |
-                                           Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs |
-                                           Trait::LostMarker | Trait::SkippedByRecovery,
-                                       "seg-first-missing seg-active-missing seg-gap kraft-log-gap pid-sequence-gap "
-                                       "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
+constexpr Explains kEffectsOnReplicas{
+    Explains::AllReplicas,
+    {Trait::Replicas | Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap | Trait::MissingRecords |
+         Trait::BeyondLogEnd | Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot |
+         Trait::LeaderEpochs | Trait::LostMarker | Trait::SkippedByRecovery,
+     "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment "
+     "seg-first-missing seg-active-missing seg-gap kraft-log-gap pid-sequence-gap "
+     "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
 constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,
                               CORE_TEXT("core", "Copy the missing batches from the other replicas.")};
@@ -88,8 +89,9 @@ constexpr StepSpec kExportTail{
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
-    .text = CORE_TEXT("core", "The offsets of the exported records now belong to other records. Once the cluster runs, "
-                              "produce them again if they are still needed."),
+    .text =
+        CORE_TEXT("core", "The offsets of the exported records now belong to other records. Start the brokers, "
+                          "and produce the records again if they are still needed. Until then, a check reports them."),
     .kind = StepSpec::OnCluster};
 
 const CheckRow kReplicaRows[] = {

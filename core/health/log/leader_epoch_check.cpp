@@ -183,14 +183,17 @@ LeaderEpochCheck::Range LeaderEpochCheck::rangeOf(Offset offset) const
 }
 
 /// Where the entries of the file may begin. The metadata log starts at its oldest snapshot, inside a segment, and no
-/// checkpoint says so. A running broker writes a new log start offset up to a minute after it has cut this file.
+/// checkpoint says so. A broker writes a new log start offset up to a minute after it has cut this file, and may be
+/// running or have been killed by then.
 Offset LeaderEpochCheck::startOfFile() const
 {
     const PartitionDir& partition = context_.partition();
     const Offset start = partition.logStart().value_or(Offset{0});
     const bool snapshots = std::ranges::any_of(
         partition.files, [](const NamedFile& file) { return file.name.kind == FileKind::KraftSnapshot; });
-    return snapshots || partition.frozen != nullptr ? std::max(start, entries_.front().startOffset) : start;
+    const Offset first = entries_.front().startOffset;
+    const bool killed = context_.start() == StartKind::Unclean && partition.segment(first) != nullptr;
+    return snapshots || killed || partition.frozen != nullptr ? std::max(start, first) : start;
 }
 
 void LeaderEpochCheck::compare(const Point& point)

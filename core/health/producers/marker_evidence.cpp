@@ -395,8 +395,41 @@ private:
             const Offset end = std::min(hole.to, segment.nextBase.value_or(kNoEnd));
             return visit != visited_.end() && visit->second.indexIsSound &&
                    (visit->second.filled.contains(&hole) || isIndexedIn(segment, hole)) &&
-                   (end <= flushed || end <= visit->second.lastIndexed + 1);
+                   (end <= flushed || end <= visit->second.lastIndexed + 1) && (segment.txnIndex || !lacksTxnIndexes());
         });
+    }
+
+    /// Some segment has an ABORT marker and no transaction index. Then the absence of another one proves nothing.
+    bool lacksTxnIndexes() const
+    {
+        if (!lacksTxnIndexes_) {
+            lacksTxnIndexes_ = std::ranges::any_of(
+                copy_.segments, [this](const Segment& segment) { return !segment.txnIndex && abortsRecords(segment); });
+        }
+        return *lacksTxnIndexes_;
+    }
+
+    bool abortsRecords(const Segment& segment) const
+    {
+        const Result<FileContent> content = openFile(copy_, segment.log.name);
+        std::set<std::int64_t> open;
+        BatchDecoder decoder;
+        bool aborts = false;
+        const auto take = [&](const WalkBlock& block) {
+            for (const WalkedBatch& batch : block.batches) {
+                if (!batch.crcValid() || !batch.header.isTransactional()) {
+                    continue;
+                }
+                if (const std::optional<TxnMarker> marker =
+                        readTxnMarker(decoder, content.value().bytes(), batch.header)) {
+                    aborts = (open.erase(marker->producerId) > 0 && marker->abort) || aborts;
+                } else if (batch.header.count > 0 && open.size() < kMostWithRecords) {
+                    open.insert(batch.header.producerId);
+                }
+            }
+            return !aborts;
+        };
+        return !content || !walkLog(content.value(), {}, context_, take) || aborts;
     }
 
     static constexpr std::size_t kMostWithRecords = 100'000;
@@ -410,6 +443,7 @@ private:
     std::map<Offset, Visit> visited_;
     std::map<const LogHole*, std::int64_t> dataOffsets_;
     std::map<const LogHole*, std::int64_t> markers_; // that were read in it so far
+    mutable std::optional<bool> lacksTxnIndexes_;
     BatchDecoder decoder_;
     // Of the segment that is being read.
     Visit* visit_ = nullptr;

@@ -194,6 +194,9 @@ void SnapshotWalk::lookForMissing(const SnapshotFile& file, const ProducerSnapsh
 
 void SnapshotWalk::reportMismatch(const SnapshotFile& file, const Difference& first, PlaceList places)
 {
+    if (context_.isMarkedDelete()) { // a broker that loads such a directory skips its producers
+        return;
+    }
     FindingDraft finding = snapshotFinding(context_, "psnap-content-mismatch", Severity::Wrong, file);
     finding.fact("producerId", first.missing ? first.replayed.producerId : first.stored.producerId);
     const auto addIfDifferent = [&](auto field, const char* storedKey, const char* logKey) {

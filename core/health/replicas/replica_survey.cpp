@@ -84,6 +84,15 @@ private:
         return walked && whole;
     }
 
+    /// The checkpoints lag, except after a clean shutdown. But no later batch has an epoch that had already ended.
+    std::optional<Offset> provenEnd(const BatchHeader& header) const
+    {
+        const bool closed = files_.root->cleanMarker && files_.recoveryPoint;
+        const bool outdated = header.baseOffset >= checkpointedEnd_ && header.partitionLeaderEpoch >= 0 &&
+                              state_.epochAt(header.baseOffset) > header.partitionLeaderEpoch;
+        return closed || outdated ? std::optional(checkpointedEnd_) : std::nullopt;
+    }
+
     /// Batches that must not take part in the sequence of offsets, because they would displace the log's own.
     bool isStray(const Segment& segment, const WalkedBatch& batch)
     {
@@ -99,7 +108,8 @@ private:
         if (!batch.crcValid()) {
             return false;
         }
-        if (segment.nextBase && header.baseOffset >= *segment.nextBase && header.baseOffset != expected_ &&
+        const std::optional<Offset> end = segment.nextBase ? segment.nextBase : provenEnd(header);
+        if (end && header.baseOffset >= *end && header.baseOffset != std::max(expected_, segment.base) &&
             !header.isLegacy()) {
             misplaced_.emplace_back(segment.base, pos);
             return true;
@@ -230,7 +240,30 @@ private:
     bool isGapMissing(OffsetSpan gap, Offset segment) const
     {
         return !isCompacted() || gap.from < files_.segments.front().base ||
-               (!state_.running && gap.from >= state_.cleanedTo && gap.to == segment);
+               (!state_.running && ((gap.from >= state_.cleanedTo && gap.to == segment) || isIndexed(gap)));
+    }
+
+    /// An offset index has entries in the gap, but its log is empty or gone.
+    bool isIndexed(OffsetSpan gap) const
+    {
+        return std::ranges::any_of(files_.files, [&](const NamedFile& file) {
+            if (file.name.kind != FileKind::OffsetIndex || file.name.state != FileState::Live || !file.name.base ||
+                *file.name.base < gap.from || *file.name.base >= gap.to) {
+                return false;
+            }
+            const Segment* const segment = files_.segment(*file.name.base);
+            // A crash while the cleaner deletes a segment also leaves an index without its log.
+            const bool lost = segment != nullptr ? segment->log.size == 0 : !hasDeletedLog(*file.name.base);
+            const Result<FileContent> content = lost ? openFile(files_, file.entry.name) : Error{};
+            return content && OffsetIndexView(content.value(), *file.name.base).entries() > 0;
+        });
+    }
+
+    bool hasDeletedLog(Offset base) const
+    {
+        return std::ranges::any_of(files_.files, [base](const NamedFile& file) {
+            return file.name.kind == FileKind::Log && file.name.base == base;
+        });
     }
 
     /// Retention also removes the leader epochs of what it deletes, and tiered storage checkpoints the log start.
@@ -283,6 +316,7 @@ private:
     const RunContext& context_;
     ReplicaState state_;
     OffsetSequence sequence_;
+    const Offset checkpointedEnd_ = checkpointedEnd(files_);
     Offset expected_ = {-1};       // after the last valid batch
     std::vector<Place> misplaced_; // batches with a valid CRC whose header does not fit
 };

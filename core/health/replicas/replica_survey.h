@@ -33,6 +33,7 @@ struct ReplicaFiles {
     std::uint64_t digest = 0;              // of the batches in SurveyOptions::digested
     Offset gaplessFrom = {};               // from here to its end, it has a record at every offset
     std::vector<SegmentSpan> foreign = {}; // in order. A survey takes the batches in them for corrupt bytes
+    OffsetSet disputed = {};               // another replica has other batches there, and nothing decides
 };
 
 struct SurveyedPartition {

@@ -39,12 +39,13 @@ struct Unconfirmed {
     bool takesTheirPlace = false; // it lies where the others' earlier batches would, and beyond every checkpoint
 
     bool isOutvoted() const { return takesTheirPlace || (byTwo && (sameEpoch || byCheckpoint || agreesLater)); }
+    bool isDisputed() const { return contradicted && (sameEpoch || byCheckpoint || agreesLater); }
     /// With one other replica, the replica's own files must cast the second vote.
     bool isSuspect() const
     {
         const bool small = bytes.end - bytes.pos <= kMostMisdirectedBytes;
         const bool torn = (afterCorruption && beforeCorruption) || (small && (afterCorruption || beforeCorruption));
-        return contradicted && ((torn && (sameEpoch || byCheckpoint || agreesLater)) || (byCheckpoint && agreesLater));
+        return isDisputed() && (torn || (byCheckpoint && agreesLater));
     }
 };
 
@@ -243,12 +244,16 @@ std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, const R
         const OffsetSet elsewhere(std::move(doubted));
         std::vector<SegmentSpan>& foreign = surveyed.files[voter.replica()].foreign;
         const std::size_t known = foreign.size();
+        std::vector<OffsetSpan> disputed;
         for (const Unconfirmed& each : voter.stretches()) {
             const OffsetSet own({each.offsets});
             if (each.isOutvoted() || (each.isSuspect() && own - elsewhere == own)) {
                 foreign.push_back(each.bytes);
+            } else if (each.isDisputed()) {
+                disputed.push_back(each.offsets);
             }
         }
+        surveyed.files[voter.replica()].disputed = OffsetSet(std::move(disputed));
         if (foreign.size() > known) {
             std::ranges::sort(foreign);
             changed.push_back(voter.replica());

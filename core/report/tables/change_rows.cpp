@@ -148,20 +148,26 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&
     for (const LostRange& lost : plan.lost) {
         const TextArg from = arg::offset(lost.from.value);
         const TextArg bytes = arg::count(static_cast<std::int64_t>(lost.bytes));
-        if (lost.records > 0) {
-            const Text records{
-                {CORE_TEXT_N("core", "lost: %n records of batches that repeat offsets before %1, bytes %2"),
-                 "lost: %n record of batches that repeat offsets before %1, bytes %2"},
-                {from, bytes},
-                static_cast<std::int64_t>(lost.records)};
-            line(sentence("  %1", {arg::text(records)}));
-        } else if (lost.to > lost.from) {
-            indented("  %1", CORE_TEXT("core", "lost: offsets %1 to %2, bytes %3"),
-                     {from, arg::offset(lost.to.value - 1), bytes});
-        } else {
-            indented("  %1", CORE_TEXT("core", "lost: bytes %2 from offset %1 on, containing no complete batch"),
-                     {from, bytes});
+        const TextArg last = arg::offset(lost.to.value - 1);
+        Text text =
+            lost.records > 0 && lost.bytes > 0
+                ? Text{{CORE_TEXT_N("core", "lost: %n records of batches that repeat offsets before %1, bytes %2"),
+                        "lost: %n record of batches that repeat offsets before %1, bytes %2"},
+                       {from, bytes},
+                       static_cast<std::int64_t>(lost.records)}
+            : lost.records > 0
+                ? Text{{CORE_TEXT_N("core", "lost: %n records from offset %1 on that only this replica has"),
+                        "lost: %n record at offset %1 that only this replica has"},
+                       {from},
+                       static_cast<std::int64_t>(lost.records)}
+            : lost.to > lost.from
+                ? sentence(CORE_TEXT("core", "lost: offsets %1 to %2, bytes %3"), {from, last, bytes})
+                : sentence(CORE_TEXT("core", "lost: bytes %2 from offset %1 on, containing no complete batch"),
+                           {from, bytes});
+        if (!lost.dir.empty() && joinPath(plan.rootPath, lost.dir) != plan.partitionPath) {
+            text = sentence(CORE_TEXT("core", "%1 (in %2)"), {arg::text(text), arg::path(lost.dir)});
         }
+        line(sentence("  %1", {arg::text(text)}));
     }
     for (const ChangedTransaction& transaction : plan.transactions) {
         indented("  %1", CORE_TEXT("core", "transaction: %1"), {arg::text(transaction.consequence)});
