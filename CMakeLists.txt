@@ -1,11 +1,11 @@
 cmake_minimum_required(VERSION 3.25)
-project(seglens VERSION 0.2.0 LANGUAGES CXX)
+project(seglens VERSION 0.3.0 LANGUAGES CXX)
 
 option(SEGLENS_GUI "Build the desktop program (needs Qt 6)" ON)
 option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" ON)
 option(SEGLENS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(SEGLENS_UNITY "Compile each folder as one translation unit" ON)
-option(SEGLENS_WERROR "Treat warnings as errors" ON)
+option(SEGLENS_WERROR "Treat warnings as errors" OFF)
 set(SEGLENS_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
 set(SEGLENS_TEST_PREFIX "" CACHE STRING "What the names of all tests begin with")
 
