@@ -98,6 +98,8 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     if (!made) {
         return made.error();
     }
+    std::ranges::stable_sort(planned.transfers, {},
+                             [](const Transfer& each) { return std::tie(each.partition, each.to); });
     std::vector<core::RepairPlan>& plans = made.value();
     core::RepairPlan all;
     all.verb = "repair";
