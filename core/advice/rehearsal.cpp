@@ -341,7 +341,7 @@ private:
             state_.emplace(std::move(*next));
         }
         std::ranges::sort(step.incidents);
-        step.incidents.erase(std::ranges::unique(step.incidents).begin(), step.incidents.end());
+        step.incidents.erase(std::unique(step.incidents.begin(), step.incidents.end()), step.incidents.end());
         describe(step, usedWays, fixes);
         steps_.push_back(std::move(step));
     }

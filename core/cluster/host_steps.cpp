@@ -250,7 +250,7 @@ std::vector<Step> orderedSteps(std::vector<HostProcedure> procedures, std::span<
     std::vector<Step> steps = orderSteps(procedures, std::move(repairs), hosts, {});
     for (Step& step : steps) {
         std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
-        step.incidents.erase(std::ranges::unique(step.incidents).begin(), step.incidents.end());
+        step.incidents.erase(std::unique(step.incidents.begin(), step.incidents.end()), step.incidents.end());
         if (step.kind == StepSpec::Check) {
             step.text = sentence(CORE_TEXT("core", "%1 To check, delete any fetched copies, then collect and merge the "
                                                    "results again."),

@@ -148,7 +148,8 @@ private:
         const bool byStaleMetadata =
             finding.has(Trait::ForeignTopicId) && refetched_.contains({finding.logDir, kClusterMetadataDir}) &&
             case_.brokerOf(finding.logDir).cluster != nullptr && case_.brokerOf(finding.logDir).cluster->topics.empty();
-        const auto outcome = outcomes_.find({finding.logDir, byStaleMetadata ? kClusterMetadataDir : finding.partition()});
+        const auto outcome =
+            outcomes_.find({finding.logDir, byStaleMetadata ? kClusterMetadataDir : finding.partition()});
         if (outcome != outcomes_.end() && (byStaleMetadata || outcome->second.explains(finding))) {
             outcome->second.cap(finding);
         }

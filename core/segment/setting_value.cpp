@@ -135,7 +135,7 @@ Text expectedInsteadOf(const std::string& name, std::string_view text)
     }
     const std::optional<std::int64_t> number = settingNumber(value);
     if (!number) {
-        return sentence(CORE_TEXT("core", "a whole number"));
+        return sentence(CORE_TEXT("core", "an integer"));
     }
     const std::int64_t most = type == SettingType::Short ? INT16_MAX : type == SettingType::Int ? INT32_MAX : INT64_MAX;
     if (*number > most || *number < -most - 1) {

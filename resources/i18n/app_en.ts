@@ -32,44 +32,6 @@
     </message>
 </context>
 <context>
-    <name>ui::FindView</name>
-    <message numerus="yes">
-        <source>%Ln matches in %1.</source>
-        <translation>
-            <numerusform>%Ln match in %1.</numerusform>
-            <numerusform>%Ln matches in %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Searching… %Ln matches so far.</source>
-        <translation>
-            <numerusform>Searching… %Ln match so far.</numerusform>
-            <numerusform>Searching… %Ln matches so far.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped after %Ln matches. The rest was not searched.</source>
-        <translation>
-            <numerusform>Stopped after %Ln match. The rest was not searched.</numerusform>
-            <numerusform>Stopped after %Ln matches. The rest was not searched.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln matches. %1</source>
-        <translation>
-            <numerusform>%Ln match. %1</numerusform>
-            <numerusform>%Ln matches. %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln matches. All segments were searched.</source>
-        <translation>
-            <numerusform>%Ln match. All segments were searched.</numerusform>
-            <numerusform>%Ln matches. All segments were searched.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::FindingModel</name>
     <message numerus="yes">
         <source>%1, %Ln finding(s)</source>
@@ -100,6 +62,114 @@
         <translation>
             <numerusform>No findings. %Ln segment, %1 batches read.</numerusform>
             <numerusform>No findings. %Ln segments, %1 batches read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::HexView</name>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln record</numerusform>
+            <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::IncidentCard</name>
+    <message numerus="yes">
+        <source>%Ln finding(s)</source>
+        <translation>
+            <numerusform>%Ln finding</numerusform>
+            <numerusform>%Ln findings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::IncidentList</name>
+    <message numerus="yes">
+        <source>%Ln note(s)</source>
+        <translation>
+            <numerusform>%Ln note</numerusform>
+            <numerusform>%Ln notes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexDiagram</name>
+    <message numerus="yes">
+        <source>skips %Ln batch(es)</source>
+        <translation>
+            <numerusform>skips %Ln batch</numerusform>
+            <numerusform>skips %Ln batches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexHealthPanel</name>
+    <message numerus="yes">
+        <source>Rebuild %Ln index(es)</source>
+        <translation>
+            <numerusform>Rebuild %Ln index</numerusform>
+            <numerusform>Rebuild %Ln indexes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexesView</name>
+    <message numerus="yes">
+        <source>%Ln entry(s)</source>
+        <translation>
+            <numerusform>%Ln entry</numerusform>
+            <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::LogView</name>
+    <message numerus="yes">
+        <source>%Ln batch(es)</source>
+        <translation>
+            <numerusform>%Ln batch</numerusform>
+            <numerusform>%Ln batches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln record</numerusform>
+            <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es); some data could not be read</source>
+        <translation>
+            <numerusform>%Ln match; some data could not be read</numerusform>
+            <numerusform>%Ln matches; some data could not be read</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PartitionsModel</name>
+    <message numerus="yes">
+        <source>%Ln partition(s)</source>
+        <translation>
+            <numerusform>%Ln partition</numerusform>
+            <numerusform>%Ln partitions</numerusform>
         </translation>
     </message>
 </context>
@@ -194,17 +264,6 @@
     </message>
 </context>
 <context>
-    <name>ui::PlanStrips</name>
-    <message numerus="yes">
-        <source>%1: %Ln segment(s), %2</source>
-        <extracomment>a strip as a screen reader speaks it: which log, how many segments it has, what is said of it</extracomment>
-        <translation>
-            <numerusform>%1: %Ln segment, %2</numerusform>
-            <numerusform>%1: %Ln segments, %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::PlanTopicId</name>
     <message numerus="yes">
         <source>Invalid topic id: %Ln character(s), expected %1.</source>
@@ -249,6 +308,16 @@
     </message>
 </context>
 <context>
+    <name>ui::RecordListModel</name>
+    <message numerus="yes">
+        <source>%Ln record(s), %1</source>
+        <translation>
+            <numerusform>%Ln record, %1</numerusform>
+            <numerusform>%Ln records, %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ReportDialog</name>
     <message numerus="yes">
         <source>The %Ln selected partition(s)</source>
@@ -265,40 +334,6 @@
         <translation>
             <numerusform>%1 did not finish loading within %n second.</numerusform>
             <numerusform>%1 did not finish loading within %n seconds.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::LogView</name>
-    <message numerus="yes">
-        <source>%Ln batch(es)</source>
-        <translation>
-            <numerusform>%Ln batch</numerusform>
-            <numerusform>%Ln batches</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln match(es)</source>
-        <translation>
-            <numerusform>%Ln match</numerusform>
-            <numerusform>%Ln matches</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s)</source>
-        <translation>
-            <numerusform>%Ln record</numerusform>
-            <numerusform>%Ln records</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::RecordListModel</name>
-    <message numerus="yes">
-        <source>%Ln record(s), %1</source>
-        <translation>
-            <numerusform>%Ln record, %1</numerusform>
-            <numerusform>%Ln records, %1</numerusform>
         </translation>
     </message>
 </context>
@@ -331,19 +366,36 @@
     </message>
 </context>
 <context>
-    <name>ui::TimelineView</name>
-    <message numerus="yes">
-        <source>%Ln segment(s), zoom in to see each</source>
-        <translation>
-            <numerusform>%Ln segment, zoom in to see it</numerusform>
-            <numerusform>%Ln segments, zoom in to see each</numerusform>
-        </translation>
-    </message>
+    <name>ui::TimelineOverview</name>
     <message numerus="yes">
         <source>%Ln segment(s)</source>
         <translation>
             <numerusform>%Ln segment</numerusform>
             <numerusform>%Ln segments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TimelineView</name>
+    <message numerus="yes">
+        <source>%Ln segment(s)</source>
+        <translation>
+            <numerusform>%Ln segment</numerusform>
+            <numerusform>%Ln segments</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %Ln batch(es) in view</source>
+        <translation>
+            <numerusform>%1 · %Ln batch in view</numerusform>
+            <numerusform>%1 · %Ln batches in view</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln record</numerusform>
+            <numerusform>%Ln records</numerusform>
         </translation>
     </message>
 </context>
@@ -357,54 +409,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Plan rebuild of %Ln file(s)…</source>
-        <translation>
-            <numerusform>Plan rebuild of %Ln file…</numerusform>
-            <numerusform>Plan rebuild of %Ln files…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Plan repair of %Ln partition(s)…</source>
         <translation>
             <numerusform>Plan repair of %Ln partition…</numerusform>
             <numerusform>Plan repair of %Ln partitions…</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::IncidentCard</name>
-    <message numerus="yes">
-        <source>%Ln finding(s)</source>
-        <translation>
-            <numerusform>%Ln finding</numerusform>
-            <numerusform>%Ln findings</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::IncidentList</name>
-    <message numerus="yes">
-        <source>%Ln note(s)</source>
-        <translation>
-            <numerusform>%Ln note</numerusform>
-            <numerusform>%Ln notes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::PartitionsModel</name>
-    <message numerus="yes">
-        <source>%Ln partition(s)</source>
-        <translation>
-            <numerusform>%Ln partition</numerusform>
-            <numerusform>%Ln partitions</numerusform>
         </translation>
     </message>
 </context>

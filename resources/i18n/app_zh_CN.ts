@@ -1202,14 +1202,6 @@
         <translation>大小</translation>
     </message>
     <message>
-        <source>Offset index</source>
-        <translation>偏移量索引</translation>
-    </message>
-    <message>
-        <source>Time index</source>
-        <translation>时间索引</translation>
-    </message>
-    <message>
         <source>Transaction index</source>
         <translation>事务索引</translation>
     </message>
@@ -3588,10 +3580,6 @@
         </translation>
     </message>
     <message>
-        <source>A segment other than the active one is empty. Log compaction and forced rolls leave such segments. Some older Kafka versions left one for every 2147483647 offsets of a compacted topic.</source>
-        <translation>活跃段之外的某个日志段为空。日志压实和强制滚动会留下这样的日志段。部分旧版 Kafka 在压实主题中每 2147483647 个偏移量就会留下一个。</translation>
-    </message>
-    <message>
         <source>Last empty segment (of the first 100)</source>
         <translation>最后一个空日志段（前 100 个之中）</translation>
     </message>
@@ -4110,10 +4098,6 @@
         <translation>
             <numerusform>偏移量索引损坏：有 %n 个索引项指向日志段 {segment}（{logSize}）的完整批次之外。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The log was truncated manually or by the file system, or the index is from another replica.</source>
-        <translation>日志被手动截断或被文件系统截断，或索引来自其他副本。</translation>
     </message>
     <message>
         <source>A fetch that uses such an entry continues in the next segment, so consumers skip the records in between.</source>
@@ -6744,16 +6728,8 @@
         <translation>日志目录本身不在修复范围内：请手动执行 chown 和 chmod。</translation>
     </message>
     <message>
-        <source>Corruption inside a log is never repaired in place. Run salvage to copy the valid batches to another directory.</source>
-        <translation>日志内部的损坏不会就地修复。请运行 salvage，将有效批次复制到另一个目录。</translation>
-    </message>
-    <message>
         <source>The correct value of some fields is uncertain, or there are too many for one repair. Check again afterwards.</source>
         <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
-    </message>
-    <message>
-        <source>The next startup runs log recovery and truncates the log at the first corrupt batch. Run salvage before starting the broker.</source>
-        <translation>下次启动会执行日志恢复，并在第一个损坏的批次处截断日志。请在启动 broker 之前运行 salvage。</translation>
     </message>
     <message>
         <source>%1 is not a valid topic id (expected 22 characters of URL-safe base64).</source>
@@ -8164,10 +8140,6 @@
         <translation>仅当其他控制器仍保有元数据时才启动此节点。否则请先恢复原来的 __cluster_metadata-0。</translation>
     </message>
     <message>
-        <source>Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties, and rename them back to TOPIC-PARTITION.</source>
-        <translation>保留 -stray 目录。停止 broker，恢复原来的 __cluster_metadata-0 及其 meta.properties，再把这些目录改回 TOPIC-PARTITION。</translation>
-    </message>
-    <message>
         <source>Controller is no longer a voter</source>
         <translation>控制器不再是投票者</translation>
     </message>
@@ -9286,10 +9258,6 @@
         <translation>保留：保留策略不作用于 stray 分区。</translation>
     </message>
     <message>
-        <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Salvage or restore that partition first.</source>
-        <translation>此方案会触发日志恢复并截断 %1。启动时丢弃的完好记录将从 %3 条增至 %2 条。请先抢救或恢复该分区。</translation>
-    </message>
-    <message>
         <source>Kafka rejected a batch as corrupt</source>
         <translation>Kafka 因批次损坏而拒绝了它</translation>
     </message>
@@ -10338,64 +10306,12 @@
         <translation>尚未通过扫描验证。</translation>
     </message>
     <message>
-        <source>Last entry at or before the time</source>
-        <translation>不晚于该时间的最后一项</translation>
-    </message>
-    <message>
         <source>Timestamp</source>
         <translation>时间戳</translation>
     </message>
     <message>
-        <source>Last entry at or below the offset</source>
-        <translation>不大于该偏移量的最后一项</translation>
-    </message>
-    <message>
-        <source>Choose the segment</source>
-        <translation>选择日志段</translation>
-    </message>
-    <message>
-        <source>First one that reaches the time</source>
-        <translation>第一个达到该时间的日志段</translation>
-    </message>
-    <message>
-        <source>Largest base offset at or below the offset</source>
-        <translation>不大于该偏移量的最大基准偏移量</translation>
-    </message>
-    <message>
         <source>Segment %1</source>
         <translation>日志段 %1</translation>
-    </message>
-    <message>
-        <source>No segment matches</source>
-        <translation>没有匹配的日志段</translation>
-    </message>
-    <message numerus="yes">
-        <source>Entry %1, after %n comparisons</source>
-        <translation>
-            <numerusform>索引项 %1，比较 %n 次</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No entry: from the segment start</source>
-        <translation>无索引项：从日志段开头开始</translation>
-    </message>
-    <message>
-        <source>Scan batches</source>
-        <translation>扫描批次</translation>
-    </message>
-    <message>
-        <source>Until one reaches the target</source>
-        <translation>直到某个批次达到目标</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n batches skipped</source>
-        <translation>
-            <numerusform>跳过 %n 个批次</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nearby records</source>
-        <translation>附近的记录</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -10428,10 +10344,6 @@
     <message>
         <source>at or above the target</source>
         <translation>大于或等于目标</translation>
-    </message>
-    <message>
-        <source>Enter an offset or a time to see how the broker finds its record.</source>
-        <translation>输入偏移量或时间，查看 broker 如何找到对应的记录。</translation>
     </message>
     <message>
         <source>Next roll</source>
@@ -11248,10 +11160,6 @@
         <translation>%1 中没有 Kafka 数据</translation>
     </message>
     <message>
-        <source>%1; %2</source>
-        <translation>%1；%2</translation>
-    </message>
-    <message>
         <source>a downgrade applies to a whole log dir</source>
         <translation>降级只适用于整个日志目录</translation>
     </message>
@@ -11752,10 +11660,6 @@
         <translation>正则表达式无效：%1</translation>
     </message>
     <message>
-        <source>batch without readable records</source>
-        <translation>没有可读记录的批次</translation>
-    </message>
-    <message>
         <source>the segment has changed</source>
         <translation>日志段已发生变化</translation>
     </message>
@@ -12152,10 +12056,6 @@
         <translation>副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
     </message>
     <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, use the leader epochs to decide which range is correct, and remove the other.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请根据 Leader Epoch 判断哪个范围正确，并移除另一个。</translation>
-    </message>
-    <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, find the segment that these batches belong to.</source>
         <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请找到这些批次所属的日志段。</translation>
     </message>
@@ -12272,24 +12172,12 @@
         <translation>恢复导致 CRC 不匹配的翻转位。</translation>
     </message>
     <message>
-        <source>Do the same in the other places, which the next check lists.</source>
-        <translation>对其他位置执行同样的操作，下一次检查会列出它们。</translation>
-    </message>
-    <message>
         <source>For the commands, extract or copy the whole partition into a directory, and check that.</source>
         <translation>要获得命令，请将整个分区解压或复制到一个目录中，再检查该目录。</translation>
     </message>
     <message>
         <source>Start the broker, which repairs this.</source>
         <translation>启动 broker，它会修复此问题。</translation>
-    </message>
-    <message>
-        <source>Stop the broker.</source>
-        <translation>停止 broker。</translation>
-    </message>
-    <message>
-        <source>Keep the broker stopped.</source>
-        <translation>保持 broker 停止。</translation>
     </message>
     <message>
         <source>Check again.</source>
@@ -12714,10 +12602,6 @@
     <message>
         <source>Startup renames the directory to -stray. Before Kafka 3.7 it deletes it.</source>
         <translation>启动会将该目录重命名为 -stray。Kafka 3.7 之前则会将其删除。</translation>
-    </message>
-    <message>
-        <source>Put the copy in place. This can be undone.</source>
-        <translation>将拷贝放到原位置。此操作可以撤销。</translation>
     </message>
     <message>
         <source>Keep the brokers stopped.</source>
@@ -13496,10 +13380,6 @@
         <translation>%1</translation>
     </message>
     <message>
-        <source>Check again, then start the broker.</source>
-        <translation>再次检查，然后启动 broker。</translation>
-    </message>
-    <message>
         <source>Check again, then start the brokers.</source>
         <translation>再次检查，然后启动各 broker。</translation>
     </message>
@@ -13818,24 +13698,12 @@
         <translation>第 %1 页，共 %2 页</translation>
     </message>
     <message>
-        <source>Hosts that were checked completely: %1 of %2</source>
-        <translation>%2 台主机中有 %1 台已完整检查</translation>
-    </message>
-    <message>
         <source>The topic IDs, leader epochs and log end offsets of the replicas</source>
         <translation>各副本的主题 ID、Leader Epoch 和日志末端偏移量</translation>
     </message>
     <message>
         <source>Whether the replicas have the same content</source>
         <translation>各副本的内容是否相同</translation>
-    </message>
-    <message>
-        <source>No problems found.</source>
-        <translation>未发现问题。</translation>
-    </message>
-    <message>
-        <source>Not every host was checked completely.</source>
-        <translation>部分主机未完整检查。</translation>
     </message>
     <message>
         <source>Hosts</source>
@@ -14606,10 +14474,6 @@
         <translation>broker 未正常关闭即被终止</translation>
     </message>
     <message>
-        <source>Look for OOMKilled in kubectl describe pod or for oom-kill in dmesg. If it was being stopped, raise terminationGracePeriodSeconds or TimeoutStopSec.</source>
-        <translation>在 kubectl describe pod 中查找 OOMKilled，或在 dmesg 中查找 oom-kill。如果当时正在停止它，请调高 terminationGracePeriodSeconds 或 TimeoutStopSec。</translation>
-    </message>
-    <message>
         <source>The controller knows no voters</source>
         <translation>控制器不知道任何投票者</translation>
     </message>
@@ -14632,10 +14496,6 @@
     <message>
         <source>%1 contains no log of a broker</source>
         <translation>%1 不包含 broker 的运行日志</translation>
-    </message>
-    <message>
-        <source>only %1 files and folders were searched for logs</source>
-        <translation>只在 %1 个文件和文件夹中搜索了运行日志</translation>
     </message>
     <message>
         <source>ZooKeeper has another cluster ID than the log directory</source>
@@ -14966,10 +14826,6 @@
         <translation>如需同时检查数据文件，请在每个 broker 上运行以下命令，并用 seglens report --from 读取结果：</translation>
     </message>
     <message>
-        <source>Write a copy without the corrupt bytes.</source>
-        <translation>写出一份不含损坏字节的拷贝。</translation>
-    </message>
-    <message>
         <source>The broker&apos;s data files were not given.</source>
         <translation>未提供 broker 的数据文件。</translation>
     </message>
@@ -15016,14 +14872,6 @@
     <message>
         <source>Last record of the metadata log</source>
         <translation>元数据日志的最后一条记录</translation>
-    </message>
-    <message>
-        <source>Copy the missing batches from the other replicas. Nothing is lost, and it can be undone.</source>
-        <translation>从其他副本复制缺失的批次。不会丢失任何数据，并且可以撤销。</translation>
-    </message>
-    <message>
-        <source>Restore what any replica has, and remove the remaining corrupt bytes. This can be undone.</source>
-        <translation>恢复任一副本仍有的数据，并移除其余损坏的字节。此操作可以撤销。</translation>
     </message>
     <message>
         <source>If {broker} is elected, the other replicas truncate to the end of its log.</source>
@@ -15244,14 +15092,6 @@
         <translation>无需处理，除非主机曾断电。在那种情况下，对所有日志目录运行 seglens repair 可以保留这些记录。</translation>
     </message>
     <message>
-        <source>It is in sync by the metadata, so it was probably copied earlier while it was running.</source>
-        <translation>根据元数据它是同步副本，因此很可能是在运行期间较早被复制的。</translation>
-    </message>
-    <message>
-        <source>If the brokers are to start from these files, first run seglens repair with all log dirs.</source>
-        <translation>如果要从这些文件启动 broker，请先对所有日志目录运行 seglens repair。</translation>
-    </message>
-    <message>
         <source>What consumers read from {dir} depends on which broker is the leader.</source>
         <translation>消费者从 {dir} 读到什么，取决于哪个 broker 是 leader。</translation>
     </message>
@@ -15272,10 +15112,6 @@
         <translation>
             <numerusform>启动 {broker} 会丢弃 {dir} 中 %n 条已确认记录的唯一一份数据。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Export these records.</source>
-        <translation>导出这些记录。</translation>
     </message>
     <message>
         <source>The leader changed before these records were replicated.</source>
@@ -15326,14 +15162,6 @@
         <translation>停止 %1。</translation>
     </message>
     <message>
-        <source>If the partition has a replica on another broker, copy that here and run %1 instead, which loses nothing.</source>
-        <translation>如果该分区在其他 broker 上有副本，请将其复制到这里，并改为运行 %1，这样不会丢失数据。</translation>
-    </message>
-    <message>
-        <source>Copy %1 from another replica (%2) into a folder outside the log dir, and restore from that COPY. This loses nothing, and says what to do if that replica cannot help.</source>
-        <translation>请将 %1 从另一个副本（%2）复制到日志目录之外的文件夹，再从该拷贝（COPY）恢复。这不会丢失数据；如果该副本无法提供帮助，命令会说明接下来怎么做。</translation>
-    </message>
-    <message>
         <source>Acknowledged records are missing or corrupt here. Before this broker starts, restore them with seglens repair, given the log dirs of all brokers or --replica.</source>
         <translation>这里有已确认的记录缺失或损坏。请在此 broker 启动前用 seglens repair 恢复它们，并提供所有 broker 的日志目录或 --replica。</translation>
     </message>
@@ -15360,10 +15188,6 @@
     <message>
         <source>%1 has nothing that is missing here</source>
         <translation>%1 没有这里缺少的任何内容</translation>
-    </message>
-    <message>
-        <source>%1 does not have offsets %2 to %3 intact either. If no other replica has them, seglens salvage keeps the rest</source>
-        <translation>%1 中的偏移量 %2 至 %3 同样不完好。如果没有其他副本保存着它们，seglens salvage 可以保留其余部分</translation>
     </message>
     <message>
         <source>none of these replicas belongs to %1</source>
@@ -15408,10 +15232,6 @@
     <message>
         <source>Offset %1 is inside a batch of %2, so it is not the same log.</source>
         <translation>偏移量 %1 位于 %2 的某个批次内部，因此它不是同一个日志。</translation>
-    </message>
-    <message>
-        <source>The other replicas were compacted differently, and none of them is whole. Their batches could bring back deleted keys. Use seglens salvage instead.</source>
-        <translation>其他副本的日志压实进度不同，且没有一个是完整的。它们的批次可能使已删除的键重新出现。请改用 seglens salvage。</translation>
     </message>
     <message>
         <source>%1 has other records at offset %2, so it is not the same log.</source>
@@ -15578,10 +15398,6 @@
         <translation>不在 ISR 中的副本不会当选 leader。要确认这一点，请在检查时加上 kafka-topics.sh --describe 的输出。</translation>
     </message>
     <message>
-        <source>Found in %2 places on %1. The steps are for the first one.</source>
-        <translation>在 %1 上共发现 %2 处。下列步骤针对第一处。</translation>
-    </message>
-    <message>
         <source>These records are above its high watermark, so only producers with acks=1 can miss them. seglens records --from {offset} exports them.</source>
         <translation>这些记录高于其高水位，因此只有使用 acks=1 的生产者可能受影响。seglens records --from {offset} 可以导出它们。</translation>
     </message>
@@ -15606,26 +15422,6 @@
         <translation>该拷贝不含根文件，因此其日志起始偏移量未知。偏移量 %1 之前的记录可能已被删除，并可能重新出现。</translation>
     </message>
     <message>
-        <source>On %1, fetch %2 from %3.</source>
-        <translation>在 %1 上，从 %3 获取 %2。</translation>
-    </message>
-    <message>
-        <source>On %1, fetch these files of %2 from %3.</source>
-        <translation>在 %1 上，从 %3 获取 %2 的这些文件。</translation>
-    </message>
-    <message>
-        <source>On %1, restore the batches. This can be undone.</source>
-        <translation>在 %1 上恢复这些批次。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>Stop the broker on %1, or keep it stopped. Start no stopped broker yet.</source>
-        <translation>停止 %1 上的 broker，或保持其停止。暂时不要启动任何已停止的 broker。</translation>
-    </message>
-    <message>
-        <source>Keep the broker on %1 stopped, and run the following there.</source>
-        <translation>保持 %1 上的 broker 停止，并在该主机上执行以下步骤。</translation>
-    </message>
-    <message>
         <source>The restored log may be less compacted.</source>
         <translation>恢复后的日志的压实程度可能更低。</translation>
     </message>
@@ -15640,10 +15436,6 @@
     <message>
         <source>A memory limit, a power failure or too short a time for stopping ended the process. Each time, the next startup runs log recovery.</source>
         <translation>内存上限、断电或过短的停止时限终止了进程。每次之后的启动都要执行日志恢复。</translation>
-    </message>
-    <message>
-        <source>Collect and merge the results again, which lists what remains. Start the brokers only after that is done.</source>
-        <translation>再次收集并合并结果，其中会列出剩余的问题。处理完这些问题后再启动 broker。</translation>
     </message>
     <message>
         <source>Confirm that these files were copied in from another cluster. If not, skip these steps.</source>
@@ -15672,10 +15464,6 @@
     <message>
         <source>Check the log dirs of all brokers together.</source>
         <translation>请一起检查所有 broker 的日志目录。</translation>
-    </message>
-    <message>
-        <source>Their offsets now belong to other records. Once the cluster runs, produce them again if they are still needed.</source>
-        <translation>这些偏移量现在属于其他记录。如果仍然需要它们，请在集群运行后重新生产。</translation>
     </message>
     <message>
         <source>No other replica has these records, so only a backup can bring them back. The broker can run without them.</source>
@@ -16536,10 +16324,6 @@
         </translation>
     </message>
     <message>
-        <source>Entry %1 is wrong</source>
-        <translation>索引项 %1 有误</translation>
-    </message>
-    <message>
         <source>not subject to retention</source>
         <translation>不受保留策略约束</translation>
     </message>
@@ -16664,14 +16448,6 @@
     <message>
         <source>After these steps, %1</source>
         <translation>完成这些步骤后，%1</translation>
-    </message>
-    <message>
-        <source>%1 problem is without steps here: --limit %2 lists all.</source>
-        <translation>有 %1 个问题未列出步骤：--limit %2 可列出全部。</translation>
-    </message>
-    <message>
-        <source>%1 problems are without steps here: --limit %2 lists all.</source>
-        <translation>有 %1 个问题未列出步骤：--limit %2 可列出全部。</translation>
     </message>
     <message>
         <source>no file</source>
@@ -17618,10 +17394,6 @@
         <translation>调高该值。已有的日志段会保留到被保留策略删除为止。</translation>
     </message>
     <message>
-        <source>On %1, remove what is left of the lost records. This can be undone.</source>
-        <translation>在 %1 上移除已丢失记录的残留。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>The directory is missing on all brokers that it is assigned to.</source>
         <translation>该目录在分配了它的所有 broker 上都缺失。</translation>
     </message>
@@ -17694,10 +17466,6 @@
         <translation>空副本需要整个分区的拷贝，而这份拷贝缺少 %1 之前的偏移量。如果所有副本都没有它们，请加上 --accept-loss</translation>
     </message>
     <message>
-        <source>without --replica, --accept-loss takes one partition directory</source>
-        <translation>不带 --replica 时，--accept-loss 只接受一个分区目录</translation>
-    </message>
-    <message>
         <source>None of these copies has offsets %1 to %2 intact. Add a replica that has them. If there is none, add --accept-loss.</source>
         <translation>这些拷贝都没有完好的偏移量 %1 至 %2。请添加一个保存着它们的副本。如果没有，请加上 --accept-loss。</translation>
     </message>
@@ -17768,10 +17536,6 @@
     <message>
         <source>Reading the log dir %1.</source>
         <translation>读取日志目录 %1。</translation>
-    </message>
-    <message>
-        <source>The paths hold no Kafka data</source>
-        <translation>这些路径中没有 Kafka 数据</translation>
     </message>
     <message>
         <source>The heap or direct memory is exhausted. Usual reasons are too many partitions or producer IDs for the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener.</source>
@@ -19341,6 +19105,1338 @@
         <source>retention.bytes deletes a segment only if the rest of the partition still reaches the limit. It applies only if cleanup.policy includes delete.</source>
         <translation>只有当分区的其余部分仍达到限额时，retention.bytes 才会删除日志段。它仅在 cleanup.policy 包含 delete 时生效。</translation>
     </message>
+    <message>
+        <source>%1 is no file of a partition or a log dir</source>
+        <translation>%1 不是分区或日志目录中的文件</translation>
+    </message>
+    <message>
+        <source>The change is partly undone. Undo it again to continue.</source>
+        <translation>该更改已部分撤销。请再次撤销以继续。</translation>
+    </message>
+    <message>
+        <source>The change is not prepared for all of its %1 log dirs, so it cannot be completed. Undo it, and run its command again.</source>
+        <translation>该更改尚未在全部 %1 个日志目录中准备就绪，因此无法完成。请撤销它，然后重新运行其命令。</translation>
+    </message>
+    <message>
+        <source>Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are lost, and neither copy can restore them.</source>
+        <translation>两者都缺少偏移量 %1 至 %2。除非该主题曾经压实过，否则这些记录已丢失，任何一份拷贝都无法恢复它们。</translation>
+    </message>
+    <message>
+        <source>Neither has offsets %1 to %2 intact.</source>
+        <translation>两者的偏移量 %1 至 %2 都不完好。</translation>
+    </message>
+    <message>
+        <source>%1 has its newest line first, so only its first %2 were read</source>
+        <translation>%1 的最新一行在最前面，因此只读取了它的前 %2</translation>
+    </message>
+    <message>
+        <source>%1 more files or folders were not read</source>
+        <translation>另有 %1 个文件或文件夹未读取</translation>
+    </message>
+    <message>
+        <source>%1 has too many files or levels to search them all for logs; the first one left out is %2</source>
+        <translation>%1 的文件或层级过多，无法全部搜索日志；第一个未搜索的是 %2</translation>
+    </message>
+    <message>
+        <source>%1 was not unpacked: add it to the paths</source>
+        <translation>%1 未解压：请将它加入路径参数</translation>
+    </message>
+    <message>
+        <source>- is not a supported archive, a log or settings</source>
+        <translation>- 不是受支持的归档、日志或配置</translation>
+    </message>
+    <message>
+        <source>Look up what ended it in the records of its host or container, such as an out-of-memory kill or a reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in Kubernetes, TimeoutStopSec with systemd.</source>
+        <translation>在主机或容器的记录中查找终止原因，例如因内存不足被终止或主机重启。如果当时正在停止，请给它更多时间：Kubernetes 中为 terminationGracePeriodSeconds，systemd 中为 TimeoutStopSec。</translation>
+    </message>
+    <message>
+        <source>The shutdown hung because ZooKeeper could not be reached</source>
+        <translation>无法连接 ZooKeeper，关闭过程卡住</translation>
+    </message>
+    <message>
+        <source>A broker needs ZooKeeper to shut down, and waits for it. If the process is ended meanwhile, the next startup runs log recovery.</source>
+        <translation>broker 关闭时需要 ZooKeeper，并会一直等待。如果进程在此期间被终止，下次启动将执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Stop the brokers before ZooKeeper, and wait until they have exited. If one hangs, start ZooKeeper again and let it finish.</source>
+        <translation>先停止 broker 并等待其退出，再停止 ZooKeeper。如果某个 broker 卡住，请重新启动 ZooKeeper，让它完成关闭。</translation>
+    </message>
+    <message>
+        <source>The previous run never finished its shutdown.</source>
+        <translation>上一次运行始终未完成关闭。</translation>
+    </message>
+    <message>
+        <source>The previous run began to shut down, but did not finish. Runs without a clean end: %1.</source>
+        <translation>上一次运行已开始关闭，但没有完成。未正常结束的运行次数：%1。</translation>
+    </message>
+    <message>
+        <source>The log ends during the shutdown.</source>
+        <translation>日志在关闭过程中结束。</translation>
+    </message>
+    <message>
+        <source>only the first %1 partitions of %2 were read</source>
+        <translation>只读取了 %2 中的前 %1 个分区</translation>
+    </message>
+    <message>
+        <source>%1 has too many lines for settings</source>
+        <translation>%1 的行数过多，不能作为配置读取</translation>
+    </message>
+    <message>
+        <source>%1 has a placeholder for %2</source>
+        <translation>%1 中 %2 的值是占位符</translation>
+    </message>
+    <message>
+        <source>{source} was scrubbed, so its records are filler.</source>
+        <translation>{source} 已脱敏，其中的记录是填充数据。</translation>
+    </message>
+    <message>
+        <source>Adopt the original files instead.</source>
+        <translation>请改为接管原始文件。</translation>
+    </message>
+    <message>
+        <source>The new cluster would serve filler as the records of {partition}.</source>
+        <translation>新集群会把填充数据当作 {partition} 的记录提供给消费者。</translation>
+    </message>
+    <message>
+        <source>A setting has an invalid value</source>
+        <translation>配置项的值无效</translation>
+    </message>
+    <message>
+        <source>{source} sets {name} to &quot;{value}&quot;, but Kafka expects {expected}.</source>
+        <translation>{source} 将 {name} 设为“{value}”，但 Kafka 需要的是{expected}。</translation>
+    </message>
+    <message>
+        <source>Correct {name} in {source}.</source>
+        <translation>更正 {source} 中的 {name}。</translation>
+    </message>
+    <message>
+        <source>Kafka does not start with {source}, because {name} is invalid.</source>
+        <translation>{name} 无效，Kafka 无法使用 {source} 启动。</translation>
+    </message>
+    <message>
+        <source>In a properties file, # starts a comment only at the start of a line.</source>
+        <translation>在 properties 文件中，# 只有位于行首才表示注释。</translation>
+    </message>
+    <message>
+        <source>In {source}, move the comment after {name} to a line of its own.</source>
+        <translation>在 {source} 中，把 {name} 后面的注释移到单独一行。</translation>
+    </message>
+    <message>
+        <source>Complete the change as it was planned.</source>
+        <translation>按计划完成该更改。</translation>
+    </message>
+    <message>
+        <source>A change by Seglens was interrupted</source>
+        <translation>Seglens 的一次更改被中断</translation>
+    </message>
+    <message>
+        <source>Until it is resumed or undone, some files or brokers have the change and others do not. No other repair runs there.</source>
+        <translation>在继续或撤销之前，只有部分文件或 broker 已被更改。此处无法运行其他修复。</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>操作日志</translation>
+    </message>
+    <message>
+        <source>seglens {verb} began at {started} and did not finish.</source>
+        <translation>seglens {verb} 于 {started} 开始，但未完成。</translation>
+    </message>
+    <message>
+        <source>Before any broker starts, complete it with seglens resume, or revert it with seglens undo.</source>
+        <translation>在任何 broker 启动之前，用 seglens resume 完成它，或用 seglens undo 撤销它。</translation>
+    </message>
+    <message>
+        <source>An interrupted change must be completed or undone before a broker starts.</source>
+        <translation>启动 broker 之前，必须先完成或撤销被中断的更改。</translation>
+    </message>
+    <message>
+        <source>Complete the change as it was planned. To revert it instead, run seglens undo with the same journal.</source>
+        <translation>按计划完成该更改。如要撤销，请对同一操作日志运行 seglens undo。</translation>
+    </message>
+    <message>
+        <source>Revert the change, since it cannot be completed.</source>
+        <translation>该更改无法完成，请撤销它。</translation>
+    </message>
+    <message>
+        <source>Undoing seglens {verb} of {started} did not finish.</source>
+        <translation>对 {started} 的 seglens {verb} 的撤销未完成。</translation>
+    </message>
+    <message>
+        <source>Continue the undo.</source>
+        <translation>继续撤销。</translation>
+    </message>
+    <message>
+        <source>seglens {verb} began at {started} and did not finish. The files have changed since, so it can be neither resumed nor undone.</source>
+        <translation>seglens {verb} 于 {started} 开始，但未完成。此后文件已发生变化，因此既无法继续，也无法撤销。</translation>
+    </message>
+    <message>
+        <source>Its backups are beside {journal}.</source>
+        <translation>其备份与 {journal} 位于同一目录。</translation>
+    </message>
+    <message>
+        <source>Log recovery or something else truncated the log, or the index is from another replica.</source>
+        <translation>日志被日志恢复或其他原因截断，或者索引来自另一个副本。</translation>
+    </message>
+    <message>
+        <source>A batch or segment was lost. This is inferred: the topic sets no cleanup.policy of its own, and the log cleaner has no checkpoint for it.</source>
+        <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理器也没有它的检查点。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, keep the first batch with each offset, and remove those that repeat it.</source>
+        <translation>从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，则为每个偏移量保留第一个批次，并移除重复该偏移量的批次。</translation>
+    </message>
+    <message>
+        <source>The records of the batches that repeat earlier offsets. They can differ from the records that are kept.</source>
+        <translation>重复了先前偏移量的批次中的记录。它们可能与保留的记录不同。</translation>
+    </message>
+    <message>
+        <source>Lost transaction marker</source>
+        <translation>事务标记丢失</translation>
+    </message>
+    <message>
+        <source>A COMMIT or ABORT marker was in corrupt or missing bytes. Without it, a transaction takes the outcome of its producer&apos;s next one, so read_committed consumers can get aborted records or skip committed ones.</source>
+        <translation>某个 COMMIT 或 ABORT 标记位于损坏或缺失的字节中。缺少它时，事务会沿用其生产者下一个事务的结果，因此 read_committed 消费者可能读到已中止的记录，或跳过已提交的记录。</translation>
+    </message>
+    <message>
+        <source>Offset of the marker</source>
+        <translation>标记的偏移量</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>{lost} %n transactions are affected.</source>
+        <translation>
+            <numerusform>{lost}共有 %n 个事务受到影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has the marker. If there is none, write the marker again. {proof}</source>
+        <translation>从拥有该标记的副本复制该分区。如果没有这样的副本，则重新写入该标记。{proof}</translation>
+    </message>
+    <message>
+        <source>Any records in the same corrupt or missing bytes.</source>
+        <translation>同一段损坏或缺失的字节中的记录（如果有）。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets. If there is none, find out from the producing application how the transaction ended.</source>
+        <translation>从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请从生产者应用程序查明该事务的结果。</translation>
+    </message>
+    <message>
+        <source>The outcome of the transaction, and any records in the same corrupt or missing bytes.</source>
+        <translation>该事务的结果，以及同一段损坏或缺失的字节中的记录（如果有）。</translation>
+    </message>
+    <message>
+        <source>{copy} was scrubbed, so its records are filler. It is not compared with the other replicas, and no repair copies from it.</source>
+        <translation>{copy} 已脱敏，其中的记录是填充数据。它不参与副本比较，任何修复也不会从中复制数据。</translation>
+    </message>
+    <message>
+        <source>Check with the original log dir of that broker instead.</source>
+        <translation>请改用该 broker 的原始日志目录进行检查。</translation>
+    </message>
+    <message>
+        <source>Give Kafka a directory of its own. {file} is not Kafka&apos;s, and stays where it is.</source>
+        <translation>为 Kafka 建立专用目录。{file} 不属于 Kafka，保留在原处。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs to the new directory. Check it, then start the broker.</source>
+        <translation>将 log.dirs 指向新目录。检查该目录，然后启动 broker。</translation>
+    </message>
+    <message>
+        <source>It holds files that are not Kafka&apos;s, so another program may use this volume.</source>
+        <translation>其中有不属于 Kafka 的文件，可能有其他程序在使用该卷。</translation>
+    </message>
+    <message>
+        <source>Move Kafka&apos;s data into a subdirectory and point log.dirs to it. Leave {file} in place, since its files are not Kafka&apos;s.</source>
+        <translation>将 Kafka 的数据移入子目录，并将 log.dirs 指向它。{file} 中的文件不属于 Kafka，请保留在原处。</translation>
+    </message>
+    <message>
+        <source>{files}, although other files show that offsets {firstMissing} to {lastMissing} were written.</source>
+        <translation>{files}，但其他文件表明曾写入偏移量 {firstMissing} 至 {lastMissing}。</translation>
+    </message>
+    <message>
+        <source>Something that rotates or truncates *.log files, or an incomplete copy.</source>
+        <translation>有工具轮转或截断了 *.log 文件，或拷贝不完整。</translation>
+    </message>
+    <message>
+        <source>Restore the .log files from a backup, or copy the partition from a replica that has these offsets. If there is none, remove the empty segments.</source>
+        <translation>从备份恢复这些 .log 文件，或从拥有这些偏移量的副本复制该分区。如果都没有，则移除这些空日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of {dir} are missing from this replica.</source>
+        <translation>
+            <numerusform>此副本缺少 {dir} 的 %n 条记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of {dir} are missing from this replica.</source>
+        <translation>
+            <numerusform>此副本最多缺少 {dir} 的 %n 条记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore the .log files from a backup, or copy the partition from a replica that has these offsets.</source>
+        <translation>从备份恢复这些 .log 文件，或从拥有这些偏移量的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>The settings or the image were changed to KRaft without a migration.</source>
+        <translation>配置或镜像未经迁移就改成了 KRaft。</translation>
+    </message>
+    <message>
+        <source>Go back to the earlier Kafka version and settings: broker.id={node}, zookeeper.connect, and no process.roles. The topics are still in ZooKeeper.</source>
+        <translation>恢复之前的 Kafka 版本和配置：设置 broker.id={node} 和 zookeeper.connect，不设置 process.roles。主题仍在 ZooKeeper 中。</translation>
+    </message>
+    <message>
+        <source>To change to KRaft, follow Kafka&apos;s migration procedure with Kafka 3.9. If the data of ZooKeeper is gone, a new cluster can adopt the records: see seglens explain adoption.</source>
+        <translation>如要改用 KRaft，请使用 Kafka 3.9 按 Kafka 的迁移流程操作。如果 ZooKeeper 的数据已丢失，可由新集群接管这些记录：参见 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties. Move any new directory of the same partition out of the log dir, and only then rename them back to TOPIC-PARTITION.</source>
+        <translation>保留 -stray 目录。在 broker 停止时恢复旧的 __cluster_metadata-0 及其 meta.properties。先将同一分区的新目录移出日志目录，再把它们改回 TOPIC-PARTITION。</translation>
+    </message>
+    <message>
+        <source>The controllers have lost the metadata</source>
+        <translation>控制器丢失了元数据</translation>
+    </message>
+    <message>
+        <source>The controllers began a new metadata log at {created}. Only the copies of the brokers, such as {source}, still have the topics.</source>
+        <translation>控制器于 {created} 创建了新的元数据日志。只有各 broker 的拷贝（如 {source}）还保存着这些主题。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, and give the controllers the metadata log of a broker.</source>
+        <translation>停止所有节点，并把某个 broker 的元数据日志交给控制器。</translation>
+    </message>
+    <message>
+        <source>All topics will be gone: a broker that joins these controllers can lose the last copy of the metadata, and sets its partitions aside.</source>
+        <translation>所有主题都将消失：加入这些控制器的 broker 可能丢失最后一份元数据，并会弃用其分区。</translation>
+    </message>
+    <message>
+        <source>Stop all brokers and controllers, or keep them stopped.</source>
+        <translation>停止所有 broker 和控制器，或使其保持停止。</translation>
+    </message>
+    <message>
+        <source>On every controller, move the new metadata log aside and put this copy in its place.</source>
+        <translation>在每个控制器上移走新的元数据日志，并用这份拷贝代替。</translation>
+    </message>
+    <message>
+        <source>What was created since {created}, and any last changes that this broker had not fetched.</source>
+        <translation>{created} 之后创建的内容，以及该 broker 尚未拉取的最后几项变更。</translation>
+    </message>
+    <message>
+        <source>Check again. Then start the controllers, and after them the brokers.</source>
+        <translation>再次检查。然后先启动控制器，再启动 broker。</translation>
+    </message>
+    <message>
+        <source>The controllers began a new metadata log at {created}. {source} cannot replace it, because it is corrupt or already has records of the new log.</source>
+        <translation>控制器于 {created} 创建了新的元数据日志。{source} 已损坏或已含有新日志的记录，因此不能用来代替它。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, and keep every partition directory, -stray too. Check again with a backup of a controller, or with a broker that has stayed down. Without one, a new cluster can adopt the records: see seglens explain adoption.</source>
+        <translation>停止所有节点，并保留每个分区目录，包括 -stray 目录。连同控制器的备份或一直未启动的 broker 再次检查。如果都没有，可由新集群接管这些记录：参见 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>All topics are gone from the metadata, and the brokers set their partitions aside.</source>
+        <translation>所有主题都已从元数据中消失，broker 会弃用其分区。</translation>
+    </message>
+    <message>
+        <source>Log dir from ZooKeeper mode, settings for KRaft</source>
+        <translation>日志目录来自 ZooKeeper 模式，配置却是 KRaft</translation>
+    </message>
+    <message>
+        <source>{source} sets process.roles, but broker {node} wrote this log dir in ZooKeeper mode, and no KRaft metadata knows its topics.</source>
+        <translation>{source} 设置了 process.roles，但该日志目录是 broker {node} 在 ZooKeeper 模式下写入的，没有任何 KRaft 元数据包含其主题。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A start in KRaft mode loses all topics: it sets aside or deletes %n partitions and their records.</source>
+        <translation>
+            <numerusform>以 KRaft 模式启动会丢失所有主题：%n 个分区及其记录会被弃用或删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Do not start it in KRaft mode, not even with node.id={node}.</source>
+        <translation>不要以 KRaft 模式启动它，即使设置了 node.id={node} 也不行。</translation>
+    </message>
+    <message>
+        <source>Log dir from ZooKeeper mode was started with KRaft</source>
+        <translation>来自 ZooKeeper 模式的日志目录曾以 KRaft 启动</translation>
+    </message>
+    <message>
+        <source>Broker {node} wrote this log dir in ZooKeeper mode, and was then started with KRaft metadata that knows none of its topics.</source>
+        <translation>broker {node} 在 ZooKeeper 模式下写入了该日志目录，随后却使用不含其任何主题的 KRaft 元数据启动。</translation>
+    </message>
+    <message>
+        <source>The broker keeps these directories, but does not serve them.</source>
+        <translation>broker 会保留这些目录，但不对外提供其中的记录。</translation>
+    </message>
+    <message>
+        <source>Keep the -stray directories, rename them back, and start the broker in ZooKeeper mode again.</source>
+        <translation>保留 -stray 目录并改回原名，然后重新以 ZooKeeper 模式启动 broker。</translation>
+    </message>
+    <message numerus="yes">
+        <source>All topics are gone since the start in KRaft mode. The records of %n partitions are still in -stray directories.</source>
+        <translation>
+            <numerusform>以 KRaft 模式启动后，所有主题都已消失。%n 个分区的记录仍在 -stray 目录中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Move aside what KRaft has created, and rename the -stray directories back. Do the same on every broker. Records that kafka-delete-records had hidden can return.</source>
+        <translation>移走 KRaft 创建的内容，并把 -stray 目录改回原名。在每个 broker 上执行同样的操作。曾被 kafka-delete-records 隐藏的记录可能重新出现。</translation>
+    </message>
+    <message>
+        <source>Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. Each of its {partitions} partitions may hold that limit plus a segment of {segmentBytes}, which makes {most}. The largest is {dir}.</source>
+        <translation>尽管 retention.bytes 为 {limit}，主题 {topic} 在这里仍占用 {topicBytes}。它的 {partitions} 个分区各自都可以保留该上限再加一个 {segmentBytes} 的日志段，合计 {most}。最大的分区是 {dir}。</translation>
+    </message>
+    <message>
+        <source>Divide the size that the topic may have by its number of partitions, and set segment.bytes well below that.</source>
+        <translation>将主题允许的大小除以其分区数，并将 segment.bytes 设得远小于该值。</translation>
+    </message>
+    <message>
+        <source>What was removed is no longer in this replica. A follower fetches it from its leader again. Otherwise only another replica or a backup has it.</source>
+        <translation>被删除的内容已不在此副本中。Follower 会从 Leader 重新拉取；否则只有其他副本或备份中才有。</translation>
+    </message>
+    <message>
+        <source>A repair gave up these offsets. seglens history lists it.</source>
+        <translation>某次修复放弃了这些偏移量。seglens history 会列出该修复。</translation>
+    </message>
+    <message>
+        <source>Known since the repair: %1</source>
+        <translation>修复时已知：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The .log files of %n segments, from segment %1 on, are empty</source>
+        <translation>
+            <numerusform>从日志段 %1 起，有 %n 个日志段的 .log 文件为空</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker emptied the segment during log recovery, as %1 shows.</source>
+        <translation>%1 显示，broker 在日志恢复时清空了该日志段。</translation>
+    </message>
+    <message>
+        <source>The broker truncated the log during log recovery, as %1 shows.</source>
+        <translation>%1 显示，broker 在日志恢复时截断了日志。</translation>
+    </message>
+    <message>
+        <source>The broker truncated the log to follow its leader, as %1 shows.</source>
+        <translation>%1 显示，broker 为与 Leader 保持一致而截断了日志。</translation>
+    </message>
+    <message>
+        <source>at or after offset %1</source>
+        <translation>在偏移量 %1 处或其后</translation>
+    </message>
+    <message>
+        <source>between offsets %1 and %2</source>
+        <translation>在偏移量 %1 至 %2 之间</translation>
+    </message>
+    <message>
+        <source>%1 lacks the ABORT marker of producer %2 %3.</source>
+        <translation>%1 缺少生产者 %2 的 ABORT 标记（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 lacks the COMMIT marker of producer %2 %3.</source>
+        <translation>%1 缺少生产者 %2 的 COMMIT 标记（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a marker of producer %2 %3, and nothing shows whether it was COMMIT or ABORT.</source>
+        <translation>%1 缺少生产者 %2 的一个标记（%3），且无法确定它是 COMMIT 还是 ABORT。</translation>
+    </message>
+    <message>
+        <source>%1 may lack a COMMIT or ABORT marker of producer %2 %3.</source>
+        <translation>%1 可能缺少生产者 %2 的一个 COMMIT 或 ABORT 标记（%3）。</translation>
+    </message>
+    <message>
+        <source>Without it, the transaction with %1 stays open and blocks read_committed consumers, until the producer&apos;s next marker decides it.</source>
+        <translation>缺少它时，包含%1的事务会保持未结束并阻塞 read_committed 消费者，直到该生产者的下一个标记决定其结果。</translation>
+    </message>
+    <message>
+        <source>Without it, the transaction with %1 merges into the next one, which has the same outcome.</source>
+        <translation>缺少它时，包含%1的事务会并入下一个事务，两者结果相同。</translation>
+    </message>
+    <message>
+        <source>Without it, read_committed consumers get an aborted transaction: %1.</source>
+        <translation>缺少它时，read_committed 消费者会读到一个已中止的事务：%1。</translation>
+    </message>
+    <message>
+        <source>Without it, read_committed consumers get a transaction that may have been aborted: %1.</source>
+        <translation>缺少它时，read_committed 消费者会读到一个可能已中止的事务：%1。</translation>
+    </message>
+    <message>
+        <source>Without it, read_committed consumers skip a committed transaction: %1.</source>
+        <translation>缺少它时，read_committed 消费者会跳过一个已提交的事务：%1。</translation>
+    </message>
+    <message>
+        <source>Without it, read_committed consumers skip a transaction that may have been committed: %1.</source>
+        <translation>缺少它时，read_committed 消费者会跳过一个可能已提交的事务：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records at offsets %1 to %2</source>
+        <translation>
+            <numerusform>偏移量 %1 至 %2 的 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A copy of the marker is intact.</source>
+        <translation>该标记有一份完好的拷贝。</translation>
+    </message>
+    <message>
+        <source>The CRC of the corrupt batch proves the outcome.</source>
+        <translation>损坏批次的 CRC 证明了事务结果。</translation>
+    </message>
+    <message>
+        <source>The transaction index proves the outcome.</source>
+        <translation>事务索引证明了事务结果。</translation>
+    </message>
+    <message>
+        <source>The coordinator&apos;s log in __transaction_state proves the outcome.</source>
+        <translation>__transaction_state 中的协调器日志证明了事务结果。</translation>
+    </message>
+    <message>
+        <source>The transaction ended there, and no .txnindex file lists it as aborted.</source>
+        <translation>该事务在那里结束，且没有任何 .txnindex 文件将其列为已中止。</translation>
+    </message>
+    <message>
+        <source>Not checked: %1.</source>
+        <translation>未检查：%1。</translation>
+    </message>
+    <message>
+        <source>the arguments are swapped: --adopt names the newer cluster, whose topics are empty. Name the new cluster first: %1</source>
+        <translation>参数顺序颠倒：--adopt 指定的是较新的集群，其主题为空。请先写新集群：%1</translation>
+    </message>
+    <message>
+        <source>%1 A follower fetches the marker again if its leader has it.</source>
+        <translation>%1如果 Leader 拥有该标记，Follower 会重新拉取它。</translation>
+    </message>
+    <message>
+        <source>The ABORT marker of producer %1 is written again at offset %2. %3</source>
+        <translation>在偏移量 %2 处重新写入生产者 %1 的 ABORT 标记。%3</translation>
+    </message>
+    <message>
+        <source>The COMMIT marker of producer %1 is written again at offset %2. %3</source>
+        <translation>在偏移量 %2 处重新写入生产者 %1 的 COMMIT 标记。%3</translation>
+    </message>
+    <message>
+        <source>Write the lost transaction markers again</source>
+        <translation>重新写入丢失的事务标记</translation>
+    </message>
+    <message>
+        <source>A transaction without its marker takes the outcome of the producer&apos;s next one.</source>
+        <translation>缺少标记的事务会沿用该生产者下一个事务的结果。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more markers are written.</source>
+        <translation>
+            <numerusform>另外还会写入 %n 个标记。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 The transaction indexes and producer snapshots show this, so they are not rebuilt. Restore or salvage the log first.</source>
+        <translation>%1事务索引和生产者快照是这一点的证据，因此不会重建它们。请先恢复或抢救该日志。</translation>
+    </message>
+    <message>
+        <source>The log is empty, and only its indexes show that it had records. Restore or salvage it first.</source>
+        <translation>该日志为空，只有它的索引表明其中曾有记录。请先恢复或抢救它。</translation>
+    </message>
+    <message>
+        <source>The first batch with each offset is kept, and those that repeat it are left out.</source>
+        <translation>为每个偏移量保留第一个批次，并略去重复该偏移量的批次。</translation>
+    </message>
+    <message numerus="yes">
+        <source>lost: %n records of batches that repeat offsets before %1, bytes %2</source>
+        <translation>
+            <numerusform>丢失：重复了 %1 之前偏移量的批次中的 %n 条记录，字节数 %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>transaction: %1</source>
+        <translation>事务：%1</translation>
+    </message>
+    <message>
+        <source>%1 is a link whose target is missing</source>
+        <translation>%1 是目标不存在的链接</translation>
+    </message>
+    <message>
+        <source>%1 was scrubbed, so its records are filler</source>
+        <translation>%1 已脱敏，其中的记录是填充数据</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true 或 false</translation>
+    </message>
+    <message>
+        <source>a number such as 0.5</source>
+        <translation>0.5 这样的数字</translation>
+    </message>
+    <message>
+        <source>one of %1</source>
+        <translation>以下值之一：%1</translation>
+    </message>
+    <message>
+        <source>a number up to %1</source>
+        <translation>不超过 %1 的数字</translation>
+    </message>
+    <message>
+        <source>a larger number</source>
+        <translation>更大的数字</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>No .log file</source>
+        <translation>没有 .log 文件</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Preallocated</source>
+        <translation>预分配</translation>
+    </message>
+    <message>
+        <source>Ends in zeros</source>
+        <translation>以零结尾</translation>
+    </message>
+    <message>
+        <source>Only zeros</source>
+        <translation>全为零</translation>
+    </message>
+    <message>
+        <source>Empty</source>
+        <translation>为空</translation>
+    </message>
+    <message>
+        <source>Over the size limit</source>
+        <translation>超过大小上限</translation>
+    </message>
+    <message>
+        <source>Lacks an abort</source>
+        <translation>缺少中止记录</translation>
+    </message>
+    <message>
+        <source>closer than the interval</source>
+        <translation>间距小于索引间隔</translation>
+    </message>
+    <message>
+        <source>not a batch&apos;s last offset</source>
+        <translation>不是批次的末偏移量</translation>
+    </message>
+    <message>
+        <source>below the base offset</source>
+        <translation>低于基准偏移量</translation>
+    </message>
+    <message>
+        <source>at the base offset</source>
+        <translation>等于基准偏移量</translation>
+    </message>
+    <message>
+        <source>out of order</source>
+        <translation>顺序错乱</translation>
+    </message>
+    <message>
+        <source>past the end of the log</source>
+        <translation>超出日志末尾</translation>
+    </message>
+    <message>
+        <source>points inside a batch</source>
+        <translation>指向批次内部</translation>
+    </message>
+    <message>
+        <source>skips records</source>
+        <translation>会跳过记录</translation>
+    </message>
+    <message>
+        <source>offset not in the log</source>
+        <translation>日志中没有该偏移量</translation>
+    </message>
+    <message>
+        <source>does not match the log</source>
+        <translation>与日志不符</translation>
+    </message>
+    <message>
+        <source>ends too early</source>
+        <translation>结束时间过早</translation>
+    </message>
+    <message>
+        <source>ends too late</source>
+        <translation>结束时间过晚</translation>
+    </message>
+    <message>
+        <source>unknown version</source>
+        <translation>版本未知</translation>
+    </message>
+    <message>
+        <source>invalid offset range</source>
+        <translation>偏移量范围无效</translation>
+    </message>
+    <message>
+        <source>wrong last stable offset</source>
+        <translation>最后稳定偏移量错误</translation>
+    </message>
+    <message>
+        <source>may be wrong too</source>
+        <translation>也可能有误</translation>
+    </message>
+    <message>
+        <source>This index has too many wrong entries to name each.</source>
+        <translation>此索引的错误索引项太多，无法逐一列出。</translation>
+    </message>
+    <message>
+        <source>nothing: outside the file</source>
+        <translation>无：超出文件范围</translation>
+    </message>
+    <message>
+        <source>no valid batch</source>
+        <translation>没有有效批次</translation>
+    </message>
+    <message>
+        <source>A fetch of offsets %1 starts where there is no batch and can fail.</source>
+        <translation>拉取偏移量 %1 时，起点处没有批次，可能失败。</translation>
+    </message>
+    <message>
+        <source>byte %1 of batch %2</source>
+        <translation>批次 %2 的第 %1 字节</translation>
+    </message>
+    <message>
+        <source>start of batch %1</source>
+        <translation>批次 %1 的起点</translation>
+    </message>
+    <message>
+        <source>should be position %1</source>
+        <translation>应为物理位置 %1</translation>
+    </message>
+    <message>
+        <source>A fetch of offsets %1 can skip to offset %2 without an error.</source>
+        <translation>拉取偏移量 %1 时，可能不报错而直接跳到偏移量 %2。</translation>
+    </message>
+    <message>
+        <source>A fetch of offsets %1 starts at position %2 and scans up to %3.</source>
+        <translation>拉取偏移量 %1 时，从物理位置 %2 开始，最多扫描 %3。</translation>
+    </message>
+    <message>
+        <source>A fetch of offsets %1 starts at position %2.</source>
+        <translation>拉取偏移量 %1 时，从物理位置 %2 开始。</translation>
+    </message>
+    <message>
+        <source>no batch with this offset</source>
+        <translation>没有包含此偏移量的批次</translation>
+    </message>
+    <message>
+        <source>batch %1, with this timestamp</source>
+        <translation>批次 %1，时间戳相符</translation>
+    </message>
+    <message>
+        <source>batch %1</source>
+        <translation>批次 %1</translation>
+    </message>
+    <message>
+        <source>should be %1</source>
+        <translation>应为 %1</translation>
+    </message>
+    <message>
+        <source>A lookup from %1 on starts at offset %2.</source>
+        <translation>查找 %1 及之后的时间时，从偏移量 %2 开始。</translation>
+    </message>
+    <message>
+        <source>A lookup of the %1 after %2 starts at offset %3 and can skip records.</source>
+        <translation>查找 %2 之后 %1 内的时间时，从偏移量 %3 开始，可能跳过记录。</translation>
+    </message>
+    <message>
+        <source>%1 marker of producer %2</source>
+        <translation>生产者 %2 的 %1 标记</translation>
+    </message>
+    <message>
+        <source>batch %1, without a marker</source>
+        <translation>批次 %1，不是事务标记</translation>
+    </message>
+    <message>
+        <source>read_committed consumers skip the records of producer %1 at offsets %2.</source>
+        <translation>read_committed 消费者会跳过生产者 %1 在偏移量 %2 的记录。</translation>
+    </message>
+    <message>
+        <source>should start at %1</source>
+        <translation>应从 %1 开始</translation>
+    </message>
+    <message>
+        <source>last stable offset should be %1</source>
+        <translation>最后稳定偏移量应为 %1</translation>
+    </message>
+    <message>
+        <source>Gap</source>
+        <translation>间距</translation>
+    </message>
+    <message>
+        <source>Large gap</source>
+        <translation>间距过大</translation>
+    </message>
+    <message>
+        <source>%1 without an entry</source>
+        <translation>%1 内没有索引项</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>被截断</translation>
+    </message>
+    <message>
+        <source>%1 of about %2 entries</source>
+        <translation>应有约 %2 项，仅有 %1 项</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>正常</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unusual entries</source>
+        <translation>
+            <numerusform>%n 项异常</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All %1 entries wrong</source>
+        <translation>%1 项全部错误</translation>
+    </message>
+    <message>
+        <source>1 wrong time</source>
+        <translation>1 个时间错误</translation>
+    </message>
+    <message>
+        <source>%1 too early</source>
+        <translation>早了 %1</translation>
+    </message>
+    <message>
+        <source>%1 too late</source>
+        <translation>晚了 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n wrong entries</source>
+        <translation>
+            <numerusform>%n 项错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>belongs to segment %1</source>
+        <translation>属于日志段 %1</translation>
+    </message>
+    <message>
+        <source>No index</source>
+        <translation>没有索引</translation>
+    </message>
+    <message>
+        <source>Binary search, comparison %1: entry %2 has %3, below the target, so the entries before it are ruled out.</source>
+        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，小于目标，排除它之前的索引项。</translation>
+    </message>
+    <message>
+        <source>Binary search, comparison %1: entry %2 has %3, not below the target, so the entries after it are ruled out.</source>
+        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，不小于目标，排除它之后的索引项。</translation>
+    </message>
+    <message>
+        <source>Its transaction was aborted, so read_committed consumers skip it.</source>
+        <translation>它所在的事务已中止，read_committed 消费者会跳过它。</translation>
+    </message>
+    <message>
+        <source>Its transaction is still open, so read_committed consumers wait.</source>
+        <translation>它所在的事务尚未结束，read_committed 消费者会等待。</translation>
+    </message>
+    <message>
+        <source>Whether its transaction was committed is unknown.</source>
+        <translation>无法确定它所在的事务是否已提交。</translation>
+    </message>
+    <message>
+        <source>Bytes a fetch must scan</source>
+        <translation>一次拉取须扫描的字节数</translation>
+    </message>
+    <message>
+        <source>Time index</source>
+        <translation>时间索引</translation>
+    </message>
+    <message>
+        <source>Index files with a problem</source>
+        <translation>有问题的索引文件</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>The header of the batch. Its records are not shown.</source>
+        <translation>这是批次头，其中的记录未显示。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from another replica (%2) into a folder outside the log dir, and restore from that COPY. The plan says what to do if it cannot help.</source>
+        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，再从该拷贝（COPY）还原。如果它帮不上忙，计划会说明该怎么做。</translation>
+    </message>
+    <message>
+        <source>If the partition has a replica on another broker, copy that here and run %1 instead.</source>
+        <translation>如果该分区在其他 broker 上有副本，请把它复制过来，改为运行 %1。</translation>
+    </message>
+    <message>
+        <source>Seglens has no safe repair for this: %1. Back up the files, and start no broker until you have decided what to keep.</source>
+        <translation>Seglens 没有安全的修复方法：%1。请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>No repair resolved this in a rehearsal. By hand: %1</source>
+        <translation>演练中没有任何修复能解决此问题。手动处理：%1</translation>
+    </message>
+    <message>
+        <source>Seglens repairs nothing while it cannot read all replicas. Give this user access to what was not read.</source>
+        <translation>只要还有副本无法读取，Seglens 就不会进行修复。请授予当前用户读取这些内容的权限。</translation>
+    </message>
+    <message>
+        <source>The next check lists the repair, once the first problem is resolved.</source>
+        <translation>第一个问题解决后，下一次检查会列出修复步骤。</translation>
+    </message>
+    <message>
+        <source>the records at %2 of %1</source>
+        <translation>%1 中%2 的记录</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n intact records of %1 from offset %2 on</source>
+        <translation>
+            <numerusform>%1 中从偏移量 %2 起的 %n 条完好记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%2 of %1 without a complete batch</source>
+        <translation>%1 中不含完整批次的 %2</translation>
+    </message>
+    <message>
+        <source>the rehearsal failed (%1)</source>
+        <translation>演练失败（%1）</translation>
+    </message>
+    <message>
+        <source>there was not enough memory</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>the broker is running</source>
+        <translation>broker 正在运行</translation>
+    </message>
+    <message>
+        <source>not everything was checked</source>
+        <translation>检查不完整</translation>
+    </message>
+    <message>
+        <source>the limit is %1 partitions</source>
+        <translation>上限为 %1 个分区</translation>
+    </message>
+    <message>
+        <source>the logs have %1 and the limit is %2</source>
+        <translation>日志共 %1，而上限为 %2</translation>
+    </message>
+    <message>
+        <source>the records that its plan lists.</source>
+        <translation>其计划列出的记录。</translation>
+    </message>
+    <message>
+        <source>Write the lost transaction marker again.</source>
+        <translation>重新写入丢失的事务标记。</translation>
+    </message>
+    <message>
+        <source>the log dir</source>
+        <translation>日志目录</translation>
+    </message>
+    <message>
+        <source>Repair %1.</source>
+        <translation>修复 %1。</translation>
+    </message>
+    <message>
+        <source>%1 Nothing is lost, and it can be undone.</source>
+        <translation>%1不会丢失任何数据，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>%1 This can be undone.</source>
+        <translation>%1此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>%1 No log is changed, and it can be undone.</source>
+        <translation>%1不会改动任何日志段，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>%1 This was not rehearsed, because %2, but --lossless refuses any loss.</source>
+        <translation>%1因为%2，此步骤未经演练，但 --lossless 会拒绝任何数据丢失。</translation>
+    </message>
+    <message>
+        <source>%1 This was not rehearsed, because %2, so read the plan first.</source>
+        <translation>%1因为%2，此步骤未经演练，请先阅读计划。</translation>
+    </message>
+    <message>
+        <source>Start %1, and wait until this lists no partition.</source>
+        <translation>启动 %1，并等到下面的命令不再列出任何分区。</translation>
+    </message>
+    <message>
+        <source>the broker</source>
+        <translation>broker</translation>
+    </message>
+    <message>
+        <source>the brokers</source>
+        <translation>各 broker</translation>
+    </message>
+    <message>
+        <source>Keep %1 stopped.</source>
+        <translation>让 %1 保持停止。</translation>
+    </message>
+    <message>
+        <source>Check again, then start %1.</source>
+        <translation>再检查一次，然后启动 %1。</translation>
+    </message>
+    <message>
+        <source>Until it is back, the controller quorum has no majority, so no leader can be elected and the cluster can go offline.</source>
+        <translation>在它恢复之前，控制器仲裁达不到多数，因此无法选举 Leader，集群可能离线。</translation>
+    </message>
+    <message>
+        <source>Until it is back, this takes %1 offline.</source>
+        <translation>在它恢复之前，%1 会离线。</translation>
+    </message>
+    <message>
+        <source>Until it is back, writes with acks=all fail for %1.</source>
+        <translation>在它恢复之前，对 %1 的 acks=all 写入会失败。</translation>
+    </message>
+    <message>
+        <source>Copy the missing batches from the other replicas.</source>
+        <translation>从其他副本复制缺失的批次。</translation>
+    </message>
+    <message>
+        <source>Restore what any replica has, and remove the remaining corrupt bytes.</source>
+        <translation>还原任一副本上仍有的数据，并删除其余损坏的字节。</translation>
+    </message>
+    <message>
+        <source>Export the records from offset {offset} on that only {broker} has.</source>
+        <translation>导出从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
+    </message>
+    <message>
+        <source>The disk wrote a page to the wrong file, or a file was copied to the wrong place.</source>
+        <translation>磁盘把某一页写进了错误的文件，或者有文件被复制到了错误的位置。</translation>
+    </message>
+    <message>
+        <source>Valid batches of another log stand there, and the brokers do not notice it.</source>
+        <translation>该位置是另一个日志的有效批次，而 broker 不会察觉。</translation>
+    </message>
+    <message>
+        <source>Replace the foreign batches with those of the other replicas.</source>
+        <translation>用其他副本的批次替换这些外来批次。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} get errors or records of another log from offset {offset} on while {broker} is the leader.</source>
+        <translation>当 {broker} 是 Leader 时，{dir} 的消费者从偏移量 {offset} 起会遇到错误，或读到另一个日志的记录。</translation>
+    </message>
+    <message>
+        <source>The directory on {broker} has the ID of an earlier topic ({topicId}), so the broker sets it aside and starts without the records at {offsets}. {intact}</source>
+        <translation>{broker} 上的目录带有旧主题的 ID（{topicId}），因此 broker 会把它搁置，启动后没有{offsets} 的记录。{intact}</translation>
+    </message>
+    <message>
+        <source>The directory is from before the topic was deleted and created again.</source>
+        <translation>该目录来自主题被删除并重新创建之前。</translation>
+    </message>
+    <message>
+        <source>Move the earlier topic&apos;s files into the backup, and copy the current records from the other replicas.</source>
+        <translation>把旧主题的文件移入备份，并从其他副本复制当前的记录。</translation>
+    </message>
+    <message>
+        <source>It was elected while it was out of sync, and nothing was written since.</source>
+        <translation>它在未同步时被选为 Leader，此后没有任何写入。</translation>
+    </message>
+    <message>
+        <source>Confirm that the brokers are to start from these files. The warning does not apply to copies of brokers that kept running, or if only the processes were killed and all producers use acks=all.</source>
+        <translation>请确认 broker 将从这些文件启动。如果这些只是仍在运行的 broker 的拷贝，或者只是进程被杀死且所有生产者都使用 acks=all，则此警告不适用。</translation>
+    </message>
+    <message>
+        <source>This replica missed an election, or was restored from an old copy.</source>
+        <translation>此副本错过了一次选举，或者是从旧拷贝还原的。</translation>
+    </message>
+    <message>
+        <source>Replace the end of this replica with the records of the newer leader epoch.</source>
+        <translation>用较新 Leader Epoch 的记录替换此副本的末尾。</translation>
+    </message>
+    <message>
+        <source>The records from offset {offset} on that only {broker} has.</source>
+        <translation>从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
+    </message>
+    <message>
+        <source>This replica has {keys} that the other replicas have deleted.</source>
+        <translation>此副本还保留着其他副本已删除的 {keys}。</translation>
+    </message>
+    <message>
+        <source>It was away for longer than delete.retention.ms, or was restored from an old copy.</source>
+        <translation>它离线的时间超过了 delete.retention.ms，或者是从旧拷贝还原的。</translation>
+    </message>
+    <message>
+        <source>The others have removed the tombstones, so replication never repairs this.</source>
+        <translation>其他副本已清除墓碑记录，因此副本复制永远不会修复此问题。</translation>
+    </message>
+    <message>
+        <source>Replace the whole replica with a copy of those that agree.</source>
+        <translation>用彼此一致的副本整体替换此副本。</translation>
+    </message>
+    <message>
+        <source>Deleted keys of {dir} return while {broker} is the leader.</source>
+        <translation>当 {broker} 是 Leader 时，{dir} 中已删除的键会重新出现。</translation>
+    </message>
+    <message>
+        <source>This replica has {keys} that {other} lacks.</source>
+        <translation>此副本有 {other} 所没有的 {keys}。</translation>
+    </message>
+    <message>
+        <source>Either this replica missed their tombstones, or the other one lost records. The files do not show which.</source>
+        <translation>要么此副本错过了它们的墓碑记录，要么另一个副本丢失了记录。从文件中无法判断是哪一种。</translation>
+    </message>
+    <message>
+        <source>Back up both replicas. Check again with the log dir of a third replica, or ask the topic&apos;s owner whether these keys were deleted.</source>
+        <translation>备份这两个副本。加上第三个副本的日志目录再检查一次，或者询问主题的负责人这些键是否已被删除。</translation>
+    </message>
+    <message>
+        <source>A segment other than the active one is empty. Log compaction and forced rolls leave such segments, as did some older Kafka versions for every 2147483647 offsets of a compacted topic. If its indexes have entries, it was emptied and its records are lost.</source>
+        <translation>活跃段以外的某个日志段为空。日志压实和强制滚动会留下这样的日志段，某些较旧的 Kafka 版本也会为压实主题每 2147483647 个偏移量留下一个。如果它的索引中有索引项，则说明它被清空，其中的记录已丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys (the first at offset %1)</source>
+        <translation>
+            <numerusform>%n 个键（第一个位于偏移量 %1）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys (the first is &quot;%2&quot; at offset %1)</source>
+        <translation>
+            <numerusform>%n 个键（第一个是偏移量 %1 处的“%2”）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These are transaction markers, whose outcome other files prove.</source>
+        <translation>这些是事务标记，其结果可由其他文件证明。</translation>
+    </message>
+    <message>
+        <source>%1 This replica also has %2 that the others have deleted.</source>
+        <translation>%1此副本还保留着其他副本已删除的 %2。</translation>
+    </message>
+    <message>
+        <source>bytes that hold no offsets</source>
+        <translation>不含任何偏移量的字节</translation>
+    </message>
+    <message>
+        <source>in a rehearsal, the broker did not start after the plan: %1</source>
+        <translation>演练中，执行计划后 broker 无法启动：%1</translation>
+    </message>
+    <message>
+        <source>in a rehearsal, %1 could not be read after the plan</source>
+        <translation>演练中，执行计划后无法读取 %1</translation>
+    </message>
+    <message>
+        <source>The missing records may be intact on %1. Add that log dir to the paths, or a copy of the partition with --replica.</source>
+        <translation>缺失的记录在 %1 上可能完好。请把该日志目录加入路径，或用 --replica 提供该分区的拷贝。</translation>
+    </message>
+    <message>
+        <source>%1. A repair depends on all replicas, so run it as a user who can read them</source>
+        <translation>%1。修复依赖所有副本，请以能读取它们的用户身份运行</translation>
+    </message>
+    <message>
+        <source>%1 does not have offsets %2 to %3 intact either. If no other replica has them, add --accept-loss</source>
+        <translation>%1 的偏移量 %2 至 %3 同样不完好。如果其他副本也没有，请加上 --accept-loss</translation>
+    </message>
+    <message>
+        <source>in a rehearsal, the plan lost the records at %2 of %1, which it does not announce</source>
+        <translation>演练中，计划丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
+    </message>
+    <message>
+        <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Repair that partition first.</source>
+        <translation>此计划会强制进行日志恢复，从而截断 %1。启动时丢弃的完好记录将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
+    </message>
+    <message>
+        <source>%1 has nothing to give up</source>
+        <translation>%1 没有需要放弃的数据</translation>
+    </message>
+    <message>
+        <source>Removing corrupt bytes from a log loses their records. Restore them with --replica, or add --accept-loss.</source>
+        <translation>从日志中删除损坏的字节会丢失其中的记录。请用 --replica 还原，或加上 --accept-loss。</translation>
+    </message>
+    <message>
+        <source>The next startup runs log recovery and truncates the log at the first corrupt batch. Repair it before starting the broker.</source>
+        <translation>下次启动会进行日志恢复，并在第一个损坏的批次处截断日志。请在启动 broker 之前修复。</translation>
+    </message>
+    <message>
+        <source>Replace or delete the file</source>
+        <translation>替换或删除文件</translation>
+    </message>
+    <message>
+        <source>It describes the log that is replaced.</source>
+        <translation>它描述的是将被替换的日志。</translation>
+    </message>
+    <message>
+        <source>Only this replica has its records from offset %1 on. Export them, then add --accept-loss.</source>
+        <translation>从偏移量 %1 起的记录只有此副本才有。请先导出，再加上 --accept-loss。</translation>
+    </message>
+    <message>
+        <source>The replica must be replaced whole, but nothing proves that %1 has every key from offset %2 on. Add a third replica. If there is none, add --accept-loss.</source>
+        <translation>此副本必须整体替换，但无法证明 %1 拥有从偏移量 %2 起的所有键。请加入第三个副本；如果没有，请加上 --accept-loss。</translation>
+    </message>
+    <message>
+        <source>%1 If no backup has the marker, add --accept-loss.</source>
+        <translation>%1如果备份中也没有该标记，请加上 --accept-loss。</translation>
+    </message>
+    <message>
+        <source>The other replicas were compacted differently, and none of them is whole. Their batches could bring back deleted keys.</source>
+        <translation>其他副本的压实进度不同，且没有一个是完整的。它们的批次可能让已删除的键重新出现。</translation>
+    </message>
+    <message>
+        <source>The replica keeps these batches of its own.</source>
+        <translation>此副本保留自己的这些批次。</translation>
+    </message>
+    <message>
+        <source>%2 has the topic ID that the cluster metadata names, %1.</source>
+        <translation>%2 的主题 ID 与集群元数据一致，即 %1。</translation>
+    </message>
+    <message>
+        <source>Also in %1.</source>
+        <translation>还涉及 %1。</translation>
+    </message>
+    <message>
+        <source>The repair of an earlier incident resolves this too.</source>
+        <translation>前面某个问题的修复也会解决此问题。</translation>
+    </message>
+    <message>
+        <source>Give up what the plan lists as lost, and change %1?</source>
+        <translation>放弃计划中列为丢失的数据，并修改 %1？</translation>
+    </message>
+    <message>
+        <source>As above.</source>
+        <translation>同上。</translation>
+    </message>
+    <message>
+        <source>A fetch of offsets %1 starts %2 bytes inside a batch and can fail or skip records.</source>
+        <translation>拉取偏移量 %1 时，起点落在批次内部第 %2 字节，可能失败或跳过记录。</translation>
+    </message>
+    <message>
+        <source>the broker on %1</source>
+        <translation>%1 上的 broker</translation>
+    </message>
+    <message>
+        <source>the brokers on %1</source>
+        <translation>%1 上的 broker</translation>
+    </message>
+    <message>
+        <source>No host was checked</source>
+        <translation>未检查任何主机</translation>
+    </message>
+    <message>
+        <source>Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4.</source>
+        <translation>已完整检查的主机：%1/%2。分区：%3，副本：%4。</translation>
+    </message>
+    <message>
+        <source>The next merge lists further steps.</source>
+        <translation>下一次合并会列出后续步骤。</translation>
+    </message>
+    <message>
+        <source>All saved, unless the repair on the host refuses.</source>
+        <translation>全部可以保住，除非主机上的修复被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 Seglens 0.2 did not rehearse this, so read the plan first.</source>
+        <translation>%1Seglens 0.2 未演练此修复，因此请先阅读计划。</translation>
+    </message>
+    <message>
+        <source>On %1: %2</source>
+        <translation>在 %1 上：%2</translation>
+    </message>
+    <message>
+        <source>Restore %1 from these copies.</source>
+        <translation>用这些副本文件恢复 %1。</translation>
+    </message>
+    <message>
+        <source>Write the lost transaction markers of %1 again.</source>
+        <translation>重新写入 %1 丢失的事务标记。</translation>
+    </message>
+    <message>
+        <source>Remove what is left of the lost records of %1.</source>
+        <translation>删除 %1 中已丢失记录的残留数据。</translation>
+    </message>
+    <message>
+        <source>%1 It is rehearsed there, and --lossless refuses any loss.</source>
+        <translation>%1修复会先在该主机上演练，--lossless 会拒绝任何丢失。</translation>
+    </message>
+    <message>
+        <source>%1 It is rehearsed there, so read the plan first. This can be undone.</source>
+        <translation>%1修复要到该主机上才会演练，因此请先阅读计划。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Fetch %1 from %2 into a new folder outside the log dir.</source>
+        <translation>从 %2 获取 %1，放入日志目录之外的新文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 The results do not show whether a transaction changes its outcome; the plan does.</source>
+        <translation>%1检查结果无法表明是否有事务的结果会改变；计划会说明这一点。</translation>
+    </message>
+    <message>
+        <source>%1 To check, delete any fetched copies, then collect and merge the results again.</source>
+        <translation>%1检查方法：删除已获取的文件，然后重新收集并合并结果。</translation>
+    </message>
+    <message>
+        <source>The results do not show whether another replica has the missing records. Start no broker yet, and merge complete results of all hosts.</source>
+        <translation>检查结果无法表明其他副本是否有缺失的记录。暂勿启动任何 broker，请合并所有主机的完整结果。</translation>
+    </message>
+    <message>
+        <source>missing in both</source>
+        <translation>两者都缺失</translation>
+    </message>
+    <message>
+        <source>Kafka parses all its settings before it loads a log. It exits at the first value that is not of the setting&apos;s type.</source>
+        <translation>Kafka 在加载日志之前会解析所有配置。遇到第一个类型不符的值时就会退出。</translation>
+    </message>
+    <message>
+        <source>Remove the corrupt data, and keep the batches after it.</source>
+        <translation>移除损坏的数据，并保留其后的批次。</translation>
+    </message>
+    <message>
+        <source>The offsets of the exported records now belong to other records. Start the brokers, and produce the records again if they are still needed. Until then, a check reports them.</source>
+        <translation>已导出记录的偏移量现在属于其他记录。请启动各 broker；如果仍需要这些记录，请重新生产。在此之前，检查仍会报告它们。</translation>
+    </message>
+    <message>
+        <source>%1 has batches with a valid CRC and a wrong header, which may hold the missing records</source>
+        <translation>%1 中有 CRC 有效但批次头错误的批次，其中可能含有缺失的记录</translation>
+    </message>
+    <message>
+        <source>%1 and another replica have different records at offset %2, and no third one decides. Run seglens compare on them, and repair without the wrong one first.</source>
+        <translation>%1 与另一个副本在偏移量 %2 处的记录不同，且没有第三个副本可以判定。请用 seglens compare 比较它们，先在不含错误副本的情况下修复。</translation>
+    </message>
+    <message>
+        <source>%1 has keys from offset %3 on that %2 lacks, and nothing shows whether they were deleted or lost.</source>
+        <translation>%1 从偏移量 %3 起有 %2 所没有的键，无法判断这些键是被删除了还是丢失了。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 in batches that repeat earlier offsets</source>
+        <translation>
+            <numerusform>%1 中与之前偏移量重复的批次里的 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 problem is not described here: --limit %2 lists all.</source>
+        <translation>另有 %1 个问题未在此详述：可用 --limit %2 全部列出。</translation>
+    </message>
+    <message>
+        <source>%1 problems are not described here: --limit %2 lists all.</source>
+        <translation>另有 %1 个问题未在此详述：可用 --limit %2 全部列出。</translation>
+    </message>
+    <message numerus="yes">
+        <source>lost: %n records from offset %1 on that only this replica has</source>
+        <translation>
+            <numerusform>丢失：从偏移量 %1 起仅此副本才有的 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (in %2)</source>
+        <translation>%1（位于 %2）</translation>
+    </message>
+    <message>
+        <source>%1 would keep batches beyond offset %2, where its log ended. They probably belong to another log</source>
+        <translation>%1 将保留超出其日志末尾（偏移量 %2）的批次，它们很可能属于另一个日志</translation>
+    </message>
+    <message>
+        <source>an integer</source>
+        <translation>整数</translation>
+    </message>
+    <message>
+        <source>not checked: %1</source>
+        <translation>未检查：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ActionRegistry</name>
@@ -19901,6 +20997,10 @@
         <source>&amp;Groups</source>
         <translation>消费者组(&amp;G)</translation>
     </message>
+    <message>
+        <source>&amp;Automatic</source>
+        <translation>自动(&amp;A)</translation>
+    </message>
 </context>
 <context>
     <name>ui::Banner</name>
@@ -19999,10 +21099,6 @@
     <message>
         <source>%1 bytes of zeros, preallocated</source>
         <translation>%1 字节的零，为预分配</translation>
-    </message>
-    <message>
-        <source>Checksum mismatch in the batch at position %1</source>
-        <translation>物理位置 %1 处批次的校验和错误</translation>
     </message>
 </context>
 <context>
@@ -20166,6 +21262,22 @@
         <source>Flipped bit at position %1: the CRC matches if this byte is %2 instead of %3.</source>
         <translation>物理位置 %1 处有位翻转：若此字节为 %2 而非 %3，则 CRC 匹配。</translation>
     </message>
+    <message>
+        <source>CRC mismatch: the records of this batch are unverified.</source>
+        <translation>CRC 不匹配：此批次的记录未经校验。</translation>
+    </message>
+    <message>
+        <source>Plan repair…</source>
+        <translation>查看修复方案…</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
 </context>
 <context>
     <name>ui::CaseMap</name>
@@ -20228,22 +21340,25 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartFrame</name>
+    <name>ui::ChartCanvas</name>
+    <message>
+        <source>Save the chart as an image</source>
+        <translation>将图表保存为图片</translation>
+    </message>
+    <message>
+        <source>PNG image (*.png);;SVG image (*.svg)</source>
+        <translation>PNG 图片 (*.png);;SVG 图片 (*.svg)</translation>
+    </message>
     <message>
         <source>%1 could not be written.</source>
         <translation>无法写入 %1。</translation>
     </message>
+</context>
+<context>
+    <name>ui::ChartFrame</name>
     <message>
         <source>Table</source>
         <translation>表格</translation>
-    </message>
-    <message>
-        <source>Save the chart as an image</source>
-        <translation>保存图表图片</translation>
-    </message>
-    <message>
-        <source>PNG image (*.png);;SVG image (*.svg)</source>
-        <translation>图片 (*.png);;矢量图 (*.svg)</translation>
     </message>
     <message>
         <source>Show the data as a table</source>
@@ -20256,10 +21371,6 @@
     <message>
         <source>Save image…</source>
         <translation>保存图片…</translation>
-    </message>
-    <message>
-        <source>Reset zoom</source>
-        <translation>重置缩放</translation>
     </message>
 </context>
 <context>
@@ -20349,6 +21460,33 @@
     </message>
 </context>
 <context>
+    <name>ui::DensityPlot</name>
+    <message>
+        <source>Bytes a fetch must scan</source>
+        <translation>一次拉取须扫描的字节数</translation>
+    </message>
+    <message>
+        <source>A fetch scans up to %1</source>
+        <translation>一次拉取最多扫描 %1</translation>
+    </message>
+    <message>
+        <source>From offset %1: %2 on average; not read yet</source>
+        <translation>自偏移量 %1 起：平均 %2；尚未读取</translation>
+    </message>
+    <message>
+        <source>From offset %1: up to %2</source>
+        <translation>自偏移量 %1 起：最多 %2</translation>
+    </message>
+    <message>
+        <source>gap between index entries, logarithmic scale</source>
+        <translation>索引项之间的间距，对数刻度</translation>
+    </message>
+    <message>
+        <source>Time index</source>
+        <translation>时间索引</translation>
+    </message>
+</context>
+<context>
     <name>ui::DetailsPanel</name>
     <message>
         <source>At decompressed byte %1</source>
@@ -20420,6 +21558,14 @@
         <source>%1 (%2)</source>
         <extracomment>a partition, topic or case, and the broker: &quot;orders-0 (Broker 1)&quot;</extracomment>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Rehearsing the repairs</source>
+        <translation>正在预演修复</translation>
+    </message>
+    <message>
+        <source>Checking partitions</source>
+        <translation>正在检查分区</translation>
     </message>
 </context>
 <context>
@@ -20535,6 +21681,26 @@
         <source>More in the manual</source>
         <translation>详见手册</translation>
     </message>
+    <message>
+        <source>Batch header</source>
+        <translation>批次头</translation>
+    </message>
+    <message>
+        <source>Record %1</source>
+        <translation>记录 %1</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Compressed</source>
+        <translation>压缩数据</translation>
+    </message>
+    <message>
+        <source>Undecodable</source>
+        <translation>无法解码</translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldTreeModel</name>
@@ -20612,6 +21778,10 @@
     <message>
         <source>Filter by This Value</source>
         <translation>按此值筛选</translation>
+    </message>
+    <message>
+        <source>%1, unverified</source>
+        <translation>%1，未经校验</translation>
     </message>
 </context>
 <context>
@@ -20723,163 +21893,7 @@
     </message>
 </context>
 <context>
-    <name>ui::FillGauge</name>
-    <message>
-        <source>%1: %2</source>
-        <extracomment>a gauge: the file and how full it is</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 (below %3 %)</source>
-        <translation>%1 / %2（低于 %3 %）</translation>
-    </message>
-    <message>
-        <source>%1 of %2 (%3 %)</source>
-        <extracomment>entries of an index, how many fit, and the part of that</extracomment>
-        <translation>%1 / %2（%3 %）</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FindView</name>
-    <message>
-        <source>Searching</source>
-        <translation>正在搜索</translation>
-    </message>
-    <message>
-        <source>Export All Matches…</source>
-        <translation>导出所有匹配项…</translation>
-    </message>
-    <message>
-        <source>Export Selected Records…</source>
-        <translation>导出所选记录…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Searching… %Ln matches so far.</source>
-        <translation>
-            <numerusform>正在搜索…已找到 %Ln 个匹配项。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Press Enter to search all segments. F3 goes to the next match.</source>
-        <translation>按 Enter 搜索所有日志段，按 F3 转到下一个匹配项。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped after %Ln matches. The rest was not searched.</source>
-        <translation>
-            <numerusform>找到 %Ln 个匹配项后已停止，其余部分未搜索。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The search failed: %1.</source>
-        <translation>搜索失败：%1。</translation>
-    </message>
-    <message>
-        <source>Stopped at the first %1 matches. Narrow the search, or export all matches.</source>
-        <translation>找到前 %1 个匹配项后已停止。请缩小范围，或导出所有匹配项。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln matches. %1</source>
-        <translation>
-            <numerusform>%Ln 个匹配项。%1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln matches. All segments were searched.</source>
-        <translation>
-            <numerusform>%Ln 个匹配项。已搜索所有日志段。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>查找</translation>
-    </message>
-    <message>
-        <source>Text in keys, values and headers, ignoring case</source>
-        <translation>键、值和消息头中的文本，不区分大小写</translation>
-    </message>
-    <message>
-        <source>A regular expression, such as order-\d+</source>
-        <translation>正则表达式，例如 order-\d+</translation>
-    </message>
-    <message>
-        <source>Hexadecimal bytes, such as 00 0B FF</source>
-        <translation>十六进制字节，例如 00 0B FF</translation>
-    </message>
-    <message>
-        <source>The exact key</source>
-        <translation>完整的键</translation>
-    </message>
-    <message>
-        <source>The exact header name, value or name=value</source>
-        <translation>完整的消息头名称、值或 name=value</translation>
-    </message>
-    <message>
-        <source>A filter, such as value contains refund and producer = 7</source>
-        <translation>筛选条件，例如 value contains refund and producer = 7</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>Regex</source>
-        <translation>正则</translation>
-    </message>
-    <message>
-        <source>Bytes</source>
-        <translation>字节</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Header</source>
-        <comment>of a record</comment>
-        <translation>消息头</translation>
-    </message>
-    <message>
-        <source>Filter</source>
-        <translation>筛选</translation>
-    </message>
-    <message>
-        <source>Syntax</source>
-        <translation>语法</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Search results</source>
-        <translation>搜索结果</translation>
-    </message>
-    <message>
-        <source>Show in Records</source>
-        <translation>在记录页中显示</translation>
-    </message>
-    <message>
-        <source>Each partition was searched on its most complete replica.</source>
-        <translation>每个分区都在其最完整的副本上搜索。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln matches in %1.</source>
-        <translation>
-            <numerusform>%1 中有 %Ln 个匹配项。</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::FindingDetail</name>
-    <message>
-        <source>Plan rebuild…</source>
-        <extracomment>what to do with a finding: opens the plan of a repair</extracomment>
-        <translation>查看重建方案…</translation>
-    </message>
     <message>
         <source>Show bytes</source>
         <translation>显示字节</translation>
@@ -20968,6 +21982,15 @@
     <message>
         <source>Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone.</source>
         <translation>重建存在此问题的索引。不会丢失任何内容，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>Show plan</source>
+        <extracomment>what to do with a finding: opens the plan of a repair</extracomment>
+        <translation>查看计划</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>建议</translation>
     </message>
 </context>
 <context>
@@ -21231,30 +22254,6 @@
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
-    <message>
-        <source>Rebuilding indexes</source>
-        <translation>正在重建索引</translation>
-    </message>
-    <message>
-        <source>Stopped: %1.</source>
-        <translation>已停止：%1。</translation>
-    </message>
-    <message>
-        <source>Nothing was changed: %1.</source>
-        <translation>未做任何更改：%1。</translation>
-    </message>
-    <message>
-        <source>Files rebuilt: %1. The originals are in the backup.</source>
-        <translation>已重建的文件：%1 个。原文件保存在备份中。</translation>
-    </message>
-    <message>
-        <source>The rebuild was undone.</source>
-        <translation>重建已撤销。</translation>
-    </message>
-    <message>
-        <source>Undo failed: %1.</source>
-        <translation>撤销失败：%1。</translation>
-    </message>
 </context>
 <context>
     <name>ui::HealthWords</name>
@@ -21447,6 +22446,20 @@
         <source>Position %1: %2, %3</source>
         <translation>物理位置 %1：%2，%3</translation>
     </message>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>unverified</source>
+        <translation>未经校验</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln 条记录</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryDialog</name>
@@ -21564,45 +22577,6 @@
     </message>
 </context>
 <context>
-    <name>ui::HitModel</name>
-    <message>
-        <source>corrupt</source>
-        <translation>损坏</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Segment</source>
-        <translation>日志段</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Value size</source>
-        <translation>值大小</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Transaction</source>
-        <translation>事务</translation>
-    </message>
-</context>
-<context>
     <name>ui::IncidentCard</name>
     <message>
         <source>FATAL</source>
@@ -21633,10 +22607,6 @@
         <translation>%1（推断）</translation>
     </message>
     <message>
-        <source>Copy command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
         <source>Explain</source>
         <translation>解释</translation>
     </message>
@@ -21653,30 +22623,6 @@
     <message>
         <source>Open %1</source>
         <translation>打开 %1</translation>
-    </message>
-    <message>
-        <source>Plan repair…</source>
-        <translation>查看修复方案…</translation>
-    </message>
-    <message>
-        <source>Check now</source>
-        <translation>立即检查</translation>
-    </message>
-    <message>
-        <source>Add the copy…</source>
-        <translation>添加该拷贝…</translation>
-    </message>
-    <message>
-        <source>Plan for %1…</source>
-        <translation>为 %1 生成方案…</translation>
-    </message>
-    <message>
-        <source>Show groups</source>
-        <translation>查看消费者组</translation>
-    </message>
-    <message>
-        <source>Show records</source>
-        <translation>显示记录</translation>
     </message>
 </context>
 <context>
@@ -21705,56 +22651,89 @@
         <source>Next startup: %1</source>
         <translation>下次启动：%1</translation>
     </message>
+    <message>
+        <source>Rehearsing the repairs…</source>
+        <translation>正在预演修复…</translation>
+    </message>
 </context>
 <context>
-    <name>ui::IndexCharts</name>
+    <name>ui::IndexChart</name>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>Save as PNG or SVG…</source>
+        <translation>保存为 PNG 或 SVG…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexDiagram</name>
+    <message>
+        <source>lands inside</source>
+        <translation>落在批次内部</translation>
     </message>
     <message>
-        <source>%1: %2 to %3</source>
-        <translation>%1：%2 至 %3</translation>
+        <source>finds no batch</source>
+        <translation>找不到批次</translation>
     </message>
     <message>
-        <source>index.interval.bytes %1</source>
-        <translation>index.interval.bytes %1</translation>
+        <source>starts too late</source>
+        <translation>起点过晚</translation>
+    </message>
+    <message numerus="yes">
+        <source>skips %Ln batch(es)</source>
+        <translation>
+            <numerusform>跳过 %Ln 个批次</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Bytes between entries of the offset index of segment %1: median %2, 95 % up to %3, largest %4.</source>
-        <translation>日志段 %1 偏移量索引的索引项间隔：中位数 %2，95 % 不超过 %3，最大 %4。</translation>
+        <source>%1 is here</source>
+        <translation>%1 在这里</translation>
     </message>
     <message>
-        <source>selected: entry %1</source>
-        <translation>已选：索引项 %1</translation>
+        <source>%1 is not reached</source>
+        <translation>读不到 %1</translation>
     </message>
     <message>
-        <source>Offset %1</source>
-        <translation>偏移量 %1</translation>
+        <source>%1; transaction %2</source>
+        <translation>%1；事务%2</translation>
     </message>
     <message>
-        <source>%1 to %2: one batch, normal</source>
-        <translation>%1 至 %2：一个批次，属正常</translation>
+        <source>to %1</source>
+        <translation>至 %1</translation>
     </message>
     <message>
-        <source>%1 to %2: one entry per append of about %3, normal</source>
-        <translation>%1 至 %2：每次追加约 %3 一个索引项，属正常</translation>
+        <source>should point here</source>
+        <translation>应指向这里</translation>
     </message>
     <message>
-        <source>%1 to %2: no entry, lookups here scan %3</source>
-        <translation>%1 至 %2：没有索引项，此处查找需扫描 %3</translation>
+        <source>Index</source>
+        <translation>索引</translation>
     </message>
     <message>
-        <source>Position %1</source>
-        <translation>物理位置 %1</translation>
+        <source>Log</source>
+        <translation>日志</translation>
     </message>
     <message>
-        <source>Offset index entries in segment %1: %2; out of order: %3.</source>
-        <translation>日志段 %1 的偏移量索引项：%2；其中乱序：%3。</translation>
+        <source>Position</source>
+        <translation>物理位置</translation>
     </message>
     <message>
-        <source>Time index entries in segment %1: %2; out of order: %3.</source>
-        <translation>日志段 %1 的时间索引项：%2；其中乱序：%3。</translation>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>No entry here</source>
+        <translation>此处没有索引项</translation>
+    </message>
+    <message>
+        <source>No file</source>
+        <translation>没有文件</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>二分查找</translation>
+    </message>
+    <message>
+        <source>%1 is not reached; the broker returns %2</source>
+        <translation>读不到 %1；broker 返回 %2</translation>
     </message>
 </context>
 <context>
@@ -21764,281 +22743,208 @@
         <translation>索引项</translation>
     </message>
     <message>
-        <source>Offset</source>
-        <translation>偏移量</translation>
+        <source>State</source>
+        <translation>状态</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>%1, unusual</source>
-        <translation>%1，异常</translation>
-    </message>
-    <message>
-        <source>Position</source>
-        <translation>物理位置</translation>
-    </message>
-    <message>
-        <source>Gap</source>
-        <extracomment>bytes or offsets from an index entry to the next one</extracomment>
-        <translation>间隔</translation>
+        <source>The log has there</source>
+        <translation>日志中该处的内容</translation>
     </message>
 </context>
 <context>
-    <name>ui::IndexesSide</name>
+    <name>ui::IndexHealthModel</name>
     <message>
-        <source>Spacing</source>
-        <translation>间隔</translation>
+        <source>Valid</source>
+        <translation>有效</translation>
     </message>
     <message>
-        <source>median %1, 95 % up to %2, largest %3 bytes</source>
-        <translation>中位数 %1，95 % 不超过 %2，最大 %3 字节</translation>
+        <source>Not all entries were checked.</source>
+        <translation>并非所有索引项都已检查。</translation>
     </message>
     <message>
-        <source>the index has no entries</source>
-        <translation>索引没有索引项</translation>
+        <source>Corrupt log</source>
+        <translation>日志损坏</translation>
     </message>
     <message>
-        <source>Interval</source>
-        <translation>配置间隔</translation>
+        <source>see Health</source>
+        <translation>见健康页</translation>
     </message>
     <message>
-        <source>index.interval.bytes %1</source>
-        <translation>index.interval.bytes %1</translation>
+        <source>Segment</source>
+        <translation>日志段</translation>
     </message>
     <message>
-        <source>index.interval.bytes %1 (default)</source>
-        <translation>index.interval.bytes %1（默认）</translation>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexHealthPanel</name>
+    <message>
+        <source>Index health</source>
+        <translation>索引健康状况</translation>
     </message>
     <message>
-        <source>Order</source>
-        <translation>顺序</translation>
+        <source>%1 of %2 need a rebuild</source>
+        <translation>%2 个中有 %1 个需要重建</translation>
     </message>
     <message>
-        <source>Copy table</source>
-        <translation>复制表格</translation>
+        <source>all %1 are valid</source>
+        <translation>全部 %1 个均有效</translation>
     </message>
     <message>
-        <source>Show bytes</source>
-        <translation>显示字节</translation>
+        <source>not all could be checked</source>
+        <translation>部分未能检查</translation>
     </message>
     <message>
-        <source>index.interval.bytes %1 (cluster metadata)</source>
-        <translation>index.interval.bytes %1（集群元数据）</translation>
+        <source>checking…</source>
+        <translation>正在检查…</translation>
     </message>
     <message>
-        <source>At this spacing the index is full after %1 of log, so the segment rolls before %2 (%3).</source>
-        <translation>按此间隔，日志到 %1 时索引已满：该日志段届时滚动，早于 %2（%3）。</translation>
+        <source>Undo rebuild</source>
+        <translation>撤销重建</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rebuild %Ln index(es)</source>
+        <translation>
+            <numerusform>重建 %Ln 个索引</numerusform>
+        </translation>
     </message>
     <message>
-        <source>At this spacing the index is full after %1 of log; the segment rolls first, at %2.</source>
-        <translation>按此间隔，日志到 %1 时索引已满；该日志段会先在 %2 时滚动。</translation>
+        <source>Plan repair…</source>
+        <translation>制定修复计划…</translation>
     </message>
     <message>
-        <source>At this spacing the index is full after %1 of log; the segment rolls first, at %2 (%3, default).</source>
-        <translation>按此间隔，日志到 %1 时索引已满；该日志段会先在 %2 时滚动（%3，默认）。</translation>
+        <source>Show plan</source>
+        <translation>查看计划</translation>
     </message>
     <message>
-        <source>all entries increase</source>
-        <translation>所有索引项递增</translation>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
     <message>
-        <source>entries out of order: %1 in .index, %2 in .timeindex</source>
-        <translation>不递增的索引项：.index %1 条，.timeindex %2 条</translation>
+        <source>Writing…</source>
+        <translation>正在写入…</translation>
     </message>
     <message>
-        <source>Trailing zeros</source>
-        <translation>末尾的零</translation>
+        <source>No records change. Can be undone.</source>
+        <translation>不会改动任何记录，可以撤销。</translation>
     </message>
     <message>
-        <source>preallocated, unused entries: %1 in .index, %2 in .timeindex</source>
-        <translation>预分配但未使用的索引项：.index %1 个，.timeindex %2 个</translation>
+        <source>Stop the broker before rebuilding.</source>
+        <translation>请先停止 broker 再重建。</translation>
     </message>
     <message>
-        <source>none unusual</source>
-        <translation>无异常</translation>
+        <source>A rebuild alone does not fix this.</source>
+        <translation>仅靠重建无法解决此问题。</translation>
     </message>
     <message>
-        <source>%1 unusual</source>
-        <translation>%1 条异常</translation>
+        <source>These files are not on disk, so they cannot be rebuilt.</source>
+        <translation>这些文件不在磁盘上，无法重建。</translation>
     </message>
     <message>
-        <source>Offset index entries</source>
-        <translation>偏移量索引项</translation>
+        <source>%1 of %2 have a problem</source>
+        <translation>%2 个中有 %1 个存在问题</translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexLookup</name>
+    <message>
+        <source>Enter an offset such as 1500, or a time such as 2025-11-28 09:00.</source>
+        <translation>请输入偏移量（如 1500）或时间（如 2025-11-28 09:00）。</translation>
     </message>
     <message>
-        <source>Time index entries</source>
-        <translation>时间索引项</translation>
+        <source>Looking up</source>
+        <translation>正在查找</translation>
     </message>
     <message>
-        <source>Usage</source>
-        <translation>使用率</translation>
+        <source>Lookup failed: %1.</source>
+        <translation>查找失败：%1。</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
+        <source>Look up an offset or time</source>
+        <translation>查找偏移量或时间</translation>
     </message>
     <message>
-        <source>Next unusual</source>
-        <extracomment>button: jump to the next entry that is out of the ordinary</extracomment>
-        <translation>下一异常</translation>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
     <message>
-        <source>Next entry that is out of order, out of range or followed by a large gap (E)</source>
-        <translation>下一个不递增、超出范围或与后一条相距很远的索引项 (E)</translation>
+        <source>Replay the lookup</source>
+        <translation>回放查找过程</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>Previous step</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
     </message>
 </context>
 <context>
     <name>ui::IndexesView</name>
     <message>
-        <source>%1 %2</source>
-        <extracomment>two sentences about index files</extracomment>
-        <translation>%1%2</translation>
-    </message>
-    <message>
-        <source>Reading indexes</source>
-        <translation>正在读取索引</translation>
-    </message>
-    <message>
         <source>Can&apos;t read the indexes of segment %1: %2.</source>
         <translation>无法读取日志段 %1 的索引：%2。</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Plan rebuild…</source>
-        <translation>查看重建方案…</translation>
-    </message>
-    <message>
-        <source>The .index of segment %1 has no entries.</source>
-        <translation>日志段 %1 的 .index 没有索引项。</translation>
-    </message>
-    <message>
-        <source>No entries to draw.</source>
-        <translation>没有可绘制的索引项。</translation>
-    </message>
-    <message>
-        <source>The .timeindex of segment %1 has no entries.</source>
-        <translation>日志段 %1 的 .timeindex 没有索引项。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has no .timeindex.</source>
-        <translation>日志段 %1 没有 .timeindex。</translation>
-    </message>
-    <message>
-        <source>minimum and maximum, logarithmic scale</source>
-        <translation>最小值与最大值，对数刻度</translation>
-    </message>
-    <message>
-        <source>Smallest</source>
-        <translation>最小</translation>
-    </message>
-    <message>
-        <source>Largest</source>
-        <translation>最大</translation>
-    </message>
-    <message>
-        <source>First offset</source>
-        <translation>首个偏移量</translation>
-    </message>
-    <message>
-        <source>Last offset</source>
-        <translation>最后偏移量</translation>
-    </message>
-    <message>
-        <source>Time index</source>
-        <translation>时间索引</translation>
-    </message>
-    <message>
-        <source>largest timestamp so far</source>
-        <translation>到目前为止的最大时间戳</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Corrupt: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
-        <translation>损坏：偏移量索引 %1 / %2，时间索引 %3 / %4。</translation>
-    </message>
-    <message>
-        <source>Missing or too sparse: %1 of %2 offset indexes, %3 of %4 time indexes.</source>
-        <translation>缺失或过于稀疏：偏移量索引 %1 / %2，时间索引 %3 / %4。</translation>
-    </message>
-    <message>
-        <source>Corrupt: %1 of %2 offset indexes.</source>
-        <translation>损坏：偏移量索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Missing or too sparse: %1 of %2 offset indexes.</source>
-        <translation>缺失或过于稀疏：偏移量索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Corrupt: %1 of %2 time indexes.</source>
-        <translation>损坏：时间索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>Missing or too sparse: %1 of %2 time indexes.</source>
-        <translation>缺失或过于稀疏：时间索引 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>No index problems found so far.</source>
-        <translation>目前为止索引没有问题。</translation>
-    </message>
-    <message>
-        <source>The offset and time indexes of all segments (%1) are valid.</source>
-        <translation>所有日志段（%1）的偏移量索引和时间索引均正常。</translation>
-    </message>
-    <message>
-        <source>Rebuilding from the log fixes this without data loss.</source>
-        <translation>可从日志重建，无损失。</translation>
-    </message>
-    <message>
-        <source>Rebuilding from the log fixes part of this without data loss.</source>
-        <translation>可从日志重建其中一部分，无损失。</translation>
     </message>
     <message>
         <source>There are no segments, and therefore no indexes.</source>
         <translation>没有日志段：没有可查看的索引。</translation>
     </message>
     <message>
-        <source>Segment %1 has no .index and no .timeindex: the broker rebuilds them from the log at startup.</source>
-        <translation>日志段 %1 没有 .index 也没有 .timeindex：broker 启动时会从日志重建。</translation>
+        <source>No entry applies, so reading starts at position 0.</source>
+        <translation>没有适用的索引项，因此从物理位置 0 开始读取。</translation>
     </message>
     <message>
-        <source>Segment %1 has no .index: the broker rebuilds it at startup.</source>
-        <translation>日志段 %1 没有 .index：broker 启动时会重建。</translation>
+        <source>No aborted transaction is indexed here.</source>
+        <translation>此处的索引没有记录已中止的事务。</translation>
     </message>
     <message>
-        <source>Position</source>
-        <translation>物理位置</translation>
+        <source>The index against the log</source>
+        <translation>索引与日志对照</translation>
     </message>
     <message>
-        <source>Entries by position</source>
-        <translation>索引项在文件中的分布</translation>
+        <source>Index entries</source>
+        <translation>索引项</translation>
     </message>
     <message>
-        <source>offset against position</source>
-        <translation>偏移量与物理位置的关系</translation>
+        <source>Show bytes</source>
+        <translation>显示字节</translation>
     </message>
     <message>
-        <source>First timestamp</source>
-        <translation>首个时间戳</translation>
+        <source>Show batch</source>
+        <translation>显示批次</translation>
     </message>
     <message>
-        <source>Last timestamp</source>
-        <translation>最后时间戳</translation>
+        <source>Next problem</source>
+        <translation>下一个问题</translation>
     </message>
     <message>
-        <source>Show segment %1</source>
-        <translation>显示日志段 %1</translation>
+        <source>Previous problem</source>
+        <translation>上一个问题</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s)</source>
+        <translation>
+            <numerusform>%Ln 个索引项</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Segment %1: bytes between entries</source>
-        <translation>日志段 %1：索引项之间的字节数</translation>
+        <source>segment %1</source>
+        <translation>日志段 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 wrong</source>
+        <translation>%1，%2 个错误</translation>
+    </message>
+    <message>
+        <source>The log is intact.</source>
+        <translation>日志本身完好。</translation>
     </message>
 </context>
 <context>
@@ -22389,6 +23295,10 @@
         <source>Events in the brokers&apos; logs</source>
         <translation>broker 日志中的事件</translation>
     </message>
+    <message>
+        <source>Other log</source>
+        <translation>其他日志</translation>
+    </message>
 </context>
 <context>
     <name>ui::LogView</name>
@@ -22471,10 +23381,6 @@
         <translation>没有记录。</translation>
     </message>
     <message>
-        <source>Filter: key = A-17, aborted, value contains refund…</source>
-        <translation>筛选：key = A-17、aborted、value contains refund…</translation>
-    </message>
-    <message>
         <source>Filter records</source>
         <translation>筛选记录</translation>
     </message>
@@ -22530,16 +23436,23 @@
         <source>Position in the list</source>
         <translation>在列表中的位置</translation>
     </message>
-</context>
-<context>
-    <name>ui::LookupView</name>
     <message>
-        <source>Offset or time</source>
-        <translation>偏移量或时间</translation>
+        <source>Stopped before all records were read</source>
+        <translation>已停止，未读完全部记录</translation>
     </message>
     <message>
-        <source>Look up</source>
-        <translation>查找</translation>
+        <source>Stopped before all records were read. Press Enter in the filter to start again.</source>
+        <translation>已停止，未读完全部记录。在筛选框中按 Enter 重新开始。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es); some data could not be read</source>
+        <translation>
+            <numerusform>%Ln 个匹配项；部分数据无法读取</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search or filter: refund, key = A-17, aborted…</source>
+        <translation>搜索或筛选：refund、key = A-17、aborted…</translation>
     </message>
 </context>
 <context>
@@ -22581,10 +23494,6 @@
         <source>Open</source>
         <extracomment>short text of the button in the tool bar</extracomment>
         <translation>打开</translation>
-    </message>
-    <message>
-        <source>Verdict</source>
-        <translation>结论</translation>
     </message>
     <message>
         <source>Tool bar</source>
@@ -22768,6 +23677,10 @@ Uses Qt %1.</source>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Files changed</source>
+        <translation>文件已更改</translation>
+    </message>
 </context>
 <context>
     <name>ui::Menus</name>
@@ -22931,10 +23844,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::PartitionsView</name>
     <message>
-        <source>Checking partitions</source>
-        <translation>正在检查分区</translation>
-    </message>
-    <message>
         <source>Filter by topic or partition</source>
         <translation>按主题或分区筛选</translation>
     </message>
@@ -22994,10 +23903,6 @@ Uses Qt %1.</source>
         <translation>不再有 broker 读取的文件。它们会保留在备份中。</translation>
     </message>
     <message>
-        <source>Refetch from a replica</source>
-        <translation>从其他副本重新拉取</translation>
-    </message>
-    <message>
         <source>Loses offset %1</source>
         <translation>丢失偏移量 %1</translation>
     </message>
@@ -23050,10 +23955,6 @@ Uses Qt %1.</source>
     <message>
         <source>Nothing to rebuild in %1</source>
         <translation>%1 中没有需要重建的内容</translation>
-    </message>
-    <message>
-        <source>Refetch %1 from another replica</source>
-        <translation>从其他副本重新拉取 %1</translation>
     </message>
     <message>
         <source>Nothing to change in %1</source>
@@ -23213,30 +24114,24 @@ Uses Qt %1.</source>
         <translation>正在检查结果</translation>
     </message>
     <message>
-        <source>Only while another in-sync replica is the running leader. The broker does the work; follow these steps.</source>
-        <translation>仅当另一个同步副本是正在运行的 leader 时适用。由 broker 完成；请按以下步骤操作。</translation>
-    </message>
-    <message>
-        <source>1. Make sure that another replica of %1 is intact, in sync and the running leader. If the cluster is stopped, copy that replica instead: an empty replica can be elected, and then empties the others.
-2. Stop this broker.
-3. Move the directory %1 out of the log directory. Keep it until the replica is back in sync.
-4. Start the broker. It recreates the partition and fetches it from the leader.</source>
-        <translation>1. 确认 %1 的另一个副本完好、同步，并且是正在运行的 leader。如果集群已停止，请改为复制那个副本：空副本可能当选，并随之清空其他副本。
-2. 停止此 broker。
-3. 将目录 %1 移出日志目录。在副本恢复同步之前请保留它。
-4. 启动 broker。它会重新创建该分区并从 leader 拉取数据。</translation>
-    </message>
-    <message>
-        <source>Restore from the other replicas</source>
-        <translation>从其他副本恢复</translation>
-    </message>
-    <message>
-        <source>Copies only batches that are proven to be the missing ones. In place, with undo.</source>
-        <translation>只复制经证明正是所缺的批次。原地修改，可撤销。</translation>
-    </message>
-    <message>
         <source>Loses records</source>
         <translation>会丢失记录</translation>
+    </message>
+    <message>
+        <source>Changes the outcome of a transaction</source>
+        <translation>会改变事务的结果</translation>
+    </message>
+    <message>
+        <source>Repair and accept the loss</source>
+        <translation>修复并接受损失</translation>
+    </message>
+    <message>
+        <source>Removes the corrupt bytes and keeps every valid batch. In place, with undo.</source>
+        <translation>移除损坏的字节，保留所有有效批次。原地修改，可撤销。</translation>
+    </message>
+    <message>
+        <source>What is lost: %1</source>
+        <translation>将丢失：%1</translation>
     </message>
 </context>
 <context>
@@ -23705,10 +24600,6 @@ Uses Qt %1.</source>
         <translation>仍有问题</translation>
     </message>
     <message>
-        <source>No data loss if an intact replica is the running leader</source>
-        <translation>如果完好的副本是正在运行的 leader，则不会丢失数据</translation>
-    </message>
-    <message>
         <source>this case</source>
         <translation>此案例</translation>
     </message>
@@ -23760,6 +24651,14 @@ Uses Qt %1.</source>
         <source>There is nothing to restore from another replica, and no lossless repair to make. If there is a problem, the overview has its steps.</source>
         <translation>没有需要从其他副本恢复的内容，也没有可执行的无损修复。如有问题，概览中列有相应步骤。</translation>
     </message>
+    <message>
+        <source>Accept the loss and execute</source>
+        <translation>接受损失并执行</translation>
+    </message>
+    <message>
+        <source>the check was stopped</source>
+        <translation>检查已停止</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanWays</name>
@@ -23768,8 +24667,35 @@ Uses Qt %1.</source>
         <translation>选择解决方法</translation>
     </message>
     <message>
-        <source>Options that don&apos;t fix it (%1)</source>
-        <translation>无法解决问题的选项（%1）</translation>
+        <source>Other repairs (%1)</source>
+        <translation>其他修复方式（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>ui::QuickRebuild</name>
+    <message>
+        <source>Rebuilding indexes</source>
+        <translation>正在重建索引</translation>
+    </message>
+    <message>
+        <source>Stopped: %1.</source>
+        <translation>已停止：%1。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: %1.</source>
+        <translation>未做任何更改：%1。</translation>
+    </message>
+    <message>
+        <source>Files rebuilt: %1. The originals are in the backup.</source>
+        <translation>已重建 %1 个文件，原文件保存在备份中。</translation>
+    </message>
+    <message>
+        <source>The rebuild was undone.</source>
+        <translation>重建已撤销。</translation>
+    </message>
+    <message>
+        <source>Undo failed: %1.</source>
+        <translation>撤销失败：%1。</translation>
     </message>
 </context>
 <context>
@@ -24040,6 +24966,14 @@ Uses Qt %1.</source>
     <message>
         <source>Show the intact records on %1</source>
         <translation>查看 %1 上完好的记录</translation>
+    </message>
+    <message>
+        <source>flipped bit here</source>
+        <translation>此处有位翻转</translation>
+    </message>
+    <message>
+        <source>unverified</source>
+        <translation>未经校验</translation>
     </message>
 </context>
 <context>
@@ -24521,6 +25455,10 @@ Uses Qt %1.</source>
         <source>Reopen the last location</source>
         <translation>重新打开上次打开的内容</translation>
     </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
 </context>
 <context>
     <name>ui::SettingsPanel</name>
@@ -24653,10 +25591,6 @@ Uses Qt %1.</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Plan rebuild…</source>
-        <translation>查看重建方案…</translation>
-    </message>
-    <message>
         <source>Show record</source>
         <translation>显示记录</translation>
     </message>
@@ -24675,10 +25609,6 @@ Uses Qt %1.</source>
     <message>
         <source>Analysing</source>
         <translation>正在分析</translation>
-    </message>
-    <message>
-        <source>Show entry</source>
-        <translation>显示索引项</translation>
     </message>
 </context>
 <context>
@@ -25217,6 +26147,33 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::StepList</name>
+    <message>
+        <source>Copy command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Plan repair…</source>
+        <translation>制定修复计划…</translation>
+    </message>
+    <message>
+        <source>Check now</source>
+        <translation>立即检查</translation>
+    </message>
+    <message>
+        <source>Add the copy…</source>
+        <translation>添加该拷贝…</translation>
+    </message>
+    <message>
+        <source>Show groups</source>
+        <translation>查看消费者组</translation>
+    </message>
+    <message>
+        <source>Show records</source>
+        <translation>显示记录</translation>
+    </message>
+</context>
+<context>
     <name>ui::StepPanel</name>
     <message>
         <source>Choose an answer, then run the step.</source>
@@ -25241,6 +26198,19 @@ Uses Qt %1.</source>
     <message>
         <source>Byte %1 of all segments, about offset %2</source>
         <translation>全部日志段的第 %1 字节，约偏移量 %2</translation>
+    </message>
+    <message>
+        <source>%1 · position %2, %3</source>
+        <translation>%1 · 物理位置 %2，%3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TimelineOverview</name>
+    <message numerus="yes">
+        <source>%Ln segment(s)</source>
+        <translation>
+            <numerusform>%Ln 个日志段</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -25404,12 +26374,6 @@ Uses Qt %1.</source>
         <translation>%1（此处 %2 项中最严重的）</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln segment(s), zoom in to see each</source>
-        <translation>
-            <numerusform>%Ln 个日志段，放大可逐个查看</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln segment(s)</source>
         <translation>
             <numerusform>%Ln 个日志段</numerusform>
@@ -25508,6 +26472,166 @@ Uses Qt %1.</source>
         <source>group %1 (+%2)</source>
         <translation>消费者组 %1（+%2）</translation>
     </message>
+    <message>
+        <source>Records/s</source>
+        <translation>记录/秒</translation>
+    </message>
+    <message>
+        <source>Records/min</source>
+        <translation>记录/分钟</translation>
+    </message>
+    <message>
+        <source>Records/h</source>
+        <translation>记录/小时</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Likely roll</source>
+        <translation>滚动（推断）</translation>
+    </message>
+    <message>
+        <source>Rolled by</source>
+        <translation>滚动原因</translation>
+    </message>
+    <message>
+        <source>Parts</source>
+        <translation>组成</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Batches</source>
+        <translation>批次</translation>
+    </message>
+    <message>
+        <source>index entry</source>
+        <translation>索引项</translation>
+    </message>
+    <message>
+        <source>abort marker</source>
+        <translation>中止标记</translation>
+    </message>
+    <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
+        <source>commit marker</source>
+        <translation>提交标记</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>computed %1</source>
+        <translation>计算值 %1</translation>
+    </message>
+    <message>
+        <source>stored %1</source>
+        <translation>存储值 %1</translation>
+    </message>
+    <message>
+        <source>Flipped bit at position %1</source>
+        <translation>物理位置 %1 处有位翻转</translation>
+    </message>
+    <message>
+        <source>The CRC matches with %1.</source>
+        <translation>改为 %1 则 CRC 匹配。</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>Zoom to the Batch</source>
+        <translation>缩放到该批次</translation>
+    </message>
+    <message>
+        <source>Batch %1</source>
+        <translation>批次 %1</translation>
+    </message>
+    <message>
+        <source>%1 · segment %2</source>
+        <translation>%1 · 日志段 %2</translation>
+    </message>
+    <message>
+        <source>Segment %1</source>
+        <translation>日志段 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %Ln batch(es) in view</source>
+        <translation>
+            <numerusform>%1 · 可见 %Ln 个批次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide the lanes</source>
+        <translation>隐藏各轨道</translation>
+    </message>
+    <message>
+        <source>Show all lanes</source>
+        <translation>显示所有轨道</translation>
+    </message>
+    <message>
+        <source>The visible part of the partition</source>
+        <translation>分区的可见部分</translation>
+    </message>
+    <message>
+        <source>%1 · rolled by %2, inferred from the other segments</source>
+        <translation>%1 · 滚动原因：%2（根据其他日志段推断）</translation>
+    </message>
+    <message>
+        <source>%1 · rolled by %2</source>
+        <translation>%1 · 滚动原因：%2</translation>
+    </message>
+    <message>
+        <source>size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>time, %1</source>
+        <translation>时间，%1</translation>
+    </message>
+    <message>
+        <source>full index</source>
+        <translation>索引已满</translation>
+    </message>
+    <message>
+        <source>offset range</source>
+        <translation>偏移量范围</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>物理位置 %1</translation>
+    </message>
+    <message>
+        <source>control batch</source>
+        <translation>控制批次</translation>
+    </message>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>offsets %1</source>
+        <translation>偏移量 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::TransactionsView</name>
@@ -25530,12 +26654,6 @@ Uses Qt %1.</source>
 </context>
 <context>
     <name>ui::VerdictBar</name>
-    <message numerus="yes">
-        <source>Plan rebuild of %Ln file(s)…</source>
-        <translation>
-            <numerusform>查看 %Ln 个文件的重建方案…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Plan repair…</source>
         <translation>查看修复方案…</translation>
@@ -25554,10 +26672,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>查看 %Ln 个分区的修复方案…</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Preview startup</source>
-        <translation>预览启动</translation>
     </message>
     <message>
         <source>Show fix</source>
@@ -25642,16 +26756,8 @@ Uses Qt %1.</source>
         <translation>内容</translation>
     </message>
     <message>
-        <source>Lookup</source>
-        <translation>查找过程</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>比较</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>查找</translation>
     </message>
     <message>
         <source>Details</source>

@@ -203,8 +203,7 @@ private Q_SLOTS:
                                          "--config-file",
                                          place + "/s.properties"};
         const QString page = QString::fromStdString(test::runCli(args).out);
-        QVERIFY2(page.contains(QRegularExpression(QStringLiteral("seglens repair \\$?'?logs\\b"))),
-                 qPrintable(page));
+        QVERIFY2(page.contains(QRegularExpression(QStringLiteral("seglens repair \\$?'?logs\\b"))), qPrintable(page));
         QVERIFY2(!page.contains(u"private") && !page.contains(root.path()), qPrintable(page));
         args.emplace_back("--local-paths");
         QVERIFY(test::mentions(test::runCli(args).out, root.path().toStdString() + "/private"));
@@ -322,8 +321,7 @@ private Q_SLOTS:
         }
         const std::string page = TicketCase(cluster.path().toStdString()).report("r.md");
         for (const char* words : {"Broker ID: 1, 2", "| broker1/orders-0 | 0 | 3369 | 3369 | 3001 |",
-                                  "| broker2/orders-0 | 0 | 3369 | 3369 | 3002 |",
-                                  "seglens repair logs --lossless"}) {
+                                  "| broker2/orders-0 | 0 | 3369 | 3369 | 3002 |", "seglens repair logs --lossless"}) {
             QVERIFY2(page.find(words) != std::string::npos, words);
         }
     }

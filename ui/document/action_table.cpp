@@ -141,6 +141,7 @@ constexpr auto kActions = std::to_array<ActionSpec>({
      .needs = kPartition,
      .group = "on"},
     {.id = "view.bytesPerRow", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Bytes per &Row"), .submenu = true},
+    {.id = "view.bytesPerRow.0", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Automatic"), .group = "bytesPerRow"},
     {.id = "view.bytesPerRow.8", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&8"), .group = "bytesPerRow"},
     {.id = "view.bytesPerRow.16", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&16"), .group = "bytesPerRow"},
     {.id = "view.bytesPerRow.32", .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&32"), .group = "bytesPerRow"},

@@ -2,6 +2,7 @@
 
 #include <QDateTime>
 #include <QRegularExpression>
+#include <QTimeZone>
 
 #include "core/base/typed_value.h"
 
@@ -46,8 +47,8 @@ std::optional<std::int64_t> readTime(const QString& text, bool localZone)
     using Form = core::TypedTime::Form;
     const auto [form, time] = core::parseTypedTime(text.toStdString());
     if (form == Form::NoZone && localZone) {
-        const QDateTime asUtc = QDateTime::fromMSecsSinceEpoch(time->value, Qt::UTC);
-        return QDateTime(asUtc.date(), asUtc.time(), Qt::LocalTime).toMSecsSinceEpoch();
+        const QDateTime asUtc = QDateTime::fromMSecsSinceEpoch(time->value, QTimeZone::utc());
+        return QDateTime(asUtc.date(), asUtc.time()).toMSecsSinceEpoch();
     }
     return form == Form::Milliseconds ? std::nullopt : core::valueOf(time); // a bare number is an offset
 }

@@ -1,6 +1,7 @@
 #include "ui/document/recent.h"
 
 #include <QSettings>
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -41,7 +42,8 @@ QList<RecentEntry> load()
         settings.setArrayIndex(i);
         RecentEntry entry;
         entry.path = settings.value(QStringLiteral("path")).toString();
-        entry.opened = QDateTime::fromMSecsSinceEpoch(settings.value(QStringLiteral("opened")).toLongLong(), Qt::UTC);
+        entry.opened =
+            QDateTime::fromMSecsSinceEpoch(settings.value(QStringLiteral("opened")).toLongLong(), QTimeZone::utc());
         entry.pinned = settings.value(QStringLiteral("pinned")).toBool();
         entry.problem = storedProblem(settings.value(QStringLiteral("problem")).toStringList());
         if (!entry.path.isEmpty()) {

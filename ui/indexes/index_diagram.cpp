@@ -302,7 +302,7 @@ void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
         const QRectF box = cell.box.adjusted(0.5, 0.5, -0.5, -0.5);
         if (!cell.batch) {
             drawRounded(&painter, box, Qt::NoPen, tints.color(Tint::SegmentActive), 3);
-            drawElided(&painter, box, QStringLiteral("…"), smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+            drawElided(&painter, box, QStringLiteral("···"), smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
             continue;
         }
         const bool passed =
@@ -347,8 +347,9 @@ void IndexDiagram::drawEntries(QPainter& painter, const Layout& layout) const
         drawPosition(log.left(), formatCount(0), smallFont(), tints.color(Tint::Text2));
     }
     std::vector<Chip> chips = layout.entries; // the focused one first, so that its positions are written
-    std::ranges::stable_partition(
-        chips, [this](const Chip& chip) { return content_.scene.rows[chip.number].slot == content_.scene.slot; });
+    std::stable_partition(chips.begin(), chips.end(), [this](const Chip& chip) {
+        return content_.scene.rows[chip.number].slot == content_.scene.slot;
+    });
     for (const Chip& chip : chips) {
         const core::IndexRow& row = content_.scene.rows[chip.number];
         const bool focused = row.slot == content_.scene.slot;

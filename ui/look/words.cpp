@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QRegularExpression>
+#include <QTimeZone>
 #include <QTranslator>
 
 #include <algorithm>
@@ -19,7 +20,7 @@ bool g_localZone = false; // only the GUI thread words anything by it
 
 QDateTime dateTime(std::int64_t ms, bool local)
 {
-    const QDateTime utc = QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC);
+    const QDateTime utc = QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc());
     return local ? utc.toLocalTime() : utc;
 }
 

@@ -112,8 +112,8 @@ SheetView::Work DiskUseView::work(const core::SheetQuery& query)
             last->age.start();
             last->storage = storage.value();
         }
-        std::ranges::stable_partition(storage.value().partitions,
-                                      [](const core::PartitionStorage& each) { return !each.dir.starts_with("__"); });
+        std::stable_partition(storage.value().partitions.begin(), storage.value().partitions.end(),
+                              [](const core::PartitionStorage& each) { return !each.dir.starts_with("__"); });
         core::Sheet sheet = core::storageSheet(storage.value());
         std::ranges::reverse(sheet.tables);
         if (core::SheetTable& partitions = sheet.tables.front(); storage.value().logDirs.size() > 1) {

@@ -42,6 +42,8 @@ public:
     MainWindow(Preferences& preferences, Recent& recent, QWidget* parent = nullptr);
     ~MainWindow() override;
 
+    QMenuBar* menuBar() const { return menuBar_; } // QMainWindow's own could not share its row
+
     void open(const QString& path);
     /// Several paths open as one overview.
     void openAll(const QStringList& paths);
@@ -93,6 +95,7 @@ protected:
 
 private:
     void buildToolBar();
+    void fitBars();
     QToolBar* addBar(QWidget* content, const QString& name);
     void adoptWorkspace(Workspace* workspace);
     void releaseWorkspace();
@@ -115,12 +118,12 @@ private:
     Preferences& preferences_;
     Recent& recent_;
     ActionRegistry* actions_;
+    QMenuBar* menuBar_;
     Menus* menus_;
     WindowActions* commands_ = nullptr;
     RepairActions* repairs_ = nullptr;
     WindowLayout* layout_ = nullptr;
     QToolBar* tools_ = nullptr;
-    QToolBar* verdictTools_ = nullptr;
     QToolBar* bannerTools_ = nullptr;
     QToolBar* tabTools_ = nullptr;
     QWidget* tabRow_ = nullptr;

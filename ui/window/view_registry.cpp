@@ -8,7 +8,6 @@
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
 #include "ui/document/view.h"
-#include "ui/find/find_view.h"
 #include "ui/health/health_view.h"
 #include "ui/indexes/indexes_view.h"
 #include "ui/log/log_view.h"
@@ -116,16 +115,21 @@ std::vector<ViewSpec> makeViews()
                      .make = make<ReplicasView>,
                      .offered = [](const Document& document) { return document.replicasOfPartition().size() > 1; }});
     views.push_back({.id = "log",
+                     .formerId = "find",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Records"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Rec&ords"),
                      .shortcut = "Ctrl+2",
                      .ofSeveral = true,
                      .docks = ViewDocks::Bytes,
+                     .actions = kFindActions,
                      .make = make<LogView>});
     views.push_back({.id = "indexes",
+                     .formerId = "lookup",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Indexes"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Indexes"),
                      .shortcut = "Ctrl+3",
+                     .docks = ViewDocks::None,
+                     .actions = kIndexesActions,
                      .make = make<IndexesView>,
                      .badge = indexBadge});
     views.push_back({.id = "retention",
@@ -167,13 +171,6 @@ std::vector<ViewSpec> makeViews()
                      .shortcut = "Ctrl+8",
                      .make = make<StartupView>,
                      .badge = startBadge});
-    views.push_back({.id = "lookup",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Lookup"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Loo&kup"),
-                     .shortcut = "Ctrl+Shift+G",
-                     .place = ViewPlace::Closable,
-                     .keepsTimeline = true,
-                     .make = make<LookupView>});
     views.push_back({.id = "compare",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Compare"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Compare &with a Replica"),
@@ -209,13 +206,6 @@ std::vector<ViewSpec> makeViews()
                      .ofSeveral = true,
                      .docks = ViewDocks::None,
                      .make = make<PlanView>});
-    views.push_back({.id = "find",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Find"),
-                     .place = ViewPlace::Closable,
-                     .ofSeveral = true,
-                     .keepsTimeline = true,
-                     .actions = kFindActions,
-                     .make = make<FindView>});
     views.push_back({.id = "bytes",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Bytes"),
                      .place = ViewPlace::Panel,

@@ -240,6 +240,7 @@ void WindowActions::connectViewActions()
             onOpen(u"view."_s + id, show, [id](Workspace& open) { return open.canShow(id); });
         }
     }
+    onOpen(u"view.lookup"_s, [](Workspace& open) { open.pages().lookUp({}); });
     onOpen(u"view.overview"_s,
            [](Workspace& open) { open.document().isLogDir() ? open.showPage(u"overview"_s) : open.document().goUp(); });
     WindowLayout& layout = window_.layoutOfDocks();
@@ -254,7 +255,7 @@ void WindowActions::connectViewActions()
     checks_.emplace_back(u"view.tints"_s, [this] { return preferences_.fieldTints(); });
     on(u"view.normal"_s, [this] { preferences_.setShowNormal(!preferences_.showNormal()); });
     checks_.emplace_back(u"view.normal"_s, [this] { return preferences_.showNormal(); });
-    for (const int bytes : {8, 16, 32}) {
+    for (const int bytes : {0, 8, 16, 32}) {
         onChoice(u"view.bytesPerRow.%1"_s.arg(bytes), &Preferences::bytesPerRow, &Preferences::setBytesPerRow, bytes);
     }
     on(u"view.textLarger"_s, [this] { preferences_.setTextPercent(preferences_.textPercent() + kTextStep); });

@@ -105,8 +105,9 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
         core::writePlanLines(copy ? *copy : plan,
                              [this](const core::Text& line) { document_.line(session_.say(line)); });
         for (const core::PreflightLine& line : checks) {
-            document_.line("  " + session_.say(core::sentence(line.ok ? CORE_TEXT("core", "ok: %1")
-                                                                      : CORE_TEXT("core", "failed: %1"),
+            document_.line("  " + session_.say(core::sentence(line.unverified ? CORE_TEXT("core", "not checked: %1")
+                                                              : line.ok       ? CORE_TEXT("core", "ok: %1")
+                                                                              : CORE_TEXT("core", "failed: %1"),
                                                               {core::arg::text(line.text)})),
                            line.ok ? core::Tone::Plain : core::Tone::Bad);
         }
@@ -163,7 +164,8 @@ std::string PlanRun::question(std::size_t steps) const
                std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
     });
     if (loses && outputDir_.empty()) {
-        return session_.say(core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
+        return session_.say(
+            core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
     }
     return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
                                                           : CORE_TEXT("core", "Copy to %2 and change %1 there?"),

@@ -148,7 +148,8 @@ const CheckRow kTopicRows[] = {
                                                "seglens groups lists. Increase offsets.retention.minutes.")},
               .consequence = {CORE_TEXT("core",
                                         "Group {group} lost its position in {partition} while it was inactive.")},
-              .steps = {{CORE_TEXT("core", "See where the group stands now."), "seglens groups {logDir}", "", StepSpec::Groups},
+              .steps = {{CORE_TEXT("core", "See where the group stands now."), "seglens groups {logDir}", "",
+                         StepSpec::Groups},
                         {CORE_TEXT("core", "Only if it should continue at offset {committedOffset}, stop the group and "
                                            "reset it. Do the same for its other partitions."),
                          "{command}"},

@@ -463,13 +463,14 @@ bool wroteMarker(const TransactionDecision& decision, const TxnMarker& marker)
 /// The one place from which consecutive decisions wrote these markers. Clocks that differ leave none.
 std::optional<std::size_t> placeOf(std::span<const TxnMarker> markers, std::span<const TransactionDecision> decisions)
 {
-    const auto found = std::ranges::search(decisions, markers, wroteMarker);
-    if (found.empty() ||
-        !std::ranges::search(std::next(found.begin()), decisions.end(), markers.begin(), markers.end(), wroteMarker)
-             .empty()) {
+    const auto from = [&](auto first) {
+        return std::search(first, decisions.end(), markers.begin(), markers.end(), wroteMarker);
+    };
+    const auto found = markers.empty() ? decisions.end() : from(decisions.begin());
+    if (found == decisions.end() || from(std::next(found)) != decisions.end()) {
         return std::nullopt;
     }
-    return static_cast<std::size_t>(found.begin() - decisions.begin());
+    return static_cast<std::size_t>(found - decisions.begin());
 }
 
 } // namespace

@@ -165,7 +165,8 @@ private:
     Paragraphs fitted(Paragraphs screen, std::size_t rows, Spare last = Spare::Place) const
     {
         const auto spareOf = [](const Paragraph& each) { return each.text.empty() ? Spare::Blank : each.spare; };
-        for (const Spare spare : {Spare::Table, Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Place}) {
+        for (const Spare spare :
+             {Spare::Table, Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Place}) {
             if (spare > last || heightOf(screen) <= rows) {
                 break;
             }
@@ -174,7 +175,8 @@ private:
                 if (spareOf(each) != spare) {
                     kept.push_back(std::move(each));
                 } else if (!each.shorter.empty()) {
-                    kept.push_back({each.shorter, each.tone, each.lead, std::max(each.indent, spare == Spare::Table ? each.lead.size() : 0)});
+                    kept.push_back({each.shorter, each.tone, each.lead,
+                                    std::max(each.indent, spare == Spare::Table ? each.lead.size() : 0)});
                 }
             }
             screen = std::move(kept);

@@ -240,17 +240,18 @@ void TestReportPages::oneCorruptBatchAmongBillionsIsVisible()
 
 void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
 {
-    const core::Step stop{.text = core::sentence("stop"), .common = true};
-    const core::Step check{.text = core::sentence("check"), .command = "c", .common = true};
-    const auto repair = [](const char* text) { return core::Step{core::sentence(text), text}; };
-    const core::FrontPage page{.incidents = {{.steps = {stop, repair("one"), check}, .place = core::sentence("a-0")},
-                                             {.steps = {stop, repair("two"), {core::sentence("start")}}},
-                                             {.steps = {stop, repair("three"), check}}}};
+    const auto step = [](const char* text, core::StepSpec::Kind kind, std::size_t incident) {
+        return core::Step{.text = core::sentence(text), .kind = kind, .partition = "a-0", .incidents = {incident}};
+    };
+    core::FrontPage page{.steps = {step("stop", core::StepSpec::Stop, 0), step("one", core::StepSpec::Own, 0),
+                                   step("unlisted", core::StepSpec::Own, 4), step("two", core::StepSpec::Repair, 4),
+                                   step("check", core::StepSpec::Check, 0)}};
+    page.incidents.resize(5);
     std::string steps;
     for (const core::ReportBlock& block : core::frontBlocks(page, {})) {
         steps += block.kind == core::ReportBlock::Kind::Step ? block.badge + block.text + block.rows[0][2] + " " : "";
     }
-    QCOMPARE(steps, "1stop 2onea-0 3two 4start 5stop 6three 7check ");
+    QCOMPARE(steps, "1stop 2onea-0 3two 4check ");
 }
 
 QTEST_APPLESS_MAIN(TestReportPages)

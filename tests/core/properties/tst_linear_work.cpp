@@ -129,7 +129,7 @@ private Q_SLOTS:
         healthy.segment().records(3);
         test::writeFiles(work.path().toStdString(), healthy.rootFiles(false).files());
         const auto planned = test::planAlone({crashedLogDir(work.path().toStdString(), "a", 1)},
-                                              {.verb = core::RepairRequest::Verb::Findings}, {});
+                                             {.verb = core::RepairRequest::Verb::Findings}, {});
         const auto& after = dynamic_cast<const core::Overlay&>(*planned.value().after);
         QVERIFY(after.isRead("a-0") && !after.isRead("b-0"));
     }
@@ -150,7 +150,7 @@ private Q_SLOTS:
         test::writeFiles(work.path().toStdString(), files);
         const auto planned =
             test::planAlone({core::diskDirectory(work.path().toStdString(), true)},
-                             {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
+                            {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
         for (const std::string& path : {builder.path(0, ".log"), builder.path(12, ".log"),
                                         builder.path(0, ".timeindex"), builder.path(12, ".timeindex")}) {
             QVERIFY2(std::ranges::equal(planned.value().after->open(path).value().bytes(), intact.at(path)),

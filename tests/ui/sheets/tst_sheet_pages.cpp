@@ -229,7 +229,8 @@ private Q_SLOTS:
         QVERIFY(menu != nullptr);
         QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(1)).center());
         shown.settle();
-        VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(), "transaction is still open");
+        VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
+                   "transaction is still open");
     }
 
     void timeAxisNamesEachNewDay()

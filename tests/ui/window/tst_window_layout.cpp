@@ -5,7 +5,6 @@
 
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
-#include "ui/indexes/indexes_side.h"
 #include "ui/sheets/sheet_table.h"
 
 using namespace Qt::StringLiterals;
@@ -134,7 +133,7 @@ private Q_SLOTS:
         QTRY_COMPARE(bytes->height(), 224);
     }
 
-    void tabsStayInPlaceAndTheIndexSummaryFits()
+    void tabsStayInPlace()
     {
         test::WindowBench bench;
         bench.open(bench.orders());
@@ -155,8 +154,6 @@ private Q_SLOTS:
             }
         }
         placeOn(2);
-        QTRY_COMPARE(
-            bench.window().findChild<ui::IndexesSide*>()->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
     }
 };
 
