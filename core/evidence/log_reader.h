@@ -134,19 +134,19 @@ private:
     void count(LogMatch& match, EntryMatch found);
 
     LogDigest digest_;
-    std::string head_;         // the first bytes of the input
-    bool newestFirst_ = false; // then head_ grows on, and is scanned at the end
+    std::string head_; // the first bytes of the input
     std::int64_t reversedLine_ = 0;
     std::string line_;
+    bool newestFirst_ = false;    // then head_ grows on, and is scanned at the end
+    bool severalBrokers_ = false; // whose lines cannot be told apart
     bool afterCr_ = false;
     bool framed_ = false; // some lines had a prefix or were JSON, so none was wrapped
     bool inSettings_ = false;
     std::int64_t lineNumber_ = 0;
     std::string container_; // of the current line
     std::vector<MessageScanner> others_;
-    std::size_t selected_ = 0;    // 0: this scanner, otherwise its place in `others_` from 1
-    std::string bootContainer_;   // of the last start
-    bool severalBrokers_ = false; // whose lines cannot be told apart
+    std::size_t selected_ = 0;  // 0: this scanner, otherwise its place in `others_` from 1
+    std::string bootContainer_; // of the last start
     LogMoment lastBoot_;
     std::int64_t lastNamedLine_ = 0; // with a node ID
     std::int64_t lastTime_ = 0;      // as logged

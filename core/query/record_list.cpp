@@ -102,7 +102,7 @@ Text damageSentence(const DamagedRange& range)
         return sentence(CORE_TEXT("core", "Incomplete batch at position %1."), {arg::byte(range.from.value)});
     }
     return sentence(CORE_TEXT("core", "Corrupt data: %1 at position %2 (%3)."),
-                    {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageWords(range.kind))});
+                    {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageTitle(range.kind))});
 }
 
 Text batchSentence(const BatchRow& batch)

@@ -136,7 +136,7 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
     return parts;
 }
 
-Text damageWords(DamageKind kind)
+Text damageTitle(DamageKind kind)
 {
     switch (kind) {
     case DamageKind::TornTail:

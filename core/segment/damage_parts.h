@@ -25,7 +25,7 @@ struct DamagePart {
 std::vector<DamagePart> damageParts(const DamagedRange& range);
 
 /// What the range is, in a few words: "zeros inside the log".
-Text damageWords(DamageKind kind);
+Text damageTitle(DamageKind kind);
 
 /// Name, colour and explanation of a part and of a whole range.
 const FieldSpec& partSpec(DamagePart::Kind kind);

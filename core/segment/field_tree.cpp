@@ -159,7 +159,7 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
     }
     Field root = builder.group(damageSpec());
     root.damaged = true;
-    root.note = damageWords(range.kind);
+    root.note = damageTitle(range.kind);
     return root;
 }
 

@@ -181,9 +181,9 @@ void TestReportDialog::payloadsOnlyWhenAskedFor()
     QVERIFY(!masked.contains(secret));
     QVERIFY(masked.contains(u"Keys, values and headers: not shown"_s));
     const QString shown = written({ReportForm::Markdown, u"en"_s, true, place(u"shown.md"_s)});
-    // The excerpt begins where the finding is: with the batch's base offset, 49.
-    QVERIFY(shown.contains(u"00 00 00 00 00 00 00 31"_s));
-    QVERIFY(!masked.contains(u"00 00 00 00 00 00 00 31"_s));
+    QVERIFY(shown.contains(secret));
+    // Without them, the excerpt is the header of the batch, which begins with its base offset, 49.
+    QVERIFY(masked.contains(u"00 00 00 00 00 00 00 31"_s));
 }
 
 void TestReportDialog::pagesOfThePdf()

@@ -364,7 +364,7 @@ void BytesPanel::refreshHeader()
             parts.push_back(number ? tr("batch %1").arg(formatCount(*number))
                                    : tr("batch at position %1").arg(formatCount(unit.batch->pos.value)));
         } else if (unit.damage) {
-            parts.push_back(localized(core::damageWords(unit.damage->kind)));
+            parts.push_back(localized(core::damageTitle(unit.damage->kind)));
         }
     } else if (unit.file != nullptr) {
         parts.push_back(shownName(unit.file->file));

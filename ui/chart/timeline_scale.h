@@ -19,8 +19,9 @@ struct ValueRange { // to > from
 struct FineRange : ValueRange {
     FineRange() = default;
     FineRange(std::int64_t first, std::int64_t end)
-        : ValueRange{first, end}
     {
+        from = first;
+        to = end;
     }
     FineRange(const ValueRange& range)
         : ValueRange(range)

@@ -302,7 +302,10 @@ void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
         const QRectF box = cell.box.adjusted(0.5, 0.5, -0.5, -0.5);
         if (!cell.batch) {
             drawRounded(&painter, box, Qt::NoPen, tints.color(Tint::SegmentActive), 3);
-            drawElided(&painter, box, QStringLiteral("···"), smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+            for (const double dx : {-4.0, 0.0, 4.0}) { // as text, the dots would not fit in every font
+                painter.fillRect(QRectF(box.center() + QPointF(dx - 0.75, -0.75), QSizeF(1.5, 1.5)),
+                                 tints.color(Tint::Text2));
+            }
             continue;
         }
         const bool passed =

@@ -319,7 +319,7 @@ void TimelinePainter::batches()
     for (std::size_t row = rows.first; row < rows.last && !single; ++row) {
         const TimelineSegment& segment = scene_.data.segments[row];
         QRectF box = places(scene_.axis.segmentRange(row), pins);
-        painter_.fillRect(QRectF(box.left(), band.top + band.height / 3, box.width(), band.height / 3),
+        painter_.fillRect(QRectF(box.left(), band.top + band.height / 3.0, box.width(), band.height / 3.0),
                           tints_.color(Tint::Alternate));
         if (segment.indexFinding && *segment.indexFinding < scene_.titles.size()) {
             const Look look = segment.worst.value_or(Look::Wrong);
@@ -377,7 +377,7 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
     if (corrupt) {
         paintHarm(painter_, box, core::Harm::Corrupt);
         for (const QString& words :
-             {brick.damage ? localized(core::damageWords(*brick.damage)) : harmName(core::Harm::Corrupt),
+             {brick.damage ? localized(core::damageTitle(*brick.damage)) : harmName(core::Harm::Corrupt),
               formatBytes(brick.batch.header.size)}) {
             const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 10;
             if (width + 4 < box.width()) {

@@ -46,7 +46,7 @@ void TimelineOverview::paintEvent(QPaintEvent*)
     drawElided(&painter, QRectF(whole.right() + scaled(8), 0, width(), height()), end(), smallFont(),
                tints.color(Tint::Text2));
     const auto fill = [&](double left, double right, const QColor& colour) {
-        painter.fillRect(QRectF(left, height() / 2 - scaled(4), right - left, scaled(8)).toRect(), colour);
+        painter.fillRect(QRectF(left, height() / 2.0 - scaled(4), right - left, scaled(8)).toRect(), colour);
     };
     fill(whole.left(), whole.right(), tints.color(Tint::Segment));
     if (static_cast<double>(shown.segments.size()) * scaled(8) < whole.width()) {

@@ -171,7 +171,7 @@ QString brick(const core::Brick& brick)
 {
     const core::BatchHeader& header = brick.batch.header;
     QStringList parts = {brick.damage
-                             ? localized(core::damageWords(*brick.damage))
+                             ? localized(core::damageTitle(*brick.damage))
                              : Words::tr("Batch %1").arg(rangeText(header.baseOffset.value, header.nextOffset().value)),
                          brickSize(brick),
                          Words::tr("position %1").arg(formatCount(brick.pos())),

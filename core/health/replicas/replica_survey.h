@@ -23,6 +23,7 @@ struct SegmentSpan {
     Offset segment = {};
     std::uint64_t pos = 0;
     std::uint64_t end = 0;
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const SegmentSpan&, const SegmentSpan&) = default;
 };
 

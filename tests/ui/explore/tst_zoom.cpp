@@ -26,7 +26,8 @@ public:
         test::PartitionBuilder builder("t");
         builder.indexOptions({.interval = 1000});
         for (int number = 0; number < 60; ++number) {
-            test::SegmentBuilder& segment = builder.segment().timestamps(1'700'000'000'000 + number * 100'000, 1000);
+            test::SegmentBuilder& segment =
+                builder.segment().timestamps(1'700'000'000'000 + std::int64_t{number} * 100'000, 1000);
             for (int batch = 0; batch < 25; ++batch) {
                 segment.records(4, 40);
             }
