@@ -10,6 +10,9 @@ pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 pkg_check_modules(PROTOBUF REQUIRED IMPORTED_TARGET protobuf)
 find_library(SNAPPY_LIBRARY snappy REQUIRED)
 find_library(RE2_LIBRARY re2 REQUIRED)
+# Newer versions of RE2 need Abseil. pkg_check_modules() would take minutes for its many static dependencies.
+execute_process(COMMAND ${PKG_CONFIG_EXECUTABLE} --libs-only-l re2 OUTPUT_VARIABLE re2_flags ERROR_QUIET)
+string(REGEX MATCHALL "-labsl_[a-z0-9_]+" ABSEIL_LIBRARIES "${re2_flags}")
 find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
 
 file(GLOB_RECURSE SEGLENS_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
@@ -18,7 +21,7 @@ seglens_unity(seglens_core)
 target_precompile_headers(seglens_core PRIVATE ${SEGLENS_STANDARD_HEADERS} <fmt/format.h>)
 target_link_libraries(seglens_core
   PUBLIC seglens_options
-  PRIVATE PkgConfig::LZ4 PkgConfig::ZSTD PkgConfig::ISAL PkgConfig::ARCHIVE PkgConfig::PROTOBUF ${SNAPPY_LIBRARY} ${RE2_LIBRARY} ZLIB::ZLIB fmt::fmt nlohmann_json::nlohmann_json ${SIMDJSON_LIBRARY} Threads::Threads)
+  PRIVATE PkgConfig::LZ4 PkgConfig::ZSTD PkgConfig::ISAL PkgConfig::ARCHIVE PkgConfig::PROTOBUF ${SNAPPY_LIBRARY} ${RE2_LIBRARY} ${ABSEIL_LIBRARIES} ZLIB::ZLIB fmt::fmt nlohmann_json::nlohmann_json ${SIMDJSON_LIBRARY} Threads::Threads)
 
 # A library of its own, so that a new commit recompiles nothing else.
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)

@@ -1,6 +1,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QFile>
+#include <QFontDatabase>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -222,6 +223,11 @@ int main(int argc, char** argv)
         }
     }
     QApplication application(argc, argv);
+    // The bundle names its fonts in this variable. A browser that the window opens must not inherit it.
+    if (qgetenv("FONTCONFIG_FILE").endsWith("/share/seglens/fonts/fonts.conf")) {
+        QFontDatabase::families();
+        qunsetenv("FONTCONFIG_FILE");
+    }
     // File names are UTF-8 whatever the environment says.
     std::setlocale(LC_CTYPE, "C.UTF-8");
     QApplication::setApplicationName(QStringLiteral("seglens"));
