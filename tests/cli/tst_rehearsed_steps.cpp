@@ -363,6 +363,16 @@ private Q_SLOTS:
         QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
     }
 
+    void donorsAreComparedBeyondTheShortestLog()
+    {
+        const ClusterBench bench("healthy-base", {"tx-0"});
+        const std::string page(test::asText(test::readFile(logOf(replicaOf(2, "tx-3", "healthy-base"), 565))));
+        overwrite(logOf(replicaOf(1, "tx-0"), 565), 4096, page.substr(4096, 4096));
+        removeSegments(replicaOf(3, "tx-0"), 141, 9999);
+        bench.run(std::string("repair --yes ") + kPaths);
+        QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
+    }
+
     void aWrongHeaderIsCorrectedBeforeAnythingIsGivenUp()
     {
         const ClusterBench bench("healthy-base", {"rf2-2"});

@@ -86,7 +86,7 @@ def check_page(browser, file, pictures):
 
     # With everything folded, each link of an incident and of the contents unfolds its section and goes there.
     assert browser.value("document.querySelectorAll('.incident a').length") > 0
-    assert browser.value("document.querySelectorAll('nav a').length") > 1
+    assert browser.value("document.querySelectorAll('nav a').length") > 0  # it omits the incidents of page one
     for link in range(browser.value("document.links.length")):
         assert browser.value(f"""(async () => {{
             document.querySelectorAll('details').forEach(each => each.open = false);

@@ -82,6 +82,8 @@ public:
         const bool voted = damaged || diverged || (!isCompacted() && digestsDiffer());
         if (voted) {
             vote();
+        } else if (hasSeveralDonors()) {
+            vote(options_.digested.to); // the digests end with the shortest log
         }
         std::vector<ContentConflict> conflicts = compareRecords();
         if (!voted && !conflicts.empty() && vote()) {
@@ -102,11 +104,22 @@ private:
         });
     }
 
-    bool vote()
+    bool hasSeveralDonors() const
+    {
+        const auto isLonger = [this](const ReplicaState& each) { return each.end > options_.digested.to; };
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            if (needsRestoring(surveyed_.partition, surveyed_.comparison, i)) {
+                return std::ranges::count_if(replicas_, isLonger) > 1;
+            }
+        }
+        return false;
+    }
+
+    bool vote(Offset from = {})
     {
         int votes = 0;
         for (; votes < kMostVotes; ++votes) {
-            const std::vector<std::size_t> outvoted = findForeignBatches(surveyed_, context_);
+            const std::vector<std::size_t> outvoted = findForeignBatches(surveyed_, from, context_);
             if (outvoted.empty()) {
                 break;
             }

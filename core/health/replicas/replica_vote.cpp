@@ -52,13 +52,16 @@ struct Unconfirmed {
 /// The intact batches of one replica, in order.
 class Voter {
 public:
-    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters)
+    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters, Offset from)
         : replica_(replica)
         , files_(&files)
         , checkpointedEnd_(checkpointedEnd(files.files))
         , othersInGap_(voters)
     {
         checkpoint_.epochs = checkpointedEpochs(files.files);
+        while (run_ < files.runs.size() && files.runs[run_].offsets.to <= from) {
+            ++run_;
+        }
         advance();
     }
 
@@ -218,13 +221,13 @@ bool holdVote(std::vector<Voter>& voters, Offset cleanedTo, const RunContext& co
 
 } // namespace
 
-std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, const RunContext& context)
+std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context)
 {
     std::vector<Voter> voters;
     Offset cleanedTo;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         if (!surveyed.comparison.needs[i].otherTopic && !surveyed.files[i].runs.empty()) {
-            voters.emplace_back(i, surveyed.files[i], surveyed.files.size());
+            voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from);
             cleanedTo = std::max(cleanedTo, surveyed.partition.replicas[i].cleanedTo);
         }
     }

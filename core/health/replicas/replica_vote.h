@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// Reads the batch headers of all replicas side by side, adds to ReplicaFiles::foreign and sets `disputed`.
-/// Returns the replicas to which it added; they must be surveyed again.
-std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, const RunContext& context);
+/// Reads the batch headers of all replicas side by side, from the runs that reach `from` on, adds to
+/// ReplicaFiles::foreign and sets `disputed`. Returns the replicas to which it added; they must be surveyed again.
+std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context);
 
 } // namespace core
