@@ -564,6 +564,12 @@ Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& 
     }
     // What one replica gives up is no loss while another has it.
     const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
+    if (const OffsetSet displaced = outcomeOf(before->partition, before->comparison).intact - intact;
+        way_ == Way::Lossy && replicaWithWrongHeaders(*before) && !displaced.empty()) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep misplaced batches, and give up the intact records at %2"),
+                         {arg::path(dir), arg::text(offsetsPhrase(displaced))});
+    }
     std::vector<LostRange> announced;
     for (auto& each : work_) {
         std::erase_if(each.second.lost(), [&](const LostRange& range) {

@@ -20437,6 +20437,10 @@
         <source>not checked: %1</source>
         <translation>未检查：%1</translation>
     </message>
+    <message>
+        <source>%1 would keep misplaced batches, and give up the intact records at %2</source>
+        <translation>%1 将保留错位的批次，却放弃%2 处完好的记录</translation>
+    </message>
 </context>
 <context>
     <name>ui::ActionRegistry</name>

@@ -48,6 +48,7 @@ void measureCommands(const Options& options, const std::string& root)
     const std::string intact = home + "/intact";
     const std::string unindexed = home + "/unindexed";
     std::ofstream(copy + "/partition.metadata") << "version: 0\ntopic_id: p6kZxL3pRSaY5n0tQn4Zpg";
+    std::ofstream(copy + "/leader-epoch-checkpoint") << "0\n1\n0 0\n"; // else a repair of it would be rehearsed
     for (const std::string& logDir : {intact, unindexed}) {
         std::filesystem::create_directory(logDir);
         running({"cp", "-rl", copy, logDir})();

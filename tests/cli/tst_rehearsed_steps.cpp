@@ -373,6 +373,19 @@ private Q_SLOTS:
         QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
     }
 
+    /// The page has offsets of the next segment, and no other replica has this one.
+    void aMisplacedPageDoesNotDisplaceIntactRecords()
+    {
+        const ClusterBench bench("healthy-base", {"zs-0"});
+        const std::string next(test::asText(test::readFile(logOf(replicaOf(2, "zs-0"), 2640))));
+        overwrite(logOf(replicaOf(2, "zs-0"), 0), 8192, next.substr(8192, 4096));
+        fs::remove_all(replicaOf(1, "zs-0"));
+        removeSegments(replicaOf(3, "zs-0"), 0, 0);
+        const std::string before = logBytes(replicaOf(2, "zs-0"));
+        QCOMPARE(bench.run(std::string("repair --yes --accept-loss ") + kPaths).exitCode, 4);
+        QVERIFY(logBytes(replicaOf(2, "zs-0")) == before);
+    }
+
     void aWrongHeaderIsCorrectedBeforeAnythingIsGivenUp()
     {
         const ClusterBench bench("healthy-base", {"rf2-2"});
