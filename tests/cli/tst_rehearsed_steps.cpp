@@ -191,7 +191,7 @@ private Q_SLOTS:
         const Json steps = bench.steps();
         QCOMPARE(steps.size(), 4U);
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
-        QCOMPARE(steps[2].at("loses"), "the records at offsets 300 to 319 of rf2-2.");
+        QCOMPARE(steps[2].value("loses", ""), "the records at offsets 300 to 319 of rf2-2.");
         const std::string corrupt = logBytes(replicaOf(1, "rf2-2"));
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "rf2-2")) == corrupt);
@@ -484,8 +484,8 @@ private Q_SLOTS:
         QCOMPARE(std::system("tar -czf logs.tar.gz logs"), 0);
         const std::string paths = fmt::format("{} {}", kPaths, evidence.toStdString());
         const Json steps = ClusterBench::steps(paths + " --depth walk --now 1798300000000");
-        QCOMPARE(steps[1].at("command"), "seglens repair " + paths + " --lossless --depth walk");
-        QCOMPARE(steps[2].at("command"), "seglens check " + paths + " --depth walk --now 1798300000000");
+        QCOMPARE(steps[1].value("command", ""), "seglens repair " + paths + " --lossless --depth walk");
+        QCOMPARE(steps[2].value("command", ""), "seglens check " + paths + " --depth walk --now 1798300000000");
         VERIFY_SAYS(steps[2].value("text", ""), "then start the brokers");
         QVERIFY(steps[3].at("needsCluster") == true);
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
