@@ -195,14 +195,8 @@ private:
 
     bool hasDonor(const Finding& fix) const
     {
-        return std::ranges::any_of(assessment_.replicas, [&](const SurveyedPartition& each) {
-            for (std::size_t i = 0; i < each.comparison.needs.size(); ++i) {
-                if (each.partition.replicas[i].place == fix.logDir && !each.comparison.needs[i].fills.empty()) {
-                    return each.partition.name == lastName(fix.partition());
-                }
-            }
-            return false;
-        });
+        const ReplicaNeeds* const needs = needsAmongPeers(fix, assessment_.replicas);
+        return needs != nullptr && !needs->fills.empty();
     }
 
     /// The rows advise for any deployment. Empty unless the case shows where the other replicas are.

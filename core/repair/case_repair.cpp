@@ -51,11 +51,15 @@ std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
     return static_cast<std::size_t>(std::ranges::find(replicas, logDir, &ReplicaState::place) - replicas.begin());
 }
 
+bool isSurveyOf(const SurveyedPartition& surveyed, std::size_t logDir, const std::string& dir)
+{
+    return surveyed.partition.name == dir && replicaIn(surveyed, logDir) < surveyed.comparison.needs.size();
+}
+
 SurveyedPartition* surveyAmong(std::vector<SurveyedPartition>& surveys, std::size_t logDir, const std::string& dir)
 {
-    const auto found = std::ranges::find_if(surveys, [&](const SurveyedPartition& each) {
-        return each.partition.name == dir && replicaIn(each, logDir) < each.comparison.needs.size();
-    });
+    const auto found =
+        std::ranges::find_if(surveys, [&](const SurveyedPartition& each) { return isSurveyOf(each, logDir, dir); });
     return found == surveys.end() ? nullptr : &*found;
 }
 
@@ -65,6 +69,26 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
     const auto found = std::ranges::find_if(needs, &ReplicaNeeds::manual);
     return found == needs.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - needs.begin()));
+}
+
+/// Salvage keeps the first batch with each offset, and that may be a foreign one. `end` and `intact` are its result.
+Status guardSalvage(const SurveyedPartition& before, Offset end, const OffsetSet& intact)
+{
+    const TextArg dir = arg::path(before.partition.name);
+    const Offset reached = std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
+    if (end > reached) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
+                                           "belong to another log"),
+                         {dir, arg::offset(reached.value)});
+    }
+    if (const OffsetSet displaced = outcomeOf(before.partition, before.comparison).intact - intact;
+        !displaced.empty()) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep misplaced batches, and give up the intact records at %2"),
+                         {dir, arg::text(offsetsPhrase(displaced))});
+    }
+    return Done{};
 }
 
 void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& wanted, bool mayRemove,
@@ -554,22 +578,13 @@ Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& 
         return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
                          {arg::path(dir)});
     }
-    // Salvage keeps the first batch with each offset, and that may be a foreign one.
-    const Offset reached = std::ranges::max(before->partition.replicas, {}, &ReplicaState::formerEnd).formerEnd;
-    if (way_ == Way::Lossy && replicaWithWrongHeaders(*before) && now->comparison.end > reached) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
-                                           "belong to another log"),
-                         {arg::path(dir), arg::offset(reached.value)});
+    const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
+    if (way_ == Way::Lossy && replicaWithWrongHeaders(*before)) {
+        if (Status safe = guardSalvage(*before, now->comparison.end, intact); !safe) {
+            return safe;
+        }
     }
     // What one replica gives up is no loss while another has it.
-    const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
-    if (const OffsetSet displaced = outcomeOf(before->partition, before->comparison).intact - intact;
-        way_ == Way::Lossy && replicaWithWrongHeaders(*before) && !displaced.empty()) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep misplaced batches, and give up the intact records at %2"),
-                         {arg::path(dir), arg::text(offsetsPhrase(displaced))});
-    }
     std::vector<LostRange> announced;
     for (auto& each : work_) {
         std::erase_if(each.second.lost(), [&](const LostRange& range) {
@@ -700,14 +715,24 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
     return plans;
 }
 
+const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys)
+{
+    const std::string dir = lastName(finding.partition());
+    for (const SurveyedPartition& each : surveys) {
+        if (each.files.size() > 1 && isSurveyOf(each, finding.logDir, dir)) {
+            return &each.comparison.needs[replicaIn(each, finding.logDir)];
+        }
+    }
+    return nullptr;
+}
+
 bool unblocksRestore(const Finding& finding, std::span<const SurveyedPartition> surveys)
 {
-    return finding.repair.verb == RepairVerb::PatchHeader && isProblem(finding) &&
-           std::ranges::any_of(surveys, [&](const SurveyedPartition& each) {
-               const std::size_t replica = replicaIn(each, finding.logDir);
-               return each.partition.name == lastName(finding.partition()) && each.files.size() > 1 &&
-                      replica < each.comparison.needs.size() && each.comparison.needs[replica].manual;
-           });
+    if (finding.repair.verb != RepairVerb::PatchHeader || !isProblem(finding)) {
+        return false;
+    }
+    const ReplicaNeeds* const needs = needsAmongPeers(finding, surveys);
+    return needs != nullptr && needs->manual;
 }
 
 bool restoresFromReplicas(const RepairRequest& request)

@@ -96,6 +96,8 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
                                                const RunContext& context, const RepairEvents& events = {},
                                                const Assessment* found = nullptr);
 
+/// What the finding's replica needs from the others. Null unless it was surveyed with at least one.
+const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys);
 /// Its repair corrects the header of a batch that no other replica has, so it is part of restoring the partition.
 bool unblocksRestore(const Finding& finding, std::span<const SurveyedPartition> surveys);
 /// It names a finding that only other replicas can repair.
