@@ -1,12 +1,12 @@
 #include "core/health/history_check.h"
 
 #include <algorithm>
-#include <numeric>
 
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/incident.h"
+#include "core/health/replicas/offset_set.h"
 
 namespace core {
 
@@ -38,28 +38,23 @@ public:
     {
         const std::string dir = lastName(finding.partition());
         const Broker& own = subject.brokerOf(finding.logDir);
-        std::vector<LostRange> ranges;
+        std::vector<OffsetSpan> ranges;
         for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
             const bool related =
                 i == finding.logDir || (!own.clusterId.empty() && subject.brokerOf(i).clusterId == own.clusterId);
             for (const KnownChange& change : subject.logDirs()[i].changes) {
                 const std::size_t before = ranges.size();
-                std::ranges::copy_if(change.gaps, std::back_inserter(ranges), [&](const LostRange& gap) {
-                    return related && isFinished(change) && gap.dir == dir && gap.from < gap.to;
-                });
+                for (const LostRange& gap : change.gaps) {
+                    if (related && isFinished(change) && gap.dir == dir && gap.from < gap.to) {
+                        ranges.push_back({gap.from, gap.to});
+                    }
+                }
                 if (ranges.size() > before && i == finding.logDir) {
                     fresh_ = !hasRunSince(subject, i, change);
                 }
             }
         }
-        std::ranges::sort(ranges, {}, &LostRange::from);
-        for (const LostRange& range : ranges) {
-            if (!gaps_.empty() && gaps_.back().to >= range.from) {
-                gaps_.back().to = std::max(gaps_.back().to, range.to);
-            } else {
-                gaps_.push_back(range);
-            }
-        }
+        gaps_ = OffsetSet(std::move(ranges));
     }
 
     bool explain(const Finding& finding) const
@@ -86,18 +81,12 @@ private:
     /// Once the broker has run, it may have written new records there, so only the same gap counts.
     bool has(Offset from, Offset to) const
     {
-        return std::ranges::any_of(gaps_, [&](const LostRange& gap) {
+        return std::ranges::any_of(gaps_.spans(), [&](const OffsetSpan& gap) {
             return fresh_ ? gap.from <= from && to <= gap.to : gap.from == from && gap.to == to;
         });
     }
 
-    std::int64_t sizeWithin(Offset from, Offset to) const
-    {
-        return std::accumulate(
-            gaps_.begin(), gaps_.end(), std::int64_t{0}, [&](std::int64_t sum, const LostRange& gap) {
-                return sum + std::max<std::int64_t>(0, std::min(to, gap.to) - std::max(from, gap.from));
-            });
-    }
+    std::int64_t sizeWithin(Offset from, Offset to) const { return gaps_.from(from).below(to).size(); }
 
     /// Several gaps of one segment are one finding. Its places are the batches behind them.
     bool haveAllOf(const Finding& finding, std::int64_t missing) const
@@ -108,12 +97,13 @@ private:
         if (finding.places.empty() || !std::ranges::all_of(finding.places, followsGap)) {
             return false;
         }
-        const Offset end = finding.places.size() < finding.count ? gaps_.back().to : *finding.places.back().offset;
+        const Offset end =
+            finding.places.size() < finding.count ? gaps_.spans().back().to : *finding.places.back().offset;
         return missing <= sizeWithin(finding.segment.value_or(Offset{0}), end);
     }
 
-    std::vector<LostRange> gaps_; // sorted and apart
-    bool fresh_ = false;          // the finding's own broker has not run since it was changed
+    OffsetSet gaps_;
+    bool fresh_ = false; // the finding's own broker has not run since it was changed
 };
 
 /// A log has no time zone, so its times decide only with the help of the files.

@@ -43,8 +43,6 @@ struct Glance {
     std::shared_ptr<const CaseMap> map;                 // of the whole input; never null
     std::shared_ptr<const core::CaseEvidence> evidence; // the paths that hold only logs and settings; never null
     std::vector<std::string> dataPaths;                 // the others
-
-    bool hasSeveralLogDirs() const { return cleanShutdowns.size() > 1; }
 };
 
 /// The directory no longer has the files that were listed.
