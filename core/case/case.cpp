@@ -453,6 +453,20 @@ Case Case::viewing(const std::map<std::size_t, std::optional<std::vector<std::st
     return other;
 }
 
+Case Case::showing(CaseInput part) const
+{
+    const std::size_t logDir = indexOf(part.opened.directory.get());
+    Case other = viewing({{logDir, std::nullopt}});
+    CaseView view;
+    if (!part.opened.partitionDir.empty()) {
+        view.dirs = {part.opened.partitionDir};
+    }
+    other.logDirs_[logDir].directory = part.opened.directory;
+    other.logDirs_[logDir].views = {std::move(view)};
+    other.inputs_ = {std::move(part)};
+    return other;
+}
+
 Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                         const RunContext& context) const
 {

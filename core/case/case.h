@@ -138,6 +138,8 @@ public:
     Case narrowedTo(const std::vector<std::string>& dirs) const;
     /// Only these log dirs stay in view, each with these partition dirs; nothing: with all that it had in view.
     Case viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const;
+    /// The case that `part` would give, without reading it again: a log dir in view, or one of its partition dirs.
+    Case showing(CaseInput part) const;
     /// With these directories in the place of their log dirs. `metadataChanged`: the metadata logs are read again.
     Case afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                       const RunContext& context) const;
