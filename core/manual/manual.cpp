@@ -1,6 +1,7 @@
 #include "core/manual/manual.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/pieces.h"
 #include "core/evidence/log_messages.h"
@@ -30,6 +31,11 @@ std::string anchorOf(std::string_view heading)
 {
     std::string anchor = lookupKey(heading);
     std::erase_if(anchor, [](char c) { return std::string_view(".,:;'\"()/?+").find(c) != std::string_view::npos; });
+    for (const std::string_view mark : {"，", "。", "：", "；", "、", "（", "）", "“", "”", "？"}) {
+        for (std::size_t at = 0; (at = anchor.find(mark, at)) != std::string::npos;) {
+            anchor.erase(at, mark.size());
+        }
+    }
     std::ranges::replace(anchor, ' ', '-');
     return anchor;
 }
@@ -117,6 +123,37 @@ Manual::Manual(const Translate& translate, bool chinese)
     for (const ManualPage& page : manualPages()) {
         addPage(page.name, withReference(page.markdown, translate));
     }
+    pairTranslations();
+}
+
+void Manual::pairTranslations()
+{
+    const auto pageAt = [this](std::size_t top) {
+        std::size_t end = top + 1;
+        while (end < sections_.size() && sections_[end].level > 1) {
+            ++end;
+        }
+        return std::span(sections_).subspan(top, end - top);
+    };
+    for (std::size_t top = 0; top < sections_.size(); ++top) {
+        const std::string& link = sections_[top].entry.link;
+        // The Chinese README is a quick start, which links to the English contents.
+        if (sections_[top].level > 1 || !sections_[top].isChinese() || link.starts_with("README")) {
+            continue;
+        }
+        const auto original = std::ranges::find(sections_, link.substr(0, link.find(".zh_CN")) + ".md",
+                                                [](const Section& each) { return each.entry.link; });
+        if (original == sections_.end()) {
+            continue;
+        }
+        const std::span<Section> english = pageAt(static_cast<std::size_t>(original - sections_.begin()));
+        const std::span<Section> chinese = pageAt(top);
+        const bool inStep = std::ranges::equal(english, chinese, {}, &Section::level, &Section::level);
+        for (std::size_t i = 0; inStep && i < english.size(); ++i) {
+            english[i].translation = top + i;
+            chinese[i].names.insert(chinese[i].names.end(), english[i].names.begin(), english[i].names.end());
+        }
+    }
 }
 
 void Manual::addPage(const std::string& name, std::string_view markdown)
@@ -173,9 +210,7 @@ std::vector<ManualEntry> Manual::find(std::string_view what) const
 
 std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) const
 {
-    const auto isInLanguage = [&](const Section& section) {
-        return (section.entry.link.find(".zh_CN.md") != std::string::npos) == chinese;
-    };
+    const auto isInLanguage = [&](const Section& section) { return section.isChinese() == chinese; };
     std::vector<ManualEntry> found;
     for (const std::string& key : {lookupKey(what), fileKey(what)}) {
         if (key.empty() || !found.empty()) {
@@ -208,9 +243,14 @@ std::vector<ManualEntry> Manual::search(std::string_view words) const
     };
     std::vector<ManualEntry> inTitle;
     std::vector<ManualEntry> inText;
+    std::set<const Section*> listed;
+    // An English reader gets Chinese pages only for Chinese words.
+    const bool chinese = chinese_ || std::ranges::any_of(key, [](char c) { return (c & 0x80) != 0; });
     for (const Section& section : sections_) {
-        if (!wanted.empty() && hasAll(section.entry.markdown)) {
-            (hasAll(section.entry.title) ? inTitle : inText).push_back(section.entry);
+        const Section& shown = chinese && section.translation ? sections_[*section.translation] : section;
+        if (!wanted.empty() && (chinese || !section.isChinese()) && hasAll(section.entry.markdown) &&
+            listed.insert(&shown).second) {
+            (hasAll(section.entry.title) || hasAll(shown.entry.title) ? inTitle : inText).push_back(shown.entry);
         }
     }
     inTitle.insert(inTitle.end(), inText.begin(), inText.end());

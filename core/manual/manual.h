@@ -1,6 +1,8 @@
 #pragma once
 // The manual: the pages of resources/docs, split at their headings, with the generated reference filled in.
+// PAGE.zh_CN.md translates PAGE.md heading by heading, so every link to the English page has a Chinese target.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,7 +19,7 @@ struct ManualEntry {
 
 class Manual {
 public:
-    /// The generated reference is translated. With `chinese`, find() prefers the pages that exist in Chinese.
+    /// The generated reference is translated. With `chinese`, find() and search() prefer the Chinese pages.
     explicit Manual(const Translate& translate = inEnglish, bool chinese = false);
 
     /// The entries for a link, a citation such as "indexes 1.1", a heading, or a finding id, file name, field, setting
@@ -31,8 +33,12 @@ private:
         ManualEntry entry;
         std::size_t level = 1;
         std::vector<std::string> names;
+        std::optional<std::size_t> translation = {}; // the same section of the Chinese page
+
+        bool isChinese() const { return entry.link.find(".zh_CN.md") != std::string::npos; }
     };
     void addPage(const std::string& name, std::string_view markdown);
+    void pairTranslations();
     ManualEntry withSubsections(std::size_t index) const;
 
     std::vector<ManualEntry> findIn(std::string_view what, bool chinese) const;

@@ -231,7 +231,12 @@ std::optional<std::string_view> directiveArgument(std::string_view line, std::st
 
 std::string labelled(std::string_view label, std::string_view markdown)
 {
-    return markdown.empty() ? std::string() : fmt::format("**{}:** {}\n\n", label, markdown);
+    const auto endsInChinese = [](std::string_view text) { return !text.empty() && (text.back() & 0x80) != 0; };
+    // Markdown does not end emphasis between a punctuation mark and a letter, so that colon stays outside.
+    const bool chinese = endsInChinese(label) || markdown.ends_with("。");
+    return markdown.empty() ? std::string()
+           : chinese        ? fmt::format("**{}**：{}\n\n", label, markdown)
+                            : fmt::format("**{}:** {}\n\n", label, markdown);
 }
 
 std::string messageMarkdown(const LogMessage& message, const Translate& translate)

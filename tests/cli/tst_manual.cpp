@@ -167,6 +167,7 @@ private Q_SLOTS:
         const QString link = u"\\]\\(([^)]+)\\)"_s;
         const QStringList inReadme = captures(link, sourceText("README.md"));
         const QStringList inContents = captures(link, sourceText("resources/docs/README.md"));
+        const QStringList inQuickStart = captures(link, sourceText("resources/docs/README.zh_CN.md"));
         QStringList links;
         for (const core::ManualPage& page : core::manualPages()) {
             const QString file = QString::fromUtf8(page.name) + u".md"_s;
@@ -176,13 +177,58 @@ private Q_SLOTS:
                     links += target;
                 }
             }
-            QVERIFY2(inReadme.contains(u"resources/docs/"_s + file), page.name);
-            QVERIFY2(file == u"README.md" || inContents.contains(file), page.name);
+            if (file.endsWith(u".zh_CN.md") && !file.startsWith(u"README")) {
+                QVERIFY2(inQuickStart.contains(file), page.name);
+            } else {
+                QVERIFY2(inReadme.contains(u"resources/docs/"_s + file), page.name);
+                QVERIFY2(file == u"README.md" || inContents.contains(file), page.name);
+            }
             QVERIFY2(manual.find(file.toStdString()).at(0).markdown.find("\n<!--") == std::string::npos, page.name);
         }
         QCOMPARE(unresolved(links), QString());
         for (const QString& target : inReadme) {
             QVERIFY2(QFileInfo::exists(QString::fromStdString(test::sourceDir() + "/") + target), qPrintable(target));
+        }
+    }
+
+    void chinesePagesFollowTheEnglishOnes()
+    {
+        const auto headings = [](QString text) {
+            return captures(u"(?m)^(#+ (?:\\d[\\d.]* )?)"_s, text.remove(QRegularExpression(u"(?s)```.*?```"_s)));
+        };
+        const auto commands = [](const QString& text) {
+            QStringList all = captures(u"(?m)(?|^(?:\\$ )?(seglens[^#\\n]*)|`((?:seglens|--[a-z])[^`\\n]*)`)"_s, text);
+            all.replaceInStrings(QRegularExpression(u" --lang zh_CN| +$"_s), QString());
+            all.removeAll(u"--lang zh_CN"_s);
+            all.sort();
+            all.removeDuplicates();
+            return all;
+        };
+        const core::Manual manual(core::inEnglish, true);
+        for (const core::ManualPage& page : core::manualPages()) {
+            const std::string name = page.name;
+            if (!name.ends_with(".zh_CN") || name.starts_with("README")) {
+                continue;
+            }
+            const std::string original = name.substr(0, name.find('.')) + ".md";
+            const QString english = sourceText("resources/docs/" + original);
+            const QString chinese = sourceText("resources/docs/" + name + ".md");
+            QVERIFY2(headings(english) == headings(chinese), page.name);
+            const QStringList wanted = commands(english);
+            const QStringList given = commands(chinese);
+            const auto [missing, surplus] = std::ranges::mismatch(wanted, given);
+            QVERIFY2(wanted == given, qPrintable(u"%1: '%2' in English, '%3' in Chinese"_s.arg(
+                                          QString::fromStdString(name), wanted.value(missing - wanted.begin()),
+                                          given.value(surplus - given.begin()))));
+            QCOMPARE(manual.find(original).at(0).link, name + ".md");
+        }
+        const std::string section = "cases.md#4-a-stuck-consumer";
+        QCOMPARE(manual.find(section).at(0).link, std::string("cases.zh_CN.md#4-消费者卡住"));
+        QCOMPARE(core::Manual().find(section).at(0).link, section);
+        QCOMPARE(manual.find("README.md").at(0).link, std::string("README.md"));
+        QCOMPARE(std::ranges::count(manual.search("stuck consumer"), section, &core::ManualEntry::link), 0);
+        for (const core::ManualEntry& hit : core::Manual().search("seglens check")) {
+            QVERIFY2(hit.link.find("zh_CN") == std::string::npos, hit.link.c_str());
         }
     }
 

@@ -18,7 +18,7 @@ void writeFacts(core::DocumentWriter& document, const OpenedPath& path, const co
     document.line(path.shown, core::Tone::Strong);
     for (const core::FileFact& fact : list.facts) {
         document.member(fact.key, [&](core::JsonWriter& json) { json.raw(fact.json); });
-        document.line(std::string("  ") + fact.title + " " + fact.shown,
+        document.line(std::string("  ") + fact.title + " " + core::english(fact.shown),
                       fact.wrong ? core::Tone::Bad : core::Tone::Plain);
     }
     document.line();

@@ -46,11 +46,6 @@ bool startsWide(char lead)
     return (byte >= 0xe3 && byte <= 0xe9) || byte == 0xef;
 }
 
-std::size_t columnsTaken(std::string_view text)
-{
-    return shownWidth(text) + static_cast<std::size_t>(std::ranges::count_if(text, startsWide));
-}
-
 /// What stays on one line: a word or a Chinese character, with the Chinese punctuation that follows.
 std::string_view unbreakableStart(std::string_view text)
 {
@@ -156,7 +151,7 @@ private:
         std::size_t height = 0;
         for (const Paragraph& each : paragraphs) {
             for (const std::string& line : wrapped(each.text, each.wraps ? columns : 0, each.lead, each.indent)) {
-                height += layout_.columns == 0 || line.empty() ? 1 : (columnsTaken(line) + columns - 1) / columns;
+                height += layout_.columns == 0 || line.empty() ? 1 : (shownWidth(line) + columns - 1) / columns;
             }
         }
         return height;
@@ -401,7 +396,7 @@ private:
                 if (rows.size() < kMostPlaceRows) {
                     width = std::max(
                         width,
-                        columnsTaken(rows.emplace_back(findingPath(layout_.originOf(cause), cause), &cause).first));
+                        shownWidth(rows.emplace_back(findingPath(layout_.originOf(cause), cause), &cause).first));
                 }
             }
         }
@@ -410,9 +405,8 @@ private:
         };
         for (const auto& [path, cause] : rows) {
             const std::string extent = extentOf(*cause);
-            out.push_back(
-                {extent.empty() ? path : std::string(path).append(width + 2 - columnsTaken(path), ' ') + extent,
-                 Tone::Dim, "    ", 0, false, Spare::Table, cause == rows.front().second ? list(names) : ""});
+            out.push_back({extent.empty() ? path : std::string(path).append(width + 2 - shownWidth(path), ' ') + extent,
+                           Tone::Dim, "    ", 0, false, Spare::Table, cause == rows.front().second ? list(names) : ""});
         }
         if (names.size() > rows.size()) {
             out.push_back(
@@ -571,11 +565,11 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns, con
         return {lead + std::string(text)};
     }
     std::vector<std::string> lines{lead};
-    std::size_t width = columnsTaken(lead);
+    std::size_t width = shownWidth(lead);
     bool spaced = false;
     for (std::size_t start = 0; start < text.size();) {
         const std::string_view word = unbreakableStart(text.substr(start));
-        if (start > 0 && width + (spaced ? 1 : 0) + columnsTaken(word) > columns) {
+        if (start > 0 && width + (spaced ? 1 : 0) + shownWidth(word) > columns) {
             lines.emplace_back(indent, ' ');
             width = indent;
         } else if (spaced) {
@@ -583,7 +577,7 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns, con
             ++width;
         }
         lines.back() += word;
-        width += columnsTaken(word);
+        width += shownWidth(word);
         start += word.size();
         spaced = start < text.size() && text[start] == ' ';
         start += spaced ? 1 : 0;

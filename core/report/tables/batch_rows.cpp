@@ -13,32 +13,32 @@ namespace {
 constexpr Column kBatchColumns[] = {
     {"path", ""},
     {"dir", ""},
-    {"segment", "SEGMENT"},
-    {"pos", "POSITION"},
-    {"size", "BYTES"},
+    {"segment", CORE_TEXT("core", "SEGMENT")},
+    {"pos", CORE_TEXT("core", "POSITION")},
+    {"size", CORE_TEXT("core", "BYTES")},
     {"damaged", ""},
     {"expectedOffset", ""},
     {"nextOffset", ""},
-    {"baseOffset", "FIRST"},
-    {"lastOffset", "LAST"},
+    {"baseOffset", CORE_TEXT("core", "FIRST")},
+    {"lastOffset", CORE_TEXT("core", "LAST")},
     {"magic", "MAGIC"},
     {"crc", ""},
     {"crcValid", "CRC", Align::Left},
-    {"codec", "CODEC", Align::Left},
+    {"codec", CORE_TEXT("core", "CODEC"), Align::Left},
     {"timestampType", ""},
     {"baseTimestamp", ""},
-    {"maxTimestamp", "MAX TIMESTAMP", Align::Left},
-    {"producerId", "PRODUCER"},
+    {"maxTimestamp", CORE_TEXT("core", "MAX TIMESTAMP"), Align::Left},
+    {"producerId", CORE_TEXT("core", "PRODUCER")},
     {"producerEpoch", ""},
-    {"baseSequence", "SEQUENCE"},
+    {"baseSequence", CORE_TEXT("core", "SEQUENCE")},
     {"lastSequence", ""},
     {"partitionLeaderEpoch", "EPOCH"},
     {"isTransactional", ""},
     {"transaction", ""},
     {"isControl", ""},
     {"deleteHorizonMs", ""},
-    {"count", "RECORDS"},
-    {"", "NOTES", Align::Left},
+    {"count", CORE_TEXT("core", "RECORDS")},
+    {"", CORE_TEXT("core", "NOTES"), Align::Left},
 };
 
 /// A field that the entry's format has, or null.
@@ -47,7 +47,7 @@ Row& known(Row& row, bool has, std::int64_t value)
     return has ? row.number(value) : row.null();
 }
 
-std::string notesOf(const BatchHeader& header, TxnOutcome outcome)
+std::string notesOf(const Row& row, const BatchHeader& header, TxnOutcome outcome)
 {
     std::string notes;
     const auto add = [&notes](std::string_view words) {
@@ -57,19 +57,19 @@ std::string notesOf(const BatchHeader& header, TxnOutcome outcome)
         notes += words;
     };
     if (header.isControl()) {
-        add("control");
+        add(row.say(CORE_TEXT("core", "control")));
     }
     if (header.isTransactional()) {
-        add("transactional");
+        add(row.say(CORE_TEXT("core", "transactional")));
     }
     if (outcome != TxnOutcome::None) {
-        add(outcome == TxnOutcome::Unknown ? "outcome unknown" : outcomeName(outcome));
+        add(outcome == TxnOutcome::Unknown ? row.say(CORE_TEXT("core", "outcome unknown")) : outcomeName(outcome));
     }
     if (header.magic != 0 && header.timestampType() == TimestampType::LogAppendTime) {
-        add("append time");
+        add(row.say(CORE_TEXT("core", "append time")));
     }
     if (header.hasDeleteHorizon()) {
-        add("delete horizon " + englishTime(header.baseTimestamp.value));
+        add(row.say(sentence(CORE_TEXT("core", "delete horizon %1"), {arg::time(header.baseTimestamp.value)})));
     }
     return notes;
 }
@@ -120,7 +120,7 @@ void fillHeader(Row& row, const BatchHeader& header, std::optional<bool> crcVali
     row.boolean(header.isControl());
     known(row, header.hasDeleteHorizon(), header.baseTimestamp.value);
     known(row, header.count >= 0 || modern, header.count);
-    row.text(notesOf(header, outcome.value_or(TxnOutcome::None)));
+    row.text(row.forPeople() ? notesOf(row, header, outcome.value_or(TxnOutcome::None)) : std::string());
 }
 
 std::size_t digits(std::uint64_t value)
@@ -177,7 +177,8 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
     while (row.cells().size() > row.filled() + 1) {
         row.absent();
     }
-    row.text("no batch: " + damageWords(range.kind)).tone(Tone::Bad);
+    row.text(row.say(sentence(CORE_TEXT("core", "no batch: %1"), {arg::text(damageWords(range.kind))})))
+        .tone(Tone::Bad);
 }
 
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd)
@@ -211,23 +212,23 @@ std::string_view damageName(DamageKind kind)
     return "garbage";
 }
 
-std::string damageWords(DamageKind kind)
+Text damageWords(DamageKind kind)
 {
     switch (kind) {
     case DamageKind::TornTail:
-        return "the last batch is incomplete";
+        return sentence(CORE_TEXT("core", "the last batch is incomplete"));
     case DamageKind::ZeroTail:
-        return "trailing zeros";
+        return sentence(CORE_TEXT("core", "trailing zeros"));
     case DamageKind::ZeroHole:
-        return "zeros";
+        return sentence(CORE_TEXT("core", "zeros"));
     case DamageKind::LengthInvalid:
-        return "batch length too small";
+        return sentence(CORE_TEXT("core", "batch length too small"));
     case DamageKind::LengthHuge:
-        return "batch length extends past the end of the file";
+        return sentence(CORE_TEXT("core", "batch length extends past the end of the file"));
     case DamageKind::Garbage:
         break;
     }
-    return "garbage";
+    return sentence(CORE_TEXT("core", "garbage"));
 }
 
 bool OffsetRange::meets(const Segment& segment) const

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "core/base/text.h"
 #include "core/report/text/row.h"
 #include "core/segment/batch_row.h"
 #include "core/segment/walk.h"
@@ -31,7 +32,7 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd);
 
 std::string_view damageName(DamageKind kind); // "torn-tail" ...
-std::string damageWords(DamageKind kind);     // "torn tail"
+Text damageWords(DamageKind kind);            // "trailing zeros"
 
 /// A stretch of offsets, ends included; an absent end is open.
 struct OffsetRange {

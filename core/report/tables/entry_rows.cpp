@@ -14,8 +14,8 @@ namespace {
 
 FileFact numberFact(const char* key, const char* title, std::int64_t value, bool wrong = false)
 {
-    std::string digits = std::to_string(value);
-    return {key, title, digits, digits, wrong};
+    const std::string digits = std::to_string(value);
+    return {key, title, digits, sentence("%1", {arg::number(value)}), wrong};
 }
 
 /// A table over values that it holds.
@@ -74,25 +74,32 @@ private:
     FillRow fillRow_;
 };
 
-constexpr Column kOffsetColumns[] = {
-    {"slot", "SLOT"}, {"offset", "OFFSET"}, {"relative", "RELATIVE"}, {"position", "POSITION"}};
-constexpr Column kTimeColumns[] = {
-    {"slot", "SLOT"}, {"timestamp", "TIMESTAMP", Align::Left}, {"offset", "OFFSET"}, {"relative", "RELATIVE"}};
-constexpr Column kTxnColumns[] = {{"slot", "SLOT"},           {"version", "VERSION"},
-                                  {"producerId", "PRODUCER"}, {"firstOffset", "FIRST"},
-                                  {"lastOffset", "LAST"},     {"lastStableOffset", "LAST STABLE"}};
-constexpr Column kProducerColumns[] = {{"producerId", "PRODUCER"},
+constexpr Column kOffsetColumns[] = {{"slot", CORE_TEXT("core", "SLOT")},
+                                     {"offset", CORE_TEXT("core", "OFFSET")},
+                                     {"relative", CORE_TEXT("core", "RELATIVE")},
+                                     {"position", CORE_TEXT("core", "POSITION")}};
+constexpr Column kTimeColumns[] = {{"slot", CORE_TEXT("core", "SLOT")},
+                                   {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
+                                   {"offset", CORE_TEXT("core", "OFFSET")},
+                                   {"relative", CORE_TEXT("core", "RELATIVE")}};
+constexpr Column kTxnColumns[] = {
+    {"slot", CORE_TEXT("core", "SLOT")},           {"version", CORE_TEXT("core", "VERSION")},
+    {"producerId", CORE_TEXT("core", "PRODUCER")}, {"firstOffset", CORE_TEXT("core", "FIRST")},
+    {"lastOffset", CORE_TEXT("core", "LAST")},     {"lastStableOffset", CORE_TEXT("core", "LAST STABLE")}};
+constexpr Column kProducerColumns[] = {{"producerId", CORE_TEXT("core", "PRODUCER")},
                                        {"producerEpoch", "EPOCH"},
-                                       {"lastSequence", "LAST SEQUENCE"},
-                                       {"lastOffset", "LAST OFFSET"},
-                                       {"offsetDelta", "DELTA"},
-                                       {"timestamp", "TIMESTAMP", Align::Left},
-                                       {"coordinatorEpoch", "COORDINATOR EPOCH"},
-                                       {"currentTxnFirstOffset", "OPEN SINCE"}};
-constexpr Column kCheckpointColumns[] = {
-    {"topic", "TOPIC", Align::Left}, {"partition", "PARTITION"}, {"offset", "OFFSET"}};
-constexpr Column kEpochColumns[] = {{"epoch", "EPOCH"}, {"startOffset", "START OFFSET"}};
-constexpr Column kPropertyColumns[] = {{"key", "KEY", Align::Left}, {"value", "VALUE", Align::Left}};
+                                       {"lastSequence", CORE_TEXT("core", "LAST SEQUENCE")},
+                                       {"lastOffset", CORE_TEXT("core", "LAST OFFSET")},
+                                       {"offsetDelta", CORE_TEXT("core", "DELTA")},
+                                       {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
+                                       {"coordinatorEpoch", CORE_TEXT("core", "COORDINATOR EPOCH")},
+                                       {"currentTxnFirstOffset", CORE_TEXT("core", "OPEN SINCE")}};
+constexpr Column kCheckpointColumns[] = {{"topic", CORE_TEXT("core", "TOPIC"), Align::Left},
+                                         {"partition", CORE_TEXT("core", "PARTITION")},
+                                         {"offset", CORE_TEXT("core", "OFFSET")}};
+constexpr Column kEpochColumns[] = {{"epoch", "EPOCH"}, {"startOffset", CORE_TEXT("core", "START OFFSET")}};
+constexpr Column kPropertyColumns[] = {{"key", CORE_TEXT("core", "KEY"), Align::Left},
+                                       {"value", CORE_TEXT("core", "VALUE"), Align::Left}};
 
 template <class Entry>
 EntryList indexList(const FileContent& content, Offset base, std::span<const Column> columns,
@@ -101,13 +108,13 @@ EntryList indexList(const FileContent& content, Offset base, std::span<const Col
     auto table = std::make_unique<IndexTable<Entry>>(content, base, columns, fillRow);
     const IndexView<Entry>& view = table->view();
     EntryList list;
-    list.facts = {
-        numberFact("base", "base offset", base.value),
-        numberFact("slots", "slots", static_cast<std::int64_t>(view.slots())),
-        numberFact("entries", "entries", static_cast<std::int64_t>(table->rows())),
-        numberFact("zeroTail", "trailing empty entries", static_cast<std::int64_t>(view.slots() - table->rows())),
-        numberFact("surplusBytes", "bytes after the last entry", static_cast<std::int64_t>(view.surplusBytes()),
-                   view.surplusBytes() != 0)};
+    list.facts = {numberFact("base", CORE_TEXT("core", "base offset"), base.value),
+                  numberFact("slots", CORE_TEXT("core", "slots"), static_cast<std::int64_t>(view.slots())),
+                  numberFact("entries", CORE_TEXT("core", "entries"), static_cast<std::int64_t>(table->rows())),
+                  numberFact("zeroTail", CORE_TEXT("core", "trailing empty entries"),
+                             static_cast<std::int64_t>(view.slots() - table->rows())),
+                  numberFact("surplusBytes", CORE_TEXT("core", "bytes after the last entry"),
+                             static_cast<std::int64_t>(view.surplusBytes()), view.surplusBytes() != 0)};
     list.table = std::move(table);
     return list;
 }
@@ -116,17 +123,17 @@ Result<EntryList> snapshotList(const FileContent& content, const std::string& sh
 {
     Result<ProducerSnapshot> snapshot = readProducerSnapshot(content.bytes());
     if (!snapshot) {
-        Error error = snapshot.error();
-        error.detail = shownName + ": " + error.detail;
-        return error;
+        const Error& error = snapshot.error();
+        return makeError(error.code, CORE_TEXT("core", "%1: %2"), {arg::name(shownName), arg::error(error)},
+                         error.filePos);
     }
     ProducerSnapshot& read = snapshot.value();
     EntryList list;
-    list.facts = {numberFact("version", "version", read.version),
-                  numberFact("storedCrc", "stored CRC", read.storedCrc, !read.crcValid()),
-                  numberFact("computedCrc", "computed CRC", read.computedCrc, !read.crcValid()),
-                  {"crcValid", "CRC valid", read.crcValid() ? "true" : "false", read.crcValid() ? "yes" : "no",
-                   !read.crcValid()}};
+    list.facts = {numberFact("version", CORE_TEXT("core", "version"), read.version),
+                  numberFact("storedCrc", CORE_TEXT("core", "stored CRC"), read.storedCrc, !read.crcValid()),
+                  numberFact("computedCrc", CORE_TEXT("core", "computed CRC"), read.computedCrc, !read.crcValid()),
+                  {"crcValid", CORE_TEXT("core", "CRC valid"), read.crcValid() ? "true" : "false",
+                   sentence(read.crcValid() ? CORE_TEXT("core", "yes") : CORE_TEXT("core", "no")), !read.crcValid()}};
     list.table = std::make_unique<ListTable<ProducerEntry>>(
         std::move(read.entries), kProducerColumns, [](Row& row, const ProducerEntry& entry) {
             row.number(entry.producerId).number(entry.producerEpoch).number(entry.lastSequence);
@@ -144,15 +151,16 @@ void addFault(std::vector<FileFact>& facts, const std::optional<TextFileFault>& 
     if (!fault) {
         return;
     }
-    const std::string sentence = english(fault->what);
-    FileFact fact{"fault", "fault", {}, {}, true};
+    FileFact fact{"fault", CORE_TEXT("core", "fault"), {}, {}, true};
     JsonWriter json(fact.json);
     json.beginObject();
     json.member("line", fault->line);
     json.member("pos", fault->pos);
-    json.member("sentence", sentence);
+    json.member("sentence", english(fault->what));
     json.endObject();
-    fact.shown = "line " + std::to_string(fault->line) + ", position " + std::to_string(fault->pos) + ": " + sentence;
+    fact.shown = sentence(CORE_TEXT("core", "line %1, position %2: %3"),
+                          {arg::number(static_cast<std::int64_t>(fault->line)),
+                           arg::byte(static_cast<std::int64_t>(fault->pos)), arg::text(fault->what)});
     facts.push_back(std::move(fact));
 }
 
@@ -328,12 +336,16 @@ Result<EntryList> entriesOf(const FileContent& content, const FileName& name, co
         return markerList(content);
     case FileKind::Log:
     case FileKind::KraftSnapshot:
-        return Error{Errc::Unsupported, shownName + " contains record batches: use the batches or records command"};
+        return makeError(Errc::Unsupported,
+                         CORE_TEXT("core", "%1 contains record batches: use the batches or records command"),
+                         {arg::name(shownName)});
     case FileKind::Lock:
     case FileKind::Foreign:
         break;
     }
-    return Error{Errc::Unsupported, shownName + " is not a Kafka index, snapshot, checkpoint or metadata file"};
+    return makeError(Errc::Unsupported,
+                     CORE_TEXT("core", "%1 is not a Kafka index, snapshot, checkpoint or metadata file"),
+                     {arg::name(shownName)});
 }
 
 std::string entryText(const EntryTable& table, std::size_t at)

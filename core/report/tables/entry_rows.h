@@ -19,7 +19,7 @@ struct FileFact {
     const char* key = "";   // in JSON
     const char* title = ""; // for people
     std::string json;
-    std::string shown;
+    Text shown;
     bool wrong = false;
 };
 

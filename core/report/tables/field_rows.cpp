@@ -10,7 +10,9 @@ namespace core {
 namespace {
 
 constexpr Column kFieldColumns[] = {
-    {"", "POSITION"}, {"", "BYTES"}, {"", "FIELD", Align::Left}, {"", "VALUE", Align::Left}, {"", "NOTE", Align::Left},
+    {"", CORE_TEXT("core", "POSITION")},           {"", CORE_TEXT("core", "BYTES")},
+    {"", CORE_TEXT("core", "FIELD"), Align::Left}, {"", CORE_TEXT("core", "VALUE"), Align::Left},
+    {"", CORE_TEXT("core", "NOTE"), Align::Left},
 };
 constexpr std::size_t kNameWidth = 28;
 constexpr std::size_t kValueWidth = 16;
@@ -97,7 +99,7 @@ void appendLines(std::string& out, const RowFormat& format, Row& row, const Fiel
     row.number(static_cast<std::int64_t>(field.pos)).number(static_cast<std::int64_t>(field.length));
     row.text(std::string(2 * depth, ' ') + field.name()).tone(field.damaged ? Tone::Bad : Tone::Plain);
     row.text(shownValue(field, source));
-    row.text(field.note.empty() ? std::string() : english(field.note)).tone(field.damaged ? Tone::Bad : Tone::Dim);
+    row.text(field.note.empty() ? std::string() : row.say(field.note)).tone(field.damaged ? Tone::Bad : Tone::Dim);
     format.append(out, row);
     for (const Field& child : field.children) {
         appendLines(out, format, row, child, source, depth + 1);

@@ -116,7 +116,7 @@ Status streamFields(const FileContent& file, const FileName& name, const std::st
     case FileKind::Foreign:
         break;
     }
-    return Error{Errc::Unsupported, shownName + " has an unknown file format"};
+    return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has an unknown file format"), {arg::name(shownName)});
 }
 
 Result<std::optional<BatchHeader>> batchAround(const FileContent& log, std::uint64_t pos, const RunContext& context)

@@ -9,19 +9,19 @@ namespace core {
 namespace {
 
 constexpr Column kFindColumns[] = {
-    {"path", "PATH", Align::Left, true},
-    {"dir", "PARTITION", Align::Left, true},
-    {"segment", "SEGMENT"},
-    {"pos", "BATCH AT"},
+    {"path", CORE_TEXT("core", "PATH"), Align::Left, true},
+    {"dir", CORE_TEXT("core", "PARTITION"), Align::Left, true},
+    {"segment", CORE_TEXT("core", "SEGMENT")},
+    {"pos", CORE_TEXT("core", "BATCH AT")},
     {"batch", ""},
-    {"offset", "OFFSET"},
-    {"timestamp", "TIMESTAMP", Align::Left},
+    {"offset", CORE_TEXT("core", "OFFSET")},
+    {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
     {"isRecord", ""},
-    {"recordPos", "RECORD AT"},
-    {"recordLength", "BYTES"},
-    {"transaction", "TRANSACTION", Align::Left, true},
-    {"key", "KEY", Align::Left, true},
-    {"value", "VALUE", Align::Left, true},
+    {"recordPos", CORE_TEXT("core", "RECORD AT")},
+    {"recordLength", CORE_TEXT("core", "BYTES")},
+    {"transaction", CORE_TEXT("core", "TRANSACTION"), Align::Left, true},
+    {"key", CORE_TEXT("core", "KEY"), Align::Left, true},
+    {"value", CORE_TEXT("core", "VALUE"), Align::Left, true},
     {"decoded", ""},
 };
 

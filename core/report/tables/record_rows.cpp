@@ -16,22 +16,22 @@ constexpr Column kRecordColumns[] = {
     {"path", ""},
     {"dir", ""},
     {"segment", ""},
-    {"pos", "BATCH AT"},
+    {"pos", CORE_TEXT("core", "BATCH AT")},
     {"size", ""},
     {"damaged", ""},
     {"detail", ""},
     {"expectedOffset", ""},
     {"nextOffset", ""},
     // The JSON of a record is written by RecordJson.
-    {"", "OFFSET"},
-    {"", "TIMESTAMP", Align::Left},
-    {"", "KEY BYTES"},
-    {"", "VALUE BYTES"},
-    {"", "HEADERS", Align::Left},
-    {"", "SEQUENCE"},
-    {"", "TRANSACTION", Align::Left},
-    {"", "KEY", Align::Left},
-    {"", "VALUE", Align::Left},
+    {"", CORE_TEXT("core", "OFFSET")},
+    {"", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
+    {"", CORE_TEXT("core", "KEY BYTES")},
+    {"", CORE_TEXT("core", "VALUE BYTES")},
+    {"", CORE_TEXT("core", "HEADERS"), Align::Left},
+    {"", CORE_TEXT("core", "SEQUENCE")},
+    {"", CORE_TEXT("core", "TRANSACTION"), Align::Left},
+    {"", CORE_TEXT("core", "KEY"), Align::Left},
+    {"", CORE_TEXT("core", "VALUE"), Align::Left},
 };
 constexpr std::size_t kBeforeKey = 16; // columns before KEY
 
@@ -94,12 +94,12 @@ void fillSentence(Row& row, const InternalRecord& record)
     }
     row.tone(tone);
     const Text sentence = recordSentence(record);
-    std::string words = english(sentence);
+    std::string words = row.say(sentence);
     if (record.early != nullptr) {
         words += " [early-access layout of " + std::string(record.early) + "]";
     }
     if (!record.why.empty() && sentence != record.why) {
-        words += " [" + english(record.why) + "]";
+        words += " [" + row.say(record.why) + "]";
     }
     row.text(words).tone(tone);
 }
@@ -161,7 +161,8 @@ void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& ba
     row.number(static_cast<std::int64_t>(batch.size)).text("undecodable").text(outcome.detail);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        row.text("the rest is unreadable").tone(Tone::Bad).text(outcome.detail).tone(Tone::Bad);
+        row.text(row.say(CORE_TEXT("core", "the rest is unreadable"))).tone(Tone::Bad);
+        row.text(outcome.detail).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
 }
@@ -175,7 +176,8 @@ void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange
     offset(range.nextGood);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        row.text("no batch").tone(Tone::Bad).text(damageWords(range.kind)).tone(Tone::Bad);
+        row.text(row.say(CORE_TEXT("core", "no batch"))).tone(Tone::Bad);
+        row.text(row.say(damageWords(range.kind))).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
 }
@@ -196,7 +198,7 @@ RecordRowWriter::RecordRowWriter(Bytes log, RowOrigin origin, const RowFormat& f
     , range_(range)
     , internal_(internal)
     , payload_(payload)
-    , row_(recordColumns().size(), format.format())
+    , row_(format.newRow())
     , json_(origin_, internal, payload)
 {
 }

@@ -31,6 +31,21 @@ std::string_view escapeOf(Tone tone)
     return {};
 }
 
+/// `text` starts with the first byte of a character. These are the blocks of Unicode's East Asian Width W and F.
+bool isWide(std::string_view text)
+{
+    constexpr std::pair<char32_t, char32_t> kWide[] = {
+        {0x1100, 0x115f}, {0x2e80, 0x303e}, {0x3041, 0xa4cf},   {0xac00, 0xd7a3},   {0xf900, 0xfaff},  {0xfe30, 0xfe6f},
+        {0xff01, 0xff60}, {0xffe0, 0xffe6}, {0x1f300, 0x1f64f}, {0x1f900, 0x1f9ff}, {0x20000, 0x3fffd}};
+    const auto lead = static_cast<std::uint8_t>(text.front());
+    char32_t code = lead & 0x0fU;
+    for (const char next : text.substr(1, lead < 0xf0 ? 2 : 3)) {
+        code = code << 6U | (static_cast<std::uint8_t>(next) & 0x3fU);
+    }
+    return std::ranges::any_of(kWide,
+                               [code](const auto& block) { return code >= block.first && code <= block.second; });
+}
+
 } // namespace
 
 std::string toned(std::string_view text, Tone tone, bool colour)
@@ -46,8 +61,24 @@ std::string toned(std::string_view text, Tone tone, bool colour)
 
 std::size_t shownWidth(std::string_view text)
 {
-    return static_cast<std::size_t>(
-        std::ranges::count_if(text, [](char c) { return (static_cast<std::uint8_t>(c) & 0xc0) != 0x80; }));
+    std::size_t width = text.size();
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (const auto byte = static_cast<std::uint8_t>(text[i]); byte >= 0x80) {
+            width -= byte < 0xc0 ? 1U : 0U;
+            width += byte >= 0xe0 && isWide(text.substr(i)) ? 1U : 0U;
+        }
+    }
+    return width;
+}
+
+std::string Row::say(const Text& text) const
+{
+    return wording_ ? wording_(text) : english(text);
+}
+
+std::string Row::say(const char* english) const
+{
+    return wording_ ? wording_(sentence(english)) : english;
 }
 
 void Row::clear()
@@ -156,14 +187,17 @@ void appendRowObject(std::string& out, std::span<const Column> columns, const Ro
     json.endObject();
 }
 
-RowFormat::RowFormat(std::span<const Column> columns, OutputFormat format, bool colour)
+RowFormat::RowFormat(std::span<const Column> columns, OutputFormat format, bool colour, RowWording wording)
     : columns_(columns)
+    , wording_(std::move(wording))
     , widths_(columns.size())
     , format_(format)
     , colour_(colour)
 {
+    const Row row = newRow();
     for (std::size_t i = 0; i < columns.size(); ++i) {
-        widths_[i] = columns[i].whenUsed ? 0 : shownWidth(columns[i].title);
+        titles_.push_back(row.say(columns[i].title));
+        widths_[i] = columns[i].whenUsed ? 0 : shownWidth(titles_[i]);
     }
 }
 
@@ -177,7 +211,7 @@ void RowFormat::fit(const Row& row)
 void RowFormat::fit(std::size_t column, std::size_t width)
 {
     if (width > 0) {
-        widths_[column] = std::max({widths_[column], width, shownWidth(columns_[column].title)});
+        widths_[column] = std::max({widths_[column], width, shownWidth(titles_[column])});
     }
 }
 
@@ -194,8 +228,8 @@ void RowFormat::appendHeading(std::string& out) const
         return;
     }
     Row titles(columns_.size(), format_);
-    for (const Column& column : columns_) {
-        titles.text(column.title);
+    for (const std::string& title : titles_) {
+        titles.text(title);
     }
     std::string line;
     appendLine(line, titles);

@@ -3,6 +3,7 @@
 // each row fills one cell a column, in their order.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -11,6 +12,8 @@
 
 namespace core {
 
+struct Text;
+
 enum class OutputFormat : std::uint8_t { Text, Json, Jsonl };
 
 /// How a piece of text looks on a terminal with colours.
@@ -18,6 +21,9 @@ enum class Tone : std::uint8_t { Plain, Strong, Dim, Good, Warning, Bad };
 
 /// `text` in the escape sequences of its tone; as it is without colours.
 std::string toned(std::string_view text, Tone tone, bool colour);
+
+/// Puts a text into the reader's language. Without one, it is English.
+using RowWording = std::function<std::string(const Text&)>;
 
 enum class Align : std::uint8_t { Left, Right };
 
@@ -38,8 +44,9 @@ struct Cell {
 /// The cells of one row. A row is filled again and again, so that its strings keep their memory.
 class Row {
 public:
-    Row(std::size_t columns, OutputFormat format)
+    Row(std::size_t columns, OutputFormat format, RowWording wording = {})
         : cells_(columns)
+        , wording_(std::move(wording))
         , forPeople_(format == OutputFormat::Text)
     {
     }
@@ -59,6 +66,8 @@ public:
     std::string& value();
     bool forPeople() const { return forPeople_; }
     std::size_t filled() const { return filled_; }
+    std::string say(const Text& text) const;
+    std::string say(const char* english) const;
     // For the column filled last.
     Row& tone(Tone value);
     Row& shown(std::string_view value); // people see this instead
@@ -67,6 +76,7 @@ private:
     Cell& next();
 
     std::vector<Cell> cells_;
+    RowWording wording_;
     bool forPeople_;
     std::size_t filled_ = 0;
 };
@@ -77,8 +87,9 @@ void appendRowObject(std::string& out, std::span<const Column> columns, const Ro
 /// Turns rows into text. Lines for people are padded to the widest cell that fit() has seen.
 class RowFormat {
 public:
-    RowFormat(std::span<const Column> columns, OutputFormat format, bool colour);
+    RowFormat(std::span<const Column> columns, OutputFormat format, bool colour, RowWording wording = {});
 
+    Row newRow() const { return {columns_.size(), format_, wording_}; }
     OutputFormat format() const { return format_; }
     std::size_t columns() const { return columns_.size(); }
     void fit(const Row& row);
@@ -94,12 +105,14 @@ private:
     void appendLine(std::string& out, const Row& row) const;
 
     std::span<const Column> columns_;
+    RowWording wording_;
+    std::vector<std::string> titles_;
     std::vector<std::size_t> widths_;
     OutputFormat format_;
     bool colour_;
 };
 
-/// Columns on a screen that a UTF-8 text takes: its code points.
+/// Columns on a screen that a UTF-8 text takes: one for a code point, and two for a wide one, as in Chinese.
 std::size_t shownWidth(std::string_view text);
 
 } // namespace core

@@ -73,7 +73,7 @@ void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schem
         std::string& out = row.value();
         const Decoding decoding = schemas.appendJson(out, record, part);
         if (!decoding.why.empty()) {
-            out.append(decoding.hasValue() ? " [" : "[").append(english(decoding.why));
+            out.append(decoding.hasValue() ? " [" : "[").append(row.say(decoding.why));
             out.append(decoding.hasValue() ? "]" : "] ");
             row.tone(decoding.state == Decoding::State::Mismatch ? Tone::Bad : Tone::Warning);
         }
