@@ -140,12 +140,13 @@ private:
 
     Step fetchStep(const Finding& fix) const
     {
-        return {sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) into a folder outside the log dir, and "
-                                           "restore from that COPY. The plan says what to do if it cannot help."),
-                         {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(unseenNodes(fix)))}),
-                commands_.restoreFromCopy(fix),
-                {},
-                StepSpec::Fetch};
+        return {
+            sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log dir, and pass "
+                                       "that folder as COPY. If it cannot help, the plan says what to do next."),
+                     {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(unseenNodes(fix)))}),
+            commands_.restoreFromCopy(fix),
+            {},
+            StepSpec::Fetch};
     }
 
     /// What stands in the place of the repair: the repair itself, and advice for what it does not resolve.
@@ -177,8 +178,9 @@ private:
             return fetchStep(fix);
         }
         if (!candidate.mayLose) {
-            return {.text = sentence(CORE_TEXT("core", "Check everything before a repair that loses records, because "
-                                                       "another replica may be intact.")),
+            return {.text = sentence(CORE_TEXT(
+                        "core",
+                        "Run a full check before a repair that loses records, because another replica may be intact.")),
                     .kind = StepSpec::Hold};
         }
         if (candidate.refusal) {
@@ -188,9 +190,11 @@ private:
                                  {arg::error(*candidate.refusal)}),
                     .kind = StepSpec::Hold};
         }
-        return {.text = sentence(CORE_TEXT("core", "No repair resolved this in a rehearsal. By hand: %1"),
-                                 {arg::text(fix.repair.how)}),
-                .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+        return {
+            .text = sentence(
+                CORE_TEXT("core", "Seglens tried its repairs in memory, and none fixed this. To fix it by hand: %1"),
+                {arg::text(fix.repair.how)}),
+            .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
     }
 
     bool hasDonor(const Finding& fix) const
@@ -231,21 +235,19 @@ private:
             return {advice, check};
         }
         if (!canBeChanged()) {
-            return {
-                advice,
-                {sentence(CORE_TEXT("core", "For the commands, extract or copy the whole partition into a directory, "
-                                            "and check that."))}};
+            return {advice,
+                    {sentence(CORE_TEXT("core", "To get the repair commands, extract or copy the whole partition into "
+                                                "a directory and check that."))}};
         }
         if (unread_) {
-            return {
-                {.text = sentence(CORE_TEXT("core", "Seglens repairs nothing while it cannot read all replicas. Give "
-                                                    "this user access to what was not read.")),
-                 .kind = StepSpec::Hold},
-                check};
+            return {{.text = sentence(CORE_TEXT("core", "Seglens repairs nothing until it can read all replicas. Give "
+                                                        "this user access to the files that were not read.")),
+                     .kind = StepSpec::Hold},
+                    check};
         }
         if (waitsForAnother()) {
             return {
-                {sentence(CORE_TEXT("core", "The next check lists the repair, once the first problem is resolved."))}};
+                {sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."))}};
         }
         if (startupRepairs(fix)) {
             return {{sentence(CORE_TEXT("core", "Start the broker, which repairs this.")), {}, fix.repair.loses},

@@ -85,7 +85,7 @@ public:
                 return tied ? std::ranges::find_first_of(step.brokers, turn) != step.brokers.end() : last;
             });
             if (!last) {
-                all.push_back({sentence(CORE_TEXT("core", "Start %1, and wait until this lists no partition."),
+                all.push_back({sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
                                         {arg::text(namesOf(turn))}),
                                kAwaitIsr,
                                {},

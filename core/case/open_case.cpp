@@ -29,8 +29,8 @@ public:
     {
         for (GivenPath& given : sorted_.evidence.given) {
             if (given.role == GivenPath::Role::EmptyFolder && !sorted_.inputs.empty()) {
-                given.why =
-                    makeError(Errc::Unsupported, CORE_TEXT("core", "%1 holds no Kafka data"), {arg::path(given.path)});
+                given.why = makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka data"),
+                                      {arg::path(given.path)});
             }
         }
         if (choices_.asOneInput && sorted_.inputs.size() > 1) {

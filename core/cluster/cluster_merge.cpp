@@ -277,7 +277,7 @@ private:
 
     static HostProcedure nextMerge(Severity severity)
     {
-        return {{.text = sentence(CORE_TEXT("core", "The next merge lists further steps.")),
+        return {{.text = sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps.")),
                  .kind = severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own},
                 {.kind = StepSpec::Check}};
     }

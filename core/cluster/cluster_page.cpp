@@ -21,7 +21,7 @@ void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident&
                          [&cause](const Step& step) { return step.partition == cause.dir; });
     if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, steps)) {
         if (risk->saved) {
-            risk->result = sentence(CORE_TEXT("core", "All saved, unless the repair on the host refuses."));
+            risk->result = sentence(CORE_TEXT("core", "The repair fixes this, if its own check on the host passes."));
         }
         page.risks.push_back(std::move(*risk));
     }

@@ -90,8 +90,9 @@ public:
                                  : loses.empty() ? CORE_TEXT("core", "Write the lost transaction markers of %1 again.")
                                                  : CORE_TEXT("core", "Remove what is left of the lost records of %1.");
         const Text text = sentence(
-            loses.empty() ? CORE_TEXT("core", "%1 It is rehearsed there, and --lossless refuses any loss.")
-                          : CORE_TEXT("core", "%1 It is rehearsed there, so read the plan first. This can be undone."),
+            loses.empty()
+                ? CORE_TEXT("core", "%1 The command tests the repair first, and --lossless refuses any loss.")
+                : CORE_TEXT("core", "%1 Read the plan that the command shows before you confirm. This can be undone."),
             {arg::text(sentence(what, {arg::name(partition_.name)}))});
         steps.push_back({onHost(place_.name, text), command, loses, StepSpec::Repair});
         for (Step& step : steps) {
@@ -213,9 +214,9 @@ private:
         const Text text = lossText(ranges, {});
         return !givesUpOffsets() || !mayLackMarkers()
                    ? text
-                   : sentence(CORE_TEXT("core", "%1 The results do not show whether a transaction changes its "
-                                                "outcome; the plan does."),
-                              {arg::text(text)});
+                   : sentence(
+                         CORE_TEXT("core", "%1 The plan will say whether this changes the outcome of a transaction."),
+                         {arg::text(text)});
     }
 
     const HostedPartition& partition_;
@@ -252,9 +253,10 @@ std::vector<Step> orderedSteps(std::vector<HostProcedure> procedures, std::span<
         std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
         step.incidents.erase(std::unique(step.incidents.begin(), step.incidents.end()), step.incidents.end());
         if (step.kind == StepSpec::Check) {
-            step.text = sentence(CORE_TEXT("core", "%1 To check, delete any fetched copies, then collect and merge the "
-                                                   "results again."),
-                                 {arg::text(step.text)});
+            step.text = sentence(
+                CORE_TEXT("core",
+                          "%1 Afterwards, delete any fetched copies, then collect and merge the results again."),
+                {arg::text(step.text)});
         }
     }
     return steps;

@@ -121,8 +121,8 @@ private:
                 {nameOf(longer), lastOffset(longer), nameOf(otherOf(longer)), endOf(otherOf(longer))},
                 {}};
             if (extent(otherOf(longer))) {
-                say({CORE_TEXT("core", "Keep %1: it has the newer records. The records of %2 before offset %3 precede "
-                                       "the log of %1, in the range that retention deletes.")},
+                say({CORE_TEXT("core", "Keep %1: it has the newer records. Only %2 has those before offset %3, which "
+                                       "retention has probably deleted from %1.")},
                     {nameOf(longer), nameOf(otherOf(longer)), startOf(longer)});
             } else {
                 sayHasAllOf(longer);

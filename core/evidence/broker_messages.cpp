@@ -51,7 +51,7 @@ const LogMessage kBrokerMessages[] = {
      "0.8+",
      "",
      {.ids = "fs-nfs-leftover"},
-     CORE_TEXT("core", "A file is busy or gone on network storage"),
+     CORE_TEXT("core", "A file on network storage is busy or has disappeared"),
      CORE_TEXT("core", "NFS and similar file systems keep a deleted file while it is open, and lose open files when "
                        "the server restarts."),
      CORE_TEXT("core", "Mount the volume again and restart the broker. To prevent it, move the log directory to a "
@@ -145,8 +145,8 @@ const LogMessage kBrokerMessages[] = {
      {},
      CORE_TEXT("core", "The JVM ran out of memory"),
      CORE_TEXT("core",
-               "The heap or direct memory is exhausted. Usual reasons are too many partitions or producer IDs for the "
-               "heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener."),
+               "The heap or direct memory is exhausted. The usual reasons are too many partitions or producer IDs for "
+               "the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener."),
      CORE_TEXT("core",
                "Raise -Xmx in KAFKA_HEAP_OPTS, and keep it well below the memory limit of the host or container.")},
     {"truncation-refused",
@@ -193,7 +193,7 @@ const LogMessage kBrokerMessages[] = {
      "",
      {},
      CORE_TEXT("core", "A partition has no leader"),
-     CORE_TEXT("core", "No in-sync replica is running, so the partition can be neither read nor written."),
+     CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the partition."),
      CORE_TEXT("core", "Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr. If it "
                        "came back with a new ID, restore its old volume. An unclean election is the last resort: it "
                        "discards the records that the new leader lacks."),

@@ -10,7 +10,7 @@ const LogMessage kKilledInRecovery = {
     "0.8+",
     "",
     {},
-    CORE_TEXT("core", "Something outside stops it during log recovery"),
+    CORE_TEXT("core", "It is killed or stopped during log recovery"),
     CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process before its logs are "
                       "loaded, and the next startup recovers them again."),
     CORE_TEXT("core", "Give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise "
@@ -24,7 +24,7 @@ const LogMessage kKilledInStartup = {
     "0.8+",
     "",
     {},
-    CORE_TEXT("core", "Something outside stops it before it is ready"),
+    CORE_TEXT("core", "It is killed or stopped before it is ready"),
     CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process. The lines before that "
                       "show what it was waiting for."),
     CORE_TEXT("core",
@@ -38,10 +38,10 @@ const LogMessage kKilledWhileRunning = {
     "",
     {},
     CORE_TEXT("core", "The broker was killed without a clean shutdown"),
-    CORE_TEXT("core", "A memory limit, a power failure or too short a time for stopping ended the process. Each time, "
-                      "the next startup runs log recovery."),
-    CORE_TEXT("core", "Look up what ended it in the records of its host or container, such as an out-of-memory kill or "
-                      "a reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in "
+    CORE_TEXT("core", "The process was ended by a memory limit, a power failure or a shutdown timeout that is too "
+                      "short. Each time, the next startup runs log recovery."),
+    CORE_TEXT("core", "Look in the logs of its host or container for the reason, such as an out-of-memory kill or a "
+                      "reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in "
                       "Kubernetes, TimeoutStopSec with systemd.")};
 
 const LogMessage kShutdownWithoutZooKeeper = {
@@ -62,7 +62,7 @@ const LogMessage kStoppedRepeatedly = {
     "0.8+",
     "",
     {},
-    CORE_TEXT("core", "Something outside stops the broker again and again"),
+    CORE_TEXT("core", "The broker is repeatedly stopped from outside"),
     CORE_TEXT("core", "It becomes ready each time and then gets a signal, from a failing liveness probe, an operator "
                       "that rolls it, or a person."),
     CORE_TEXT("core", "Find the sender in kubectl describe pod, the operator's log or journalctl. A probe must use the "

@@ -338,9 +338,9 @@ const LogMessage kDirectoryMessages[] = {
      "0.9+",
      "",
      {},
-     CORE_TEXT("core", "The broker calls a producer's batch corrupt"),
-     CORE_TEXT("core", "Before Kafka 2.4 it answers that way to a record without a key for a compacted topic. A wrong "
-                       "CRC is the rarer reason."),
+     CORE_TEXT("core", "The broker rejects a producer's batch as corrupt"),
+     CORE_TEXT("core", "Before Kafka 2.4, this is also the error for a record without a key in a compacted topic. That "
+                       "is more common than a wrong CRC."),
      CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic, after which retention "
                        "deletes its old records. The leader's log has the exact reason."),
      Impact::Writes},

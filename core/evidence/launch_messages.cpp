@@ -179,7 +179,7 @@ const LogMessage kLaunchMessages[] = {
      "Kubernetes",
      "",
      {},
-     CORE_TEXT("core", "A variable that Kubernetes sets is taken for a setting"),
+     CORE_TEXT("core", "The image mistakes a Kubernetes variable for a Kafka setting"),
      CORE_TEXT("core", "A Service named kafka sets KAFKA_PORT=tcp://... in every pod, and the image turns that into "
                        "the broker's port."),
      CORE_TEXT(

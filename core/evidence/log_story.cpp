@@ -455,17 +455,19 @@ private:
                 obstacle->standing = Standing::DelaysStart;
             }
         } else if (run.signal && (starts > 1 || loading)) {
-            conclude(loading ? kKilledInRecovery : kKilledInStartup, *run.signal, Standing::EndedStart,
-                     sentence(starts > 1 ? CORE_TEXT("core", "%1 starts in a row were stopped from outside. The last "
-                                                             "got SIGTERM or SIGINT after %2, without an error.")
-                                         : CORE_TEXT("core", "The start got SIGTERM or SIGINT after %2, without an "
-                                                             "error."),
-                              {arg::count(starts), arg::duration((run.signal->time - run.start.time) / 1000 * 1000)}));
+            conclude(
+                loading ? kKilledInRecovery : kKilledInStartup, *run.signal, Standing::EndedStart,
+                sentence(
+                    starts > 1
+                        ? CORE_TEXT("core", "The broker was stopped from outside during %1 startups in a row. The last "
+                                            "one got SIGTERM or SIGINT after %2, without an error.")
+                        : CORE_TEXT("core", "The broker got SIGTERM or SIGINT %2 into its startup, without an error."),
+                    {arg::count(starts), arg::duration((run.signal->time - run.start.time) / 1000 * 1000)}));
         } else if (!run.signal) {
-            conclude(loading ? kKilledInRecovery : kKilledInStartup, run.next, Standing::EndedStart,
-                     sentence(CORE_TEXT("core", "The broker starts again here, although its previous start logged "
-                                                "neither an error nor a signal. That points to SIGKILL, as from a "
-                                                "memory limit.")));
+            conclude(
+                loading ? kKilledInRecovery : kKilledInStartup, run.next, Standing::EndedStart,
+                sentence(CORE_TEXT("core", "The broker starts again here, but logged no error or signal before that. "
+                                           "It was probably killed with SIGKILL, for example by a memory limit.")));
         }
     }
 
@@ -548,7 +550,8 @@ private:
             const bool goesOn =
                 stops > kFewestStops && 2 * longest <= 3 * shortest && end_.time - at.time <= 2 * longest;
             conclude(kStoppedRepeatedly, at, goesOn ? Standing::Current : Standing::Past,
-                     sentence(CORE_TEXT("core", "%1 runs in a row got SIGTERM or SIGINT within %2 of their start."),
+                     sentence(CORE_TEXT("core",
+                                        "The broker got SIGTERM or SIGINT within %2 of starting, %1 times in a row."),
                               {arg::count(stops), arg::duration(longest / 1000 * 1000)}));
         }
     }

@@ -65,9 +65,9 @@ const LogMessage kRetentionMessages[] = {
      "0.8.1+",
      "",
      {.ids = "compaction-pending"},
-     CORE_TEXT("core", "The keys of one segment do not fit the cleaner's buffer"),
-     CORE_TEXT("core", "The cleaner thread ends and compacts no topic until the broker restarts. __consumer_offsets "
-                       "keeps growing, and groups take ever longer to load."),
+     CORE_TEXT("core", "The cleaner's buffer is too small for the keys of one segment"),
+     CORE_TEXT("core", "The cleaner thread exits, and no topic is compacted until the broker restarts. "
+                       "__consumer_offsets keeps growing, and groups take longer and longer to load."),
      CORE_TEXT("core", "Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker."),
      Impact::Compaction},
     {"cleaner-batch-too-large",
@@ -75,7 +75,7 @@ const LogMessage kRetentionMessages[] = {
      "0.8.1–2.0",
      "",
      {},
-     CORE_TEXT("core", "The log cleaner met a batch above max.message.bytes"),
+     CORE_TEXT("core", "The log cleaner failed on a batch larger than max.message.bytes"),
      CORE_TEXT("core",
                "The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
      CORE_TEXT("core", "Raise message.max.bytes on the brokers above the largest batch, and restart this broker."),
@@ -151,7 +151,7 @@ const LogMessage kRetentionMessages[] = {
      "",
      {},
      CORE_TEXT("core", "Retention deletes new records at once, because their timestamps are old"),
-     CORE_TEXT("core", "Retention goes by the timestamps in the records, not by when they were written."),
+     CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
      CORE_TEXT(
          "core",
          "Correct the producer's timestamps, which are in milliseconds, or set message.timestamp.type=LogAppendTime or "
@@ -301,7 +301,7 @@ const LogMessage kDeletedWhenNew = {
     {},
     CORE_TEXT("core",
               "Retention deleted records of a partition that had just been created, so their timestamps are old"),
-    CORE_TEXT("core", "Retention goes by the timestamps in the records, not by when they were written."),
+    CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
     CORE_TEXT("core", "Unless this is a new replica of an old partition, correct the producer's timestamps, or set "
                       "message.timestamp.type=LogAppendTime or a longer retention.ms on the topic."),
     Impact::Deletion,

@@ -27,10 +27,9 @@ const LogMessage kSegmentMessages[] = {
      {.ids = "idx-zero-tail-active idx-zero-tail-inactive idx-all-zero idx-size-not-multiple "
              "idx-last-offset-below-base idx-last-offset-not-above-base"},
      CORE_TEXT("core", "Offset index failed its sanity check"),
-     CORE_TEXT("core",
-               "Usually the broker was killed. Its preallocated index then still ends in zeros, which read as a "
-               "last entry at the base offset. The message says nothing about the records, and Kafka 2.3 and "
-               "later no longer make this check."),
+     CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes "
+                       "those for an entry at the base offset. The message says nothing about the records, and Kafka "
+                       "2.3 and later no longer make this check."),
      CORE_TEXT("core", "Kafka 0.9 to 2.2 rebuild the index themselves: let startup finish. With Kafka 0.8, or if "
                        "kafka-dump-log reports it for a closed segment, stop the broker and run seglens rebuild."),
      Impact::Note},
@@ -346,8 +345,8 @@ const LogMessage kSegmentMessages[] = {
      "",
      {},
      CORE_TEXT("core", "A follower fell behind the leader's retention and copies the partition again"),
-     CORE_TEXT("core", "The leader has deleted the offsets that the follower needs. Once is normal for a new replica "
-                       "or after a long outage."),
+     CORE_TEXT("core", "The leader has deleted the offsets that the follower needs. For a new replica or after a long "
+                       "outage, it is normal for this to happen once."),
      CORE_TEXT("core", "If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers "
                        "or the topic's retention."),
      Impact::Replication,
@@ -461,8 +460,7 @@ const LogMessage kSegmentMessages[] = {
      CORE_TEXT("core", "kafka-dump-log stopped before the end of the file"),
      CORE_TEXT("core", "The last batch is incomplete, or a batch length is corrupt. An incomplete last batch is "
                        "expected in a copy of a running broker's active segment."),
-     CORE_TEXT("core",
-               "Run seglens check, which continues after corrupt bytes and finds any valid batches behind them."),
+     CORE_TEXT("core", "Run seglens check, which reads past corrupt bytes and finds any valid batches after them."),
      Impact::Note},
 };
 

@@ -43,9 +43,16 @@ template <class ReadEntry>
 std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
 {
     LineReader lines(textOf(file));
-    const auto notText = [](const TextLine& line) { return !isUtf8(line.text); };
-    const auto brokenText = [](const TextLine& line) {
-        return faultAt(line, 0, {{CORE_TEXT("core", "The line is not valid UTF-8.")}});
+    const auto isZeros = [](const TextLine& line) {
+        return !line.text.empty() && line.text.find_first_not_of('\0') == std::string_view::npos;
+    };
+    const auto notText = [&](const TextLine& line) { return isZeros(line) || !isUtf8(line.text); };
+    const auto brokenText = [&](const TextLine& line) {
+        return faultAt(line, 0,
+                       sentence(!isZeros(line) ? CORE_TEXT("core", "The line is not valid UTF-8.")
+                                : line.text.size() == file.size()
+                                    ? CORE_TEXT("core", "The file contains only zeros.")
+                                    : CORE_TEXT("core", "The line contains only zeros.")));
     };
 
     const std::optional<TextLine> versionLine = lines.next();

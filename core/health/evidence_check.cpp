@@ -342,18 +342,17 @@ private:
             return counterpart->inferred || counterpart->harmless ||
                            (!isProblem(*counterpart) && counterpart->has(Trait::Topic))
                        ? counterpart->sentence
-                       : sentence(CORE_TEXT("core", "The files agree (%1)."), {arg::name(counterpart->id)});
+                       : sentence(CORE_TEXT("core", "The files confirm this (%1)."), {arg::name(counterpart->id)});
         }
         if (!isIntact(broker) || match.message->impact == Impact::Writes || match.message == &kMetadataLost ||
             match.message->course == Course::Transient) {
             return {};
         }
         if (isRepairable(*match.message)) {
-            return sentence(CORE_TEXT("core", "The log dirs show no damage that causes this."));
+            return sentence(CORE_TEXT("core", "The log dirs have no damage that would cause this."));
         }
-        return match.standing <= Standing::TookDirOffline
-                   ? sentence(CORE_TEXT("core", "Nothing is corrupt in the files."))
-                   : Text();
+        return match.standing <= Standing::TookDirOffline ? sentence(CORE_TEXT("core", "The files are not corrupt."))
+                                                          : Text();
     }
 
     bool isOneOfSeveral(const LogStory& story) const
@@ -456,8 +455,9 @@ private:
                                           counterpart->severity <= std::max(kind.severity, Severity::Loss)));
         const char* const fix =
             hasNothingToRescue(match, broker)
-                ? CORE_TEXT("core", "What was removed is no longer in this replica. A follower fetches it from its "
-                                    "leader again. Otherwise only another replica or a backup has it.")
+                ? CORE_TEXT("core",
+                            "The removed records are no longer in this replica. If it is a follower, it fetches them "
+                            "from the leader again. Otherwise only another replica or a backup has them.")
                 : nullptr;
         FindingDraft finding =
             joins ? draftOf("logged-error", {Severity::Info}, story, match, match.last, fix)
@@ -593,9 +593,11 @@ Step collectionStep(const Case& subject)
             }
         }
     }
-    return {sentence(CORE_TEXT("core", "To check the data files too, have this run on each broker, and read the "
-                                       "results with seglens report --from:")),
-            "seglens check" + (words.empty() ? " LOG_DIR" : words) + " --jsonl > \"$(hostname).jsonl\""};
+    return {
+        sentence(CORE_TEXT(
+            "core",
+            "To check the data files too, run this on each broker and merge the results with seglens report --from:")),
+        "seglens check" + (words.empty() ? " LOG_DIR" : words) + " --jsonl > \"$(hostname).jsonl\""};
 }
 
 } // namespace core

@@ -95,7 +95,7 @@ std::vector<Text> predictFirstMinutes(const Case& subject, std::size_t index,
     for (const auto& [file, checkpoint] : {std::pair(kHighWatermarkFile, &root.value()->highWatermarks),
                                            std::pair(kCleanerPointFile, &root.value()->cleanerPoints)}) {
         if (checkpoint->fault && rulesOf(prediction.release).ioTakesDirOffline) {
-            notes.push_back(sentence(CORE_TEXT("core", "Line %1 of %2 is malformed."),
+            notes.push_back(sentence(CORE_TEXT("core", "%2 is malformed at line %1."),
                                      {arg::number(checkpoint->fault->line), arg::name(file)}));
             notes.push_back(sentence(CORE_TEXT(
                 "core",

@@ -163,14 +163,14 @@ void noteAnnouncedGap(Finding& finding, const Case& subject)
         return;
     }
     static constexpr FindingText kAnnounced{
-        .cause = CORE_TEXT("core", "A repair gave up these offsets. seglens history lists it."),
+        .cause = CORE_TEXT("core", "A repair removed these offsets. seglens history lists it."),
         .fix = {.how = CORE_TEXT("core", "Nothing to do.")},
         .confirm = {""}};
     FindingDraft draft(std::move(finding));
     draft.advise(kAnnounced).severity = Severity::Info;
     finding = std::move(draft).finish();
     finding.titleFrom = nullptr;
-    finding.sentence = sentence(CORE_TEXT("core", "Known since the repair: %1"), {arg::text(finding.sentence)});
+    finding.sentence = sentence(CORE_TEXT("core", "Expected after the repair. %1"), {arg::text(finding.sentence)});
 }
 
 bool precedesRepair(const LogMatch& match, const Broker* broker, const Case& subject)

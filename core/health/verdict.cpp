@@ -58,11 +58,11 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
         return gaps;
     }
     add(coverage.indexWithoutLog, CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
-    add(coverage.filtered, CORE_TEXT("core", "Only the selected checks or files are covered."));
+    add(coverage.filtered, CORE_TEXT("core", "Only the selected checks or files were included."));
     add(coverage.depth == Depth::Glance,
-        CORE_TEXT("core", "Batches were not read, only file names, sizes and the ends of files."));
+        CORE_TEXT("core", "Only file names, sizes and the ends of files were read, not the batches."));
     add(done && coverage.depth == Depth::Walk,
-        CORE_TEXT("core", "Records were not decoded, only batch headers and checksums were read."));
+        CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded."));
     if (coverage.undecodedPartitions > 0) {
         gaps.push_back({{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the limit is %2. "
                                              "Use --depth decode to decode all."),
@@ -106,7 +106,7 @@ const char* titleWithoutFindings(const Coverage& coverage)
     }
     if (coverage.partitions == 0) {
         return coverage.onlyEvidence
-                   ? CORE_TEXT("core", "Seglens recognizes no current problem in the logs and settings")
+                   ? CORE_TEXT("core", "Seglens found no current problem in the logs and settings")
                    : CORE_TEXT("core", "No Kafka partitions here");
     }
     return coverage.isComplete() ? CORE_TEXT("core", "No problems found")

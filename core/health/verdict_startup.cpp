@@ -152,7 +152,7 @@ private:
                 {{CORE_TEXT_N("core", "Starts, then loses %n records"), "Starts, then loses %n record"}, {}, records},
                 sentence(CORE_TEXT("core", "loses %1"), {arg::count(records)}), {truncation(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
-            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts, but sets data aside as stray")),
+            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts, but treats a partition as stray")),
                 sentence(CORE_TEXT("core", "marked stray")), {outlook_.stray});
         } else if (!outlook_.possibleFailure.empty()) {
             set(Rating::Blocked, sentence(CORE_TEXT("core", "Can fail after an unclean shutdown")),
@@ -217,7 +217,7 @@ private:
                 "core", "Without the log dir's root files it is unknown whether the next startup runs log recovery."));
         }
         if (found_.worstRemaining != nullptr && found_.worstRemaining->severity <= Severity::Offline) {
-            return sentence(CORE_TEXT("core", "The logs can be loaded, but that does not make the broker ready."));
+            return sentence(CORE_TEXT("core", "The logs can be loaded, but the broker may still not become ready."));
         }
         if (outlook_.brokers > 1) {
             return sentence(

@@ -274,17 +274,17 @@ private:
                     {arg::offset(out_.logStart->value)},
                     {}};
         case RetentionRule::Size:
-            return {{CORE_TEXT("core", "To be deleted: the log still reaches retention.bytes %1 without it.")},
+            return {{CORE_TEXT("core", "To be deleted: the log has at least %1 (retention.bytes) without it.")},
                     {arg::count(out_.limitBytes)},
                     {}};
         case RetentionRule::Time:
             if (fate.byFileTime) {
                 return {{CORE_TEXT("core", "To be deleted: it has no timestamps, and its .log file was last modified "
-                                           "at %1, more than retention.ms %2 ago.")},
+                                           "at %1, more than %2 ago (retention.ms).")},
                         {age, arg::duration(out_.limitMs)},
                         {}};
             }
-            return {{CORE_TEXT("core", "To be deleted: its largest timestamp is %1, more than retention.ms %2 ago.")},
+            return {{CORE_TEXT("core", "To be deleted: its largest timestamp is %1, more than %2 ago (retention.ms).")},
                     {age, arg::duration(out_.limitMs)},
                     {}};
         case RetentionRule::EmptyActive:
@@ -357,7 +357,7 @@ private:
                 {},
                 {}};
         }
-        return {{CORE_TEXT("core", "Retained: without it the log would be smaller than retention.bytes %1.")},
+        return {{CORE_TEXT("core", "Retained: without it the log would be smaller than %1 (retention.bytes).")},
                 {arg::count(out_.limitBytes)},
                 {}};
     }
@@ -377,8 +377,8 @@ private:
         }
         const auto segments = signedOf(out_.segments.size());
         if (out_.going == 0) {
-            out_.sentence = {{CORE_TEXT_N("core", "Retention deletes nothing at %1: all %n segments are retained."),
-                              "Retention deletes nothing at %1: the only segment is retained."},
+            out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes nothing: all %n segments are retained."),
+                              "As of %1, retention deletes nothing: the only segment is retained."},
                              {arg::time(out_.now.value)},
                              segments};
             return;
@@ -386,8 +386,8 @@ private:
         const std::int64_t percent = out_.bytes == 0 ? 100
                                                      : static_cast<std::int64_t>(static_cast<double>(out_.goingBytes) *
                                                                                  100 / static_cast<double>(out_.bytes));
-        out_.sentence = {{CORE_TEXT_N("core", "At %1 retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
-                          "At %1 retention deletes the only segment, %3 of %4 bytes (%5 %)."},
+        out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
+                          "As of %1, retention deletes the only segment, %3 of %4 bytes (%5 %)."},
                          {arg::time(out_.now.value), arg::count(signedOf(out_.going)),
                           arg::count(signedOf(out_.goingBytes)), arg::count(signedOf(out_.bytes)),
                           arg::number(percent)},

@@ -144,12 +144,12 @@ Text nextRollText(const PartitionDir& partition, const Settings& settings)
     const std::int64_t first = glanceSegment(partition, active).firstTimestamp.value_or(TimestampMs{-1}).value;
     const std::int64_t limitMs = segmentMsOf(settings);
     if (first < 0 || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
-        return sentence(CORE_TEXT("core", "The active segment rolls on an append: after %1 more, after segment.ms "
-                                          "(%2), or when an index is full."),
+        return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by %1, "
+                                          "segment.ms (%2) has passed, or an index is full."),
                         {room, arg::duration(limitMs)});
     }
-    return sentence(CORE_TEXT("core", "The active segment rolls on an append: after %1 more, with a timestamp after "
-                                      "%2, or when an index is full."),
+    return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by %1, a timestamp "
+                                      "is after %2, or an index is full."),
                     {room, arg::time(first + limitMs)});
 }
 
@@ -174,13 +174,14 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
 {
     switch (roll.reason) {
     case RollReason::Size:
-        return {{CORE_TEXT("core", "Rolled by size: %1 bytes, and %2 more would have exceeded segment.bytes %3.")},
-                {arg::count(roll.bytes), arg::count(roll.nextBytes.value_or(0)), arg::count(settings.segmentBytes)},
-                {}};
+        return {
+            {CORE_TEXT("core", "Rolled by size: it had %1 bytes, and %2 more would have exceeded segment.bytes (%3).")},
+            {arg::count(roll.bytes), arg::count(roll.nextBytes.value_or(0)), arg::count(settings.segmentBytes)},
+            {}};
     case RollReason::Time:
         return {
-            {CORE_TEXT("core", "Rolled by time: the next batch was %1 newer than the first one, more than segment.ms "
-                               "%2.")},
+            {CORE_TEXT("core",
+                       "Rolled by time: the next batch was %1 newer than the first one, more than segment.ms (%2).")},
             {arg::duration(roll.waitedMs.value_or(0)), arg::duration(segmentMsOf(settings))},
             {}};
     case RollReason::IndexFull:

@@ -13,7 +13,8 @@ namespace {
 Text sizeLimitText(const CleanupPolicy& policy, const Settings& settings)
 {
     if (!policy.deletes) {
-        return sentence(CORE_TEXT("core", "Its cleanup.policy lacks delete, so neither time nor size limits it."));
+        return sentence(
+            CORE_TEXT("core", "Its cleanup.policy does not include delete, so retention does not limit it."));
     }
     if (const auto bytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}); bytes >= 0) {
         return sentence(CORE_TEXT("core", "retention.bytes lets each partition keep %1, plus a segment of up to %2."),
@@ -36,7 +37,7 @@ Text topicSizeText(const PartitionDir& partition, const Settings& settings, std:
                    std::uint64_t allBytes)
 {
     const double share = static_cast<double>(topicBytes) / std::max(1.0, static_cast<double>(allBytes));
-    return sentence(CORE_TEXT("core", "The largest topic is %1, with %2 or %3% of the logs. %4"),
+    return sentence(CORE_TEXT("core", "The largest topic is %1, with %2 (%3% of the data). %4"),
                     {arg::path(partition.name ? partition.name->topic : partition.dir), arg::fileSize(topicBytes),
                      arg::number(std::lround(share * 100)),
                      arg::text(sizeLimitText(cleanupPolicyOf(partition, settings), settings))});

@@ -134,7 +134,7 @@ struct StateText {
 constexpr auto kStateTexts = std::to_array<StateText>({
     {"not-checked", CORE_TEXT("core", "Not checked.")},
     {"confirmed", CORE_TEXT("core", "The check confirms a problem.")},
-    {"informational", CORE_TEXT("core", "The files have related findings, but they are only notes.")},
+    {"informational", CORE_TEXT("core", "The files have related findings, but no problem.")},
     {"not-found", CORE_TEXT("core", "No such problem was found in the files as they are now.")},
     {"absent", CORE_TEXT("core", "Not in the opened directory. It was deleted, or it is in another directory.")},
     {"unreadable", CORE_TEXT("core", "Unknown, because some files could not be read.")},
@@ -318,7 +318,7 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
     std::string state = translate(sentence(kStateTexts.at(static_cast<std::size_t>(diagnosis.state)).sentence));
     if (diagnosis.state == State::Informational && std::ranges::all_of(diagnosis.findings, &Finding::harmless)) {
         state =
-            translate(sentence(CORE_TEXT("core", "The files show where this comes from, and it is not corruption.")));
+            translate(sentence(CORE_TEXT("core", "The files explain this message, and it does not mean corruption.")));
     }
     if (diagnosis.state == State::NotChecked && path.empty()) {
         return {};

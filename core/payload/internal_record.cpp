@@ -82,7 +82,7 @@ void readKeyed(InternalRecord& record, const std::optional<Bytes>& key, const st
     record.tombstone = !value;
     const std::optional<Numbered> typed = key ? readNumbered(*key) : std::nullopt;
     if (!typed) {
-        record.why = key ? Text{{CORE_TEXT("core", "The key is too short to tell a type.")}, {}}
+        record.why = key ? Text{{CORE_TEXT("core", "The key is too short to hold a type.")}, {}}
                          : Text{{CORE_TEXT("core", "The record has no key.")}, {}};
         return;
     }
@@ -106,7 +106,7 @@ void readKeyed(InternalRecord& record, const std::optional<Bytes>& key, const st
     if (versioned) {
         takeValue(record, versioned->message);
     } else if (value) {
-        record.why = {{CORE_TEXT("core", "The value is too short to tell a version.")}, {}};
+        record.why = {{CORE_TEXT("core", "The value is too short to hold a version.")}, {}};
     }
 }
 
@@ -159,7 +159,7 @@ FrameStart readFrameStart(Bytes value)
     const std::optional<std::uint32_t> type = frame ? cursor.readUnsignedVarint() : std::nullopt;
     const std::optional<std::uint32_t> version = type ? cursor.readUnsignedVarint() : std::nullopt;
     if (!version || *type > kMost || *version > kMost) {
-        start.why = {{CORE_TEXT("core", "The value is no metadata record: its frame cannot be read.")}, {}};
+        start.why = {{CORE_TEXT("core", "The value is not a metadata record: its frame cannot be read.")}, {}};
         return start;
     }
     start.type = static_cast<std::int16_t>(*type);

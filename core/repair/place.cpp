@@ -234,7 +234,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     std::error_code ignored;
     if (std::filesystem::is_symlink(copy.substr(0, copy.find_last_not_of('/') + 1), ignored)) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 is a link, not a copy: place would take away the directory %2"),
+                         CORE_TEXT("core", "%1 is a link, not a copy, so place would remove the directory %2"),
                          {arg::path(copy), arg::path(from.value().path)});
     }
     const Result<PlacedDir> to = placeAt(original);

@@ -131,8 +131,8 @@ Error swappedArguments(const Case& subject, const std::vector<CaseInput>& old)
         }
     }
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "the arguments are swapped: --adopt names the newer cluster, whose topics are "
-                                       "empty. Name the new cluster first: %1"),
+                     CORE_TEXT("core", "you swapped the old and the new cluster: --adopt names the new one, whose "
+                                       "topics are empty. Name the new cluster first: %1"),
                      {arg::name(escapeName(command))});
 }
 

@@ -93,8 +93,8 @@ public:
         copyRoot_ = copyRoot.value();
         originalRoot_ = originalRoot.value();
         if (original_.source() == copy_.path) {
-            return refusal(CORE_TEXT("core", "%2 was written as a copy of %1. Name the copy first, then the directory "
-                                             "that it replaces"));
+            return refusal(
+                CORE_TEXT("core", "you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first"));
         }
         const Status fits = original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir();
         return fits ? Result<PlaceLoss>(std::move(loss_)) : fits.error();
@@ -162,8 +162,8 @@ private:
     {
         if (copyRoot_->known && isInService(copy_.opened.partitionDir) && !writtenFromOriginal_ &&
             !markOf(copy_.path, kScrubbedMark)) {
-            return refusal(CORE_TEXT("core", "%1 is a partition of a log dir, from which place would remove it. If it "
-                                             "is to replace %2, copy it out of its log dir first"));
+            return refusal(CORE_TEXT("core", "%1 is inside a log dir, and place would remove it from there. To replace "
+                                             "%2 with it, copy it out of its log dir first"));
         }
         // "fix-2" is a valid partition name too, so a name counts only if it is of this topic or this log dir.
         const std::optional<PartitionDirName> own = parsePartitionDirName(original_.opened.partitionDir);

@@ -108,7 +108,8 @@ Error worseThanAnnounced(const std::string& dir, const OffsetSet& offsets)
 {
     return makeError(
         Errc::Refused,
-        CORE_TEXT("core", "in a rehearsal, the plan lost the records at %2 of %1, which it does not announce"),
+        CORE_TEXT("core",
+                  "in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them"),
         {arg::path(dir), arg::text(offsetsPhrase(offsets))});
 }
 

@@ -214,7 +214,7 @@ private:
         const LogDirWork& work = repair.work().at(logDir_);
         if (work.made().notes.empty() && (repair.refusal() || request_.acceptLoss)) {
             return repair.refusal().value_or(
-                makeError(Errc::Refused, CORE_TEXT("core", "%1 has nothing to give up"), {arg::path(path())}));
+                makeError(Errc::Refused, CORE_TEXT("core", "%1 has no corrupt data to remove"), {arg::path(path())}));
         }
         return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
     }

@@ -11,7 +11,7 @@ namespace {
 void requireReadable(const std::string& file, const OffsetCheckpoint& checkpoint)
 {
     if (checkpoint.fault) {
-        refuse({{CORE_TEXT("core", "Line %1 of %2 is malformed.")},
+        refuse({{CORE_TEXT("core", "%2 is malformed at line %1.")},
                 {arg::number(checkpoint.fault->line), arg::name(escapeName(file))}});
     }
 }
@@ -56,7 +56,7 @@ void emptyCheckpointStep(RepairWork& work, const std::string& file)
 {
     work.write(
         file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-        {{CORE_TEXT("core", "The broker cannot read it, and an empty checkpoint is equivalent to a missing one.")}});
+        {{CORE_TEXT("core", "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
 }
 
 void clampCheckpointsStep(RepairWork& work, Offset logEnd)

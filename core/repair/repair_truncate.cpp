@@ -98,7 +98,7 @@ void cutEpochs(RepairWork& work, Offset end)
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
         work.omit({}, kLeaderEpochFile,
-                  {{CORE_TEXT("core", "Line %1 of leader-epoch-checkpoint is malformed.")},
+                  {{CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line %1.")},
                    {arg::number(checkpoint.fault->line)}});
         return;
     }

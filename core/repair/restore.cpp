@@ -150,7 +150,7 @@ private:
         const auto first = std::ranges::find_if_not(pieces, [this](const RestorePiece& each) { return isOwn(each); });
         if (first == pieces.end()) {
             return {sentence(CORE_TEXT("core", "Write the log without the corrupt data")),
-                    sentence(CORE_TEXT("core", "No replica has batches for these bytes."))};
+                    sentence(CORE_TEXT("core", "No replica has an intact copy of these bytes."))};
         }
         std::optional<Text> what;
         std::optional<Text> why;
@@ -427,8 +427,8 @@ void requireProof(const RestoreRequest& request, const RestoredLog& log)
     }
     if (log.unproven) {
         refuse(sentence(
-            CORE_TEXT("core", "The replica must be replaced whole, but nothing proves that %1 has every key "
-                              "from offset %2 on. Add a third replica. If there is none, add --accept-loss."),
+            CORE_TEXT("core", "The whole replica must be replaced, but %1 may lack some keys from offset %2 on. Add a "
+                              "third replica. If there is none, add --accept-loss."),
             {arg::path(request.surveyed.files[log.unproven->other].shown), arg::offset(log.unproven->first.value)}));
     }
 }

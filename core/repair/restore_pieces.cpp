@@ -13,8 +13,8 @@ namespace core {
 namespace {
 
 constexpr const char* kCompactedDifferently =
-    CORE_TEXT("core", "The other replicas were compacted differently, and none of them is whole. Their batches could "
-                      "bring back deleted keys.");
+    CORE_TEXT("core", "The other replicas were compacted differently, and none of them is complete. Copying their "
+                      "batches could bring back deleted keys.");
 
 class PieceFinder {
 public:
@@ -68,10 +68,10 @@ private:
     {
         const OffsetSet disputed = surveyed_.files[fill.donor].disputed.from(fill.offsets.from).below(fill.offsets.to);
         if (fill.donor != target_ && !disputed.empty()) {
-            refuse(sentence(CORE_TEXT("core", "%1 and another replica have different records at offset %2, and no "
-                                              "third one decides. Run seglens compare on them, and repair without the "
-                                              "wrong one first."),
-                            {nameOf(fill.donor), arg::offset(disputed.first().value)}));
+            refuse(sentence(
+                CORE_TEXT("core", "%1 and another replica have different records at offset %2, and there is no third "
+                                  "replica to decide. Run seglens compare on them, then repair without the wrong one."),
+                {nameOf(fill.donor), arg::offset(disputed.first().value)}));
         }
     }
 
@@ -329,7 +329,7 @@ private:
             return sentence(CORE_TEXT("core", "The replica keeps these batches of its own."));
         }
         if (needs_.otherTopic) {
-            return sentence(CORE_TEXT("core", "%2 has the topic ID that the cluster metadata names, %1."),
+            return sentence(CORE_TEXT("core", "%2 has the current topic ID from the cluster metadata, %1."),
                             {arg::name(surveyed_.partition.assignment->topicId), nameOf(donor)});
         }
         const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
@@ -339,10 +339,11 @@ private:
             const auto& [own, theirs] = *common;
             if (own.lastOffset == theirs.lastOffset && own.crc == theirs.crc) {
                 return sentence(
-                    sameId ? CORE_TEXT(
+                    sameId ? CORE_TEXT("core", "%4 is the same log: it has the same topic ID and the same batch at "
+                                               "offset %2 (leader epoch %1, CRC %3).")
+                           : CORE_TEXT(
                                  "core",
-                                 "%4 has the same topic ID, and the same batch at offset %2 (leader epoch %1, CRC %3).")
-                           : CORE_TEXT("core", "%4 has the same batch at offset %2 (leader epoch %1, CRC %3)."),
+                                 "%4 is the same log: it has the same batch at offset %2 (leader epoch %1, CRC %3)."),
                     {arg::number(own.partitionLeaderEpoch), arg::offset(own.lastOffset.value), arg::hex32(own.crc),
                      nameOf(donor)});
             }

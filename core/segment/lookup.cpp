@@ -111,10 +111,10 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
     } else {
         const OffsetEntry entry = index.at(*step.taken);
         position = entry.position;
-        step.text = {{CORE_TEXT_N("core", "After %n comparisons the broker selects entry %1 of %2, the last one at or "
-                                          "below offset %3: offset %4 at position %5."),
-                      "After %n comparison the broker selects entry %1 of %2, the last one at or below offset %3: "
-                      "offset %4 at position %5."},
+        step.text = {{CORE_TEXT_N("core", "The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at "
+                                          "position %5. The search took %n comparisons."),
+                      "The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at position %5. The search "
+                      "took %n comparison."},
                      {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::offset(key.value),
                       arg::offset(entry.offset.value), arg::byte(position)},
                      static_cast<std::int64_t>(compared.size())};
@@ -147,9 +147,9 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     case ScanOutcome::End::Found:
     case ScanOutcome::End::Undecodable:
         step.text = {
-            {CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches; the batch at position %2 "
-                                 "reaches the target."),
-             "Scanning from position %1, the broker skips %n batch; the batch at position %2 reaches the target."},
+            {CORE_TEXT_N("core", "The broker reads from position %1, skips %n batches and finds the target in the "
+                                 "batch at position %2."),
+             "The broker reads from position %1, skips %n batch and finds the target in the batch at position %2."},
             {start, end},
             count};
         break;
@@ -247,8 +247,8 @@ Result<LookupResult> Lookup::offset()
     }
     step.segment = segment->base;
     step.file = segment->log.name;
-    step.text = text(CORE_TEXT("core", "Segment %1 has the largest base offset at or below offset %2."),
-                     {arg::offset(segment->base.value), arg::offset(target.value)});
+    step.text = text(CORE_TEXT("core", "Offset %1 belongs to segment %2."),
+                     {arg::offset(target.value), arg::offset(segment->base.value)});
     result_.steps.push_back(std::move(step));
     for (const Segment* const end = partition_.segments.data() + partition_.segments.size(); segment != end;) {
         const Result<bool> done = readSegment(*segment, target);
@@ -263,7 +263,7 @@ Result<LookupResult> Lookup::offset()
         next.segment = segment->base;
         next.file = segment->log.name;
         next.text = text(
-            CORE_TEXT("core", "No batch in that segment reaches offset %1, so the broker continues with segment %2."),
+            CORE_TEXT("core", "That segment ends before offset %1, so the broker continues with segment %2."),
             {arg::offset(target.value), arg::offset(segment->base.value)});
         result_.steps.push_back(std::move(next));
     }
@@ -311,24 +311,23 @@ const Segment* Lookup::chooseByTime()
         chosen = largest.timestamp >= target ? &segment : nullptr;
     }
     if (chosen == nullptr) {
-        step.text = text(CORE_TEXT("core", "No segment has a largest timestamp of %1 or later, so the broker finds "
-                                           "nothing."),
+        step.text = text(CORE_TEXT("core", "No segment has a timestamp of %1 or later, so the broker finds nothing."),
                          {arg::time(target)});
     } else {
         const std::size_t passed = step.slots.size() - 1;
         step.segment = chosen->base;
         step.file = chosen->log.name;
         step.taken = passed;
-        const Sentence byIndex{
-            CORE_TEXT_N(
-                "core",
-                "Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segments are skipped."),
-            "Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segment is skipped."};
+        const Sentence byIndex{CORE_TEXT_N("core", "Segment %1 is the first that reaches %3: its largest timestamp is "
+                                                   "%2. The broker skips %n earlier segments."),
+                               "Segment %1 is the first that reaches %3: its largest timestamp is %2. The broker skips "
+                               "%n earlier segment."};
         const Sentence byFileTime{
-            CORE_TEXT_N("core", "The time index of segment %1 has no timestamp, so the modification time of its .log "
-                                "file is used: %2, not before %3; %n segments are skipped."),
-            "The time index of segment %1 has no timestamp, so the modification time of its .log file is used: %2, not "
-            "before %3; %n segment is skipped."};
+            CORE_TEXT_N("core",
+                        "Segment %1 is the first that reaches %3. Its time index has no timestamp, so the broker uses "
+                        "the modification time of its .log file, %2. It skips %n earlier segments."),
+            "Segment %1 is the first that reaches %3. Its time index has no timestamp, so the broker uses the "
+            "modification time of its .log file, %2. It skips %n earlier segment."};
         step.text = {largest.isFileTime ? byFileTime : byIndex,
                      {arg::offset(chosen->base.value), arg::time(largest.timestamp), arg::time(target)},
                      static_cast<std::int64_t>(passed)};
@@ -368,10 +367,10 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
     } else {
         const TimeEntry entry = index.at(*step.taken);
         offset = entry.offset;
-        step.text = {{CORE_TEXT_N("core", "After %n comparisons the broker selects entry %1 of %2, the last one at or "
-                                          "before %3: timestamp %4, offset %5."),
-                      "After %n comparison the broker selects entry %1 of %2, the last one at or before %3: timestamp "
-                      "%4, offset %5."},
+        step.text = {{CORE_TEXT_N("core", "The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset "
+                                          "%5. The search took %n comparisons."),
+                      "The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset %5. The search took "
+                      "%n comparison."},
                      {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::time(target),
                       arg::time(entry.timestamp.value), arg::offset(entry.offset.value)},
                      static_cast<std::int64_t>(compared.size())};
@@ -397,14 +396,15 @@ Result<LookupResult> Lookup::timestamp()
 Text truthText(const LookupResult& result, bool outOfRange)
 {
     if (!result.truth) {
-        return text(CORE_TEXT("core", "A full scan finds no such record: an index gives the broker a wrong result."));
+        return text(CORE_TEXT("core", "The log has no such record, so an index gives the broker a wrong result."));
     }
     const char* sentence = CORE_TEXT(
         "core",
-        "Scanning past the point where the broker fails finds offset %1, in the batch at position %2 of segment %3.");
+        "Offset %1 is in the batch at position %2 of segment %3, beyond the point where the broker fails.");
     if (result.indexWrong) {
-        sentence = CORE_TEXT("core", "A full scan finds offset %1, in the batch at position %2 of segment %3: an index "
-                                     "gives the broker a wrong result.");
+        sentence = CORE_TEXT(
+            "core",
+            "An index misleads the broker. The right answer is offset %1, in the batch at position %2 of segment %3.");
     } else if (outOfRange) {
         sentence = CORE_TEXT("core", "The files still contain offset %1, in the batch at position %2 of segment %3.");
     }

@@ -131,7 +131,7 @@ void PartitionLoad::readLeaderEpochs()
     const FileContent content = model_.open(kLeaderEpochFile);
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
-        const Text reason{{CORE_TEXT("core", "Line %1 of leader-epoch-checkpoint is malformed.")},
+        const Text reason{{CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line %1.")},
                           {arg::number(checkpoint.fault->line)}};
         const bool leaks = checkpoint.fault->numberFormat && rules_.numberFormatLeaks;
         if (leaks || rules_.epochFaultStopsStart) {
@@ -353,7 +353,7 @@ void PartitionLoad::checkTopicId() const
     if (!metadata.fault) {
         return;
     }
-    const Text reason{{CORE_TEXT("core", "Line %1 of partition.metadata is missing or malformed.")},
+    const Text reason{{CORE_TEXT("core", "partition.metadata is incomplete or malformed at line %1.")},
                       {arg::number(metadata.fault->line)}};
     if (metadata.fault->missingLine || metadata.fault->badId) {
         abortStart(reason, "3.10", kPartitionMetadataFile);

@@ -221,7 +221,7 @@ private:
             const bool leaks = checkpoint.fault->numberFormat && rules_.numberFormatLeaks;
             if (rules_.ioTakesDirOffline && !leaks) {
                 fail({StartFailure::Effect::DirOffline,
-                      {{CORE_TEXT("core", "Line %1 of %2 is malformed.")},
+                      {{CORE_TEXT("core", "%2 is malformed at line %1.")},
                        {arg::number(checkpoint.fault->line), arg::name(name)}},
                       "2.5",
                       name});

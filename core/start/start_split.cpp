@@ -91,13 +91,17 @@ void PartitionLoad::splitSegment(Offset base)
     StartSegment source = overflowed_ ? *overflowed_ : segments_.at(base);
     overflowed_.reset();
     const Offset end = source.nextOffset();
+    const FileContent log = source.log();
     if (end <= base || fits(end + -1, base)) {
-        abortStart({{CORE_TEXT("core", "Segment %1 has an offset out of range, but its last batch does not overflow, "
-                                       "so it cannot be split.")},
-                    {arg::offset(base.value)}},
+        const std::optional<BatchHeader> first = source.headerAt(log, 0);
+        const Offset start = first ? first->baseOffset : base;
+        abortStart(sentence(start < base
+                                ? CORE_TEXT("core", "The segment file is named %1, but its records start at offset %2.")
+                                : CORE_TEXT("core", "Segment %1 has offsets that do not fit its file name, and the "
+                                                    "broker cannot fix that by splitting it."),
+                            {arg::offset(base.value), arg::offset(start.value)}),
                    kSplitSection, base);
     }
-    const FileContent log = source.log();
     std::vector<NewSegment> parts;
     std::uint64_t pos = 0;
     while (pos < log.size()) {

@@ -326,10 +326,6 @@
         <translation>高水位</translation>
     </message>
     <message>
-        <source>Zero bytes</source>
-        <translation>全零字节数</translation>
-    </message>
-    <message>
         <source>Base offset of the batch</source>
         <translation>批次的基准偏移量</translation>
     </message>
@@ -346,112 +342,20 @@
         <translation>批次的最后偏移量</translation>
     </message>
     <message>
-        <source>Flipped bit</source>
-        <translation>翻转的位</translation>
-    </message>
-    <message>
         <source>Log size</source>
         <translation>日志大小</translation>
-    </message>
-    <message>
-        <source>segment.bytes</source>
-        <translation>segment.bytes</translation>
-    </message>
-    <message>
-        <source>Base offset of the first batch</source>
-        <translation>第一个批次的基准偏移量</translation>
-    </message>
-    <message>
-        <source>The incomplete batch.</source>
-        <translation>不完整的批次。</translation>
-    </message>
-    <message>
-        <source>Pages that never reached the disk, or a copy that lost blocks.</source>
-        <translation>页没有写到磁盘，或复制时丢失了块。</translation>
-    </message>
-    <message>
-        <source>File changed while it was read</source>
-        <translation>文件在读取时有变化</translation>
-    </message>
-    <message>
-        <source>A broker is running on this directory.</source>
-        <translation>有 broker 正在使用此目录。</translation>
     </message>
     <message>
         <source>File size</source>
         <translation>文件大小</translation>
     </message>
     <message>
-        <source>Base offset</source>
-        <translation>基准偏移量</translation>
-    </message>
-    <message>
-        <source>segment.index.bytes</source>
-        <translation>segment.index.bytes</translation>
-    </message>
-    <message>
         <source>Entries</source>
         <translation>项数</translation>
     </message>
     <message>
-        <source>Missing offset index</source>
-        <translation>缺少偏移量索引</translation>
-    </message>
-    <message>
-        <source>Offset index ends in zeros</source>
-        <translation>偏移量索引以零结尾</translation>
-    </message>
-    <message>
-        <source>The file system zeroed the file, or a sparse file was copied without its content.</source>
-        <translation>文件系统将文件清零，或复制稀疏文件时丢失了内容。</translation>
-    </message>
-    <message>
-        <source>index.interval.bytes was smaller when the segment was written.</source>
-        <translation>写入该日志段时 index.interval.bytes 更小。</translation>
-    </message>
-    <message>
-        <source>segment.index.bytes or index.interval.bytes was lowered after the data was written.</source>
-        <translation>数据写入后调低了 segment.index.bytes 或 index.interval.bytes。</translation>
-    </message>
-    <message>
-        <source>Empty index of an empty active segment</source>
-        <translation>空活跃段的空索引</translation>
-    </message>
-    <message>
-        <source>Last offset of the segment</source>
-        <translation>日志段的最后偏移量</translation>
-    </message>
-    <message>
-        <source>Bytes without an entry</source>
-        <translation>没有索引项的字节数</translation>
-    </message>
-    <message>
-        <source>The index is full, so the broker rolls the segment early.</source>
-        <translation>索引已满，broker 会提前滚动日志段。</translation>
-    </message>
-    <message>
-        <source>Entries needed</source>
-        <translation>需要的索引项数</translation>
-    </message>
-    <message>
-        <source>Bytes read</source>
-        <translation>已读的字节数</translation>
-    </message>
-    <message>
         <source>Largest timestamp of the segment</source>
         <translation>日志段的最大时间戳</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log before the broker starts.</source>
-        <translation>在 broker 启动前根据日志重建索引。</translation>
-    </message>
-    <message>
-        <source>Missing time index</source>
-        <translation>缺少时间索引</translation>
-    </message>
-    <message>
-        <source>Time index ends in zeros</source>
-        <translation>时间索引以零结尾</translation>
     </message>
     <message>
         <source>No findings.</source>
@@ -535,22 +439,6 @@
         <source>There is no segment.</source>
         <translation>没有日志段。</translation>
     </message>
-    <message>
-        <source>No segment has a largest timestamp of %1 or later, so the broker finds nothing.</source>
-        <translation>没有日志段的最大时间戳达到 %1，因此 broker 什么也找不到。</translation>
-    </message>
-    <message>
-        <source>%1 has no entries, so the segment is searched from its start.</source>
-        <translation>%1 没有索引项，因此从日志段的开头查找。</translation>
-    </message>
-    <message>
-        <source>There is no %1, so the segment is searched from its start.</source>
-        <translation>没有 %1，因此从日志段的开头查找。</translation>
-    </message>
-    <message>
-        <source>The first entry of %1 is already later than %2, so the segment is searched from its start.</source>
-        <translation>%1 的第一个索引项已晚于 %2，因此从日志段的开头查找。</translation>
-    </message>
     <message numerus="yes">
         <source>%n records</source>
         <translation>
@@ -578,20 +466,8 @@
         <translation>名称 %1 不以数字开头。</translation>
     </message>
     <message>
-        <source>Line %1 of leader-epoch-checkpoint is malformed.</source>
-        <translation>leader-epoch-checkpoint 第 %1 行格式有误。</translation>
-    </message>
-    <message>
         <source>leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.</source>
         <translation>leader-epoch-checkpoint 含负数条目：Epoch %1 始于偏移量 %2。</translation>
-    </message>
-    <message>
-        <source>Line %1 of partition.metadata is missing or malformed.</source>
-        <translation>partition.metadata 第 %1 行缺失或格式有误。</translation>
-    </message>
-    <message>
-        <source>Line %1 of %2 is malformed.</source>
-        <translation>%2 第 %1 行格式有误。</translation>
     </message>
     <message>
         <source>The producer snapshot belongs to no segment and is not the newest one.</source>
@@ -642,32 +518,12 @@
         <translation>恢复点（recovery point）</translation>
     </message>
     <message>
-        <source>Snapshot offset</source>
-        <translation>快照偏移量</translation>
-    </message>
-    <message>
         <source>Leader epoch of the batch</source>
         <translation>批次的 Leader Epoch</translation>
     </message>
     <message>
-        <source>Segment of the batch</source>
-        <translation>批次所在的日志段</translation>
-    </message>
-    <message>
         <source>Line</source>
         <translation>行</translation>
-    </message>
-    <message>
-        <source>Negative entry in leader-epoch-checkpoint</source>
-        <translation>leader-epoch-checkpoint 中有负的条目</translation>
-    </message>
-    <message>
-        <source>The file was overwritten or edited.</source>
-        <translation>文件被覆盖或编辑。</translation>
-    </message>
-    <message>
-        <source>Segments were deleted after the file was written.</source>
-        <translation>写入该文件之后有日志段被删除。</translation>
     </message>
     <message>
         <source>Files</source>
@@ -694,44 +550,12 @@
         <translation>缺少的偏移量</translation>
     </message>
     <message>
-        <source>Base offset of the next segment</source>
-        <translation>下一个日志段的基准偏移量</translation>
-    </message>
-    <message>
-        <source>partition.metadata is missing</source>
-        <translation>缺少 partition.metadata</translation>
-    </message>
-    <message>
-        <source>Delete the file.</source>
-        <translation>删除该文件。</translation>
-    </message>
-    <message>
-        <source>Offset of the batch</source>
-        <translation>批次的偏移量</translation>
-    </message>
-    <message>
         <source>Producer epoch</source>
         <translation>生产者 Epoch</translation>
     </message>
     <message>
-        <source>First sequence number</source>
-        <translation>起始序列号</translation>
-    </message>
-    <message>
-        <source>Last sequence number</source>
-        <translation>最后序列号</translation>
-    </message>
-    <message>
         <source>First offset of the transaction</source>
         <translation>事务的第一个偏移量</translation>
-    </message>
-    <message>
-        <source>Last offset of the transaction</source>
-        <translation>事务的最后偏移量</translation>
-    </message>
-    <message>
-        <source>Last batch at</source>
-        <translation>最后批次的时间</translation>
     </message>
     <message>
         <source>Reference time</source>
@@ -746,68 +570,8 @@
         <translation>命令</translation>
     </message>
     <message>
-        <source>The transaction is Ongoing in __transaction_state. A running coordinator aborts it by itself once it has timed out, also after a restart.</source>
-        <translation>该事务在 __transaction_state 中为 Ongoing。超时后，运行中的协调器会自行中止它，重启后也是如此。</translation>
-    </message>
-    <message>
-        <source>This is a two-phase commit, which never times out. Its external transaction manager commits or aborts it; do not abort it by hand.</source>
-        <translation>这是两阶段提交，永不超时。由其外部事务管理器提交或中止；请勿手动中止。</translation>
-    </message>
-    <message>
-        <source>The transaction is PrepareCommit in __transaction_state. The coordinator writes the COMMIT marker once the partition is online; do not abort it.</source>
-        <translation>该事务在 __transaction_state 中为 PrepareCommit。分区上线后协调器会写入 COMMIT 标记；请勿中止它。</translation>
-    </message>
-    <message>
-        <source>The transaction is PrepareAbort in __transaction_state. The coordinator writes the ABORT marker once the partition is online.</source>
-        <translation>该事务在 __transaction_state 中为 PrepareAbort。分区上线后协调器会写入 ABORT 标记。</translation>
-    </message>
-    <message>
-        <source>__transaction_state on this broker has no open transaction of this producer for this partition, so the coordinator will not send a marker.</source>
-        <translation>此 broker 上的 __transaction_state 中没有该生产者涉及此分区的未结束事务，因此协调器不会发送事务标记。</translation>
-    </message>
-    <message>
-        <source>It is not known whether the coordinator will end this transaction: its current state could not be read from __transaction_state here.</source>
-        <translation>无法确定协调器是否会结束该事务：此处无法从 __transaction_state 读取其当前状态。</translation>
-    </message>
-    <message>
-        <source>Abort it only if it is also open on the running leader and __transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting discards its records, even if the producer committed them.</source>
-        <translation>仅当它在运行中的 leader 上同样未结束、且 __transaction_state 不再跟踪它时才中止。请使用 Kafka 3.0 或更高版本的 kafka-transactions.sh。中止会丢弃其记录，即使生产者已提交。</translation>
-    </message>
-    <message>
-        <source>The transaction was in progress when the broker stopped or the files were read.</source>
-        <translation>broker 停止或读取文件时，该事务正在进行。</translation>
-    </message>
-    <message>
-        <source>Do not abort it yet: nothing shows that a broker ran past its timeout. Check again with the cluster running.</source>
-        <translation>暂勿中止：没有迹象表明 broker 在其超时后仍在运行。请在集群运行时再次检查。</translation>
-    </message>
-    <message>
-        <source>Open or hanging transaction</source>
-        <translation>未结束或悬挂的事务</translation>
-    </message>
-    <message>
-        <source>A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop at its first offset. It hangs only if the coordinator no longer tracks it.</source>
-        <translation>事务没有 COMMIT 或 ABORT 标记。read_committed 消费者和日志压实会停在其第一个偏移量。只有协调器不再跟踪它时，它才是悬挂事务。</translation>
-    </message>
-    <message>
         <source>The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and continues with an empty log at offset %1.</source>
         <translation>元数据日志落后于其最新快照。节点保留快照中的内容，并从偏移量 %1 以空日志继续。</translation>
-    </message>
-    <message>
-        <source>The node starts from the snapshot. Metadata committed after the snapshot is missing on this node until it fetches it from the quorum; on a single controller it is lost.</source>
-        <translation>节点从快照启动。快照之后提交的元数据在此节点上缺失，直到从仲裁组拉取；若只有一个控制器，这些元数据即告丢失。</translation>
-    </message>
-    <message>
-        <source>A crash after a snapshot download, or log segments that were truncated, deleted or restored from an old copy.</source>
-        <translation>下载快照后崩溃，或日志段被截断、删除或从旧备份恢复。</translation>
-    </message>
-    <message>
-        <source>Keep the snapshot: never empty or reformat a single controller. Start the other controllers first; if there are none, restore the missing segments from a backup if you have one.</source>
-        <translation>请保留快照：切勿清空或重新格式化唯一的控制器。先启动其他控制器；若没有其他控制器且有备份，请从备份恢复缺失的日志段。</translation>
-    </message>
-    <message>
-        <source>Control batch without exactly one record</source>
-        <translation>控制批次的记录数不为一</translation>
     </message>
     <message>
         <source>Tombstones</source>
@@ -838,36 +602,8 @@
         <translation>检查点超前于日志的分区数</translation>
     </message>
     <message>
-        <source>A broker is running</source>
-        <translation>broker 正在运行</translation>
-    </message>
-    <message>
         <source>The broker is running.</source>
         <translation>broker 正在运行。</translation>
-    </message>
-    <message>
-        <source>A tool was run as another user.</source>
-        <translation>以其他用户运行过工具。</translation>
-    </message>
-    <message>
-        <source>meta.properties is missing</source>
-        <translation>缺少 meta.properties</translation>
-    </message>
-    <message>
-        <source>A log dir was cloned.</source>
-        <translation>日志目录被克隆。</translation>
-    </message>
-    <message>
-        <source>A backup copy was made inside the log dir.</source>
-        <translation>在日志目录内做了备份拷贝。</translation>
-    </message>
-    <message>
-        <source>Move the copy out of the log dir.</source>
-        <translation>把该拷贝移出日志目录。</translation>
-    </message>
-    <message>
-        <source>The records of the deleted replica.</source>
-        <translation>已删除副本的记录。</translation>
     </message>
     <message>
         <source>Base offset of the first segment</source>
@@ -932,14 +668,6 @@
     <message>
         <source>Records without timestamps</source>
         <translation>没有时间戳的记录</translation>
-    </message>
-    <message>
-        <source>Transaction index out of order</source>
-        <translation>事务索引乱序</translation>
-    </message>
-    <message>
-        <source>Empty transaction index</source>
-        <translation>事务索引为空</translation>
     </message>
     <message>
         <source>The records of a batch cannot be decoded.</source>
@@ -1234,10 +962,6 @@
         <translation>已读取</translation>
     </message>
     <message>
-        <source>%1, batches %2, records %3</source>
-        <translation>%1，批次 %2，记录 %3</translation>
-    </message>
-    <message>
         <source>Keys, values and headers</source>
         <translation>键、值和消息头</translation>
     </message>
@@ -1252,28 +976,6 @@
     <message>
         <source>Findings in %1</source>
         <translation>%1 中的检查结果</translation>
-    </message>
-    <message numerus="yes">
-        <source>At %1 retention deletes %2 of %n segments, %3 of %4 bytes (%5 %).</source>
-        <translation>
-            <numerusform>在 %1，保留策略会删除 %n 个日志段中的 %2 个，即 %4 字节中的 %3 字节（%5 %）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Rolled by time: the next batch was %1 newer than the first one, more than segment.ms %2.</source>
-        <translation>按时间滚动：下一个批次比第一个批次新 %1，超过 segment.ms %2。</translation>
-    </message>
-    <message>
-        <source>Rolled because an index was full: %1 entries in the offset index, %2 in the time index, with segment.index.bytes %3.</source>
-        <translation>因索引已满而滚动：偏移量索引有 %1 个索引项，时间索引有 %2 个，segment.index.bytes 为 %3。</translation>
-    </message>
-    <message>
-        <source>Rolled because the next offset was more than 2147483647 above the base offset.</source>
-        <translation>因下一个偏移量比基准偏移量大 2147483647 以上而滚动。</translation>
-    </message>
-    <message>
-        <source>Nothing was appended after the roll, so its reason is not known.</source>
-        <translation>滚动之后没有追加任何内容，因此原因未知。</translation>
     </message>
     <message>
         <source>The record has no value.</source>
@@ -1342,18 +1044,6 @@
         <translation>修复中断之后，%1 有变化。</translation>
     </message>
     <message>
-        <source>Either can be kept.</source>
-        <translation>保留哪一份都可以。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has the records that %2 has lost.</source>
-        <translation>保留 %1：它有 %2 已丢失的记录。</translation>
-    </message>
-    <message>
-        <source>The topic ids differ, %1 and %2: these are not replicas of one partition.</source>
-        <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
         <source>This is normal, so there is nothing to repair.</source>
         <translation>这是正常的，无需修复。</translation>
     </message>
@@ -1385,7 +1075,7 @@
     </message>
     <message>
         <source>Grow</source>
-        <translation>增大</translation>
+        <translation>预分配</translation>
     </message>
     <message>
         <source>Shrink</source>
@@ -1432,26 +1122,6 @@
         <translation>拆分</translation>
     </message>
     <message>
-        <source>Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.</source>
-        <translation>两个副本都不要丢弃：只有 %1 有这些记录，只有 %2 有从偏移量 %3 起的记录。</translation>
-    </message>
-    <message>
-        <source>The partition numbers differ, %1 and %2: these are not replicas of one partition.</source>
-        <translation>分区号不同（%1 和 %2）：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
-        <source>Do not replace one with the other.</source>
-        <translation>不要用其中一个替换另一个。</translation>
-    </message>
-    <message>
-        <source>The opened path is above the log directory, or contains a backup.</source>
-        <translation>打开的路径位于日志目录的上层，或其中包含备份。</translation>
-    </message>
-    <message>
-        <source>A broker loads only the partitions directly in its log directory. It treats any directory named TOPIC-PARTITION there as a partition, and may rename or delete it.</source>
-        <translation>broker 只加载直接位于其日志目录中的分区。其中任何名为 TOPIC-PARTITION 的目录都会被当作分区，并可能被重命名或删除。</translation>
-    </message>
-    <message>
         <source>%1 is not inside a log directory, so it is left in place.</source>
         <translation>%1 不在日志目录中，因此保留原位。</translation>
     </message>
@@ -1482,22 +1152,6 @@
     <message>
         <source>This is normal for the broker.</source>
         <translation>对 broker 而言这是正常状态。</translation>
-    </message>
-    <message>
-        <source>A broker wrote, truncated or deleted the file during the check. This is not a sign of corruption.</source>
-        <translation>检查期间 broker 写入、截断或删除了该文件。这并不表示文件已损坏。</translation>
-    </message>
-    <message>
-        <source>{file} changed while it was read. Findings about it may be out of date.</source>
-        <translation>{file} 在读取期间发生了变化，相关检查结果可能已过时。</translation>
-    </message>
-    <message>
-        <source>The running broker is not affected.</source>
-        <translation>运行中的 broker 不受影响。</translation>
-    </message>
-    <message>
-        <source>Run the check again.</source>
-        <translation>请重新检查。</translation>
     </message>
     <message>
         <source>Size on disk</source>
@@ -1834,316 +1488,20 @@
         <translation>此 Kafka 版本会改用空索引，因此查找要从头扫描日志段。</translation>
     </message>
     <message>
-        <source>Proposed topic ID</source>
-        <translation>建议的主题 ID</translation>
-    </message>
-    <message>
-        <source>Before startup, recreate the file with the topic ID from another replica or the metadata log.</source>
-        <translation>启动前，用其他副本或元数据日志中的主题 ID 重新创建该文件。</translation>
-    </message>
-    <message>
-        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.</source>
-        <translation>启动前，用元数据日志中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
-    </message>
-    <message>
-        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the topic&apos;s other partition directories.</source>
-        <translation>启动前，用该主题其他分区目录中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
-    </message>
-    <message>
-        <source>The broker renames the directory to -stray and no longer serves its records.</source>
-        <translation>broker 会把该目录重命名为 -stray，不再提供其中的记录。</translation>
-    </message>
-    <message>
-        <source>This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory without it to -stray, and the replica starts empty.</source>
-        <translation>该文件保存主题 ID。自 Kafka 3.7.1 起，KRaft broker 会把缺少它的目录重命名为 -stray，副本从空日志开始。</translation>
-    </message>
-    <message>
-        <source>partition.metadata is missing, so the partition has no topic ID.</source>
-        <translation>partition.metadata 缺失，因此该分区没有主题 ID。</translation>
-    </message>
-    <message>
-        <source>A crash right after topic creation, or a copy of the segment files only.</source>
-        <translation>创建主题后随即崩溃，或只复制了日志段文件。</translation>
-    </message>
-    <message>
-        <source>A ZooKeeper broker recreates the file. A KRaft broker treats the directory as a stray since Kafka 3.7.1.</source>
-        <translation>ZooKeeper 模式的 broker 会重新创建该文件。自 Kafka 3.7.1 起，KRaft broker 会把该目录视为 stray。</translation>
-    </message>
-    <message>
-        <source>The broker serves the partition, but its cleanup of stray replicas fails.</source>
-        <translation>broker 会继续提供该分区，但清理 stray 副本会失败。</translation>
-    </message>
-    <message>
-        <source>partition.metadata is empty or incomplete</source>
-        <translation>partition.metadata 为空或不完整</translation>
-    </message>
-    <message>
-        <source>The file needs two lines: the version and the topic ID. If either is missing, the broker fails to start.</source>
-        <translation>该文件需要两行：版本和主题 ID。缺少任何一行，broker 都无法启动。</translation>
-    </message>
-    <message>
-        <source>Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).</source>
-        <translation>partition.metadata 不完整：缺少第 {line} 行（文件大小：{fileSize}）。</translation>
-    </message>
-    <message>
-        <source>A power failure while the file was being written.</source>
-        <translation>写入该文件时断电。</translation>
-    </message>
-    <message>
-        <source>Malformed partition.metadata</source>
-        <translation>partition.metadata 格式错误</translation>
-    </message>
-    <message>
-        <source>The file needs two lines: the version and the topic ID. If either is invalid, the broker cannot load the partition.</source>
-        <translation>该文件需要两行：版本和主题 ID。任何一行无效，broker 都无法加载该分区。</translation>
-    </message>
-    <message>
-        <source>Malformed line {line} in partition.metadata. The broker expects a version of 0 or higher, followed by a valid topic ID.</source>
-        <translation>partition.metadata 第 {line} 行格式错误。broker 要求先是不小于 0 的版本，然后是有效的主题 ID。</translation>
-    </message>
-    <message>
-        <source>A manual edit or file corruption.</source>
-        <translation>手动编辑或文件损坏。</translation>
-    </message>
-    <message>
-        <source>Topic ID mismatch</source>
-        <translation>主题 ID 不一致</translation>
-    </message>
-    <message>
-        <source>A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a directory with an unknown ID to -stray; older versions delete it.</source>
-        <translation>主题删除后重新创建会得到新的 ID。KRaft broker 会把 ID 未知的目录重命名为 -stray；旧版本则会删除它。</translation>
-    </message>
-    <message>
         <source>Topic ID</source>
         <translation>主题 ID</translation>
-    </message>
-    <message>
-        <source>Expected topic ID</source>
-        <translation>预期的主题 ID</translation>
-    </message>
-    <message>
-        <source>Topic ID mismatch: partition.metadata has {topicId}, but the cluster metadata has {expectedTopicId} for topic {topic}.</source>
-        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而集群元数据中主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted or recreated while the log dir was offline, or the data comes from another cluster.</source>
-        <translation>日志目录离线期间主题被删除或重新创建，或数据来自其他集群。</translation>
-    </message>
-    <message>
-        <source>The broker no longer serves these records and may delete the directory.</source>
-        <translation>broker 不再提供这些记录，并可能删除该目录。</translation>
-    </message>
-    <message>
-        <source>Check which topic the records belong to. To keep them in the current topic, write its ID from the cluster metadata to partition.metadata.</source>
-        <translation>确认这些记录属于哪个主题。如要保留在当前主题中，把集群元数据中该主题的 ID 写入 partition.metadata。</translation>
-    </message>
-    <message>
-        <source>Unknown topic: the cluster metadata has neither topic ID {topicId} nor a topic named {topic}.</source>
-        <translation>未知主题：集群元数据中既没有主题 ID {topicId}，也没有名为 {topic} 的主题。</translation>
-    </message>
-    <message>
-        <source>Topic ID mismatch: partition.metadata has {topicId}, but {other} of the same topic has {expectedTopicId}.</source>
-        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而同一主题的 {other} 为 {expectedTopicId}。</translation>
-    </message>
-    <message>
-        <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
-        <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝复制。</translation>
-    </message>
-    <message>
-        <source>Leftover partition.metadata.tmp</source>
-        <translation>残留的 partition.metadata.tmp</translation>
-    </message>
-    <message>
-        <source>The broker writes partition.metadata to a temporary file and then renames it. A leftover temporary file is harmless.</source>
-        <translation>broker 先把 partition.metadata 写入临时文件再重命名。残留的临时文件没有危害。</translation>
-    </message>
-    <message>
-        <source>Leftover temporary file {file}. The broker ignores it.</source>
-        <translation>残留的临时文件 {file}。broker 会忽略它。</translation>
-    </message>
-    <message>
-        <source>A crash while the file was being written.</source>
-        <translation>写入该文件时发生崩溃。</translation>
-    </message>
-    <message>
-        <source>The broker overwrites it the next time it saves the original file.</source>
-        <translation>broker 下次保存原文件时会覆盖它。</translation>
-    </message>
-    <message>
-        <source>Partition directory</source>
-        <translation>分区目录</translation>
     </message>
     <message>
         <source>Log end offset</source>
         <translation>日志末端偏移量</translation>
     </message>
     <message>
-        <source>Malformed checkpoint file</source>
-        <translation>检查点文件格式错误</translation>
-    </message>
-    <message>
-        <source>A checkpoint file holds a version, an entry count and one entry per partition. Most parse errors take the log dir offline.</source>
-        <translation>检查点文件包含版本、条目数以及每个分区的一个条目。多数解析错误会使日志目录离线。</translation>
-    </message>
-    <message>
-        <source>Malformed line {line} in {file}: {reason}</source>
-        <translation>{file} 第 {line} 行格式错误：{reason}</translation>
-    </message>
-    <message>
-        <source>A power failure or a manual edit.</source>
-        <translation>断电或手动编辑。</translation>
-    </message>
-    <message>
-        <source>Recreate the file. Log start offsets are taken from the segments; the other checkpoint files start empty.</source>
-        <translation>重新创建该文件。日志起始偏移量取自日志段；其他检查点文件从空文件开始。</translation>
-    </message>
-    <message>
-        <source>The offsets stored in the file. Without recovery points, log recovery reads every segment.</source>
-        <translation>文件中保存的偏移量。没有恢复点时，日志恢复会读取所有日志段。</translation>
-    </message>
-    <message>
         <source>The log dir goes offline when the broker first reads the file, after it has loaded the logs.</source>
         <translation>broker 加载完日志后首次读取该文件时，日志目录会离线。</translation>
     </message>
     <message>
-        <source>The broker logs a warning and uses offset 0 for every partition in this file.</source>
-        <translation>broker 会记录警告，并对该文件中的所有分区使用偏移量 0。</translation>
-    </message>
-    <message>
-        <source>Partition missing from a checkpoint file</source>
-        <translation>检查点文件中缺少分区</translation>
-    </message>
-    <message>
-        <source>The broker uses offset 0 for a partition without an entry. This is normal until the partition&apos;s first checkpoint.</source>
-        <translation>对于没有条目的分区，broker 使用偏移量 0。在该分区首次写入检查点之前，这是正常的。</translation>
-    </message>
-    <message>
-        <source>{file} has no entry for {partition}, so the broker uses offset 0.</source>
-        <translation>{file} 中没有 {partition} 的条目，因此 broker 使用偏移量 0。</translation>
-    </message>
-    <message>
-        <source>The partition is new, or the previous startup did not finish.</source>
-        <translation>分区是新建的，或上次启动未完成。</translation>
-    </message>
-    <message>
-        <source>The broker adds the entry at the next checkpoint.</source>
-        <translation>broker 会在下次写检查点时添加该条目。</translation>
-    </message>
-    <message>
-        <source>Recovery point beyond the log end offset</source>
-        <translation>恢复点超出日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>All records below the recovery point were flushed to disk. If the log ends before it, flushed records are missing.</source>
-        <translation>恢复点之前的记录都已刷盘。如果日志在它之前结束，说明已刷盘的记录缺失。</translation>
-    </message>
-    <message>
-        <source>Flushed records are missing from {partition}: the recovery point is {recoveryPoint}, but the log end offset is {logEnd}.</source>
-        <translation>{partition} 缺少已刷盘的记录：恢复点为 {recoveryPoint}，而日志末端偏移量为 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or truncated, or older segments were restored with a newer checkpoint file.</source>
-        <translation>日志末尾丢失或被截断，或恢复的日志段比检查点文件旧。</translation>
-    </message>
-    <message>
-        <source>The broker continues from the log end offset and serves the older segments without validating them.</source>
-        <translation>broker 从日志末端偏移量继续，不做校验就对外提供较旧的日志段。</translation>
-    </message>
-    <message>
-        <source>If the data was restored, set the recovery point to the first segment&apos;s base offset, so that log recovery validates the whole log.</source>
-        <translation>如果数据是恢复而来的，把恢复点设为第一个日志段的基准偏移量，使日志恢复校验整个日志。</translation>
-    </message>
-    <message>
-        <source>Corruption below the recovery point</source>
-        <translation>恢复点之前存在损坏</translation>
-    </message>
-    <message>
-        <source>Log recovery validates only the segments from the recovery point on. Corruption in older segments stays and reaches consumers.</source>
-        <translation>日志恢复只校验从恢复点开始的日志段。更早日志段中的损坏会保留下来并影响消费者。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} of {partition} is corrupt, but log recovery skips it because it is below recovery point {recoveryPoint}.</source>
-        <translation>{partition} 的日志段 {segment} 已损坏，但它位于恢复点 {recoveryPoint} 之前，日志恢复会跳过它。</translation>
-    </message>
-    <message>
-        <source>A disk error or a manual change after the segment was flushed.</source>
-        <translation>日志段刷盘后发生磁盘错误或被手动修改。</translation>
-    </message>
-    <message>
-        <source>The broker keeps serving the corrupt segment.</source>
-        <translation>broker 会继续对外提供损坏的日志段。</translation>
-    </message>
-    <message>
-        <source>Lower the recovery point to this segment; log recovery then truncates the log at the corruption. To keep the later records, remove only the corrupt bytes instead.</source>
-        <translation>把恢复点降到该日志段，日志恢复就会在损坏处截断日志。如要保留之后的记录，改为只移除损坏的字节。</translation>
-    </message>
-    <message>
-        <source>High watermark beyond the log end offset</source>
-        <translation>高水位超出日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>Records below the high watermark were acknowledged by all in-sync replicas. If the log ends before it, this replica has lost some of them.</source>
-        <translation>高水位之前的记录已被所有同步副本确认。如果日志在它之前结束，说明此副本丢失了其中一部分。</translation>
-    </message>
-    <message>
-        <source>Acknowledged records are missing from {partition}: the high watermark is {highWatermark}, but the log end offset is {logEnd} ({missing} behind).</source>
-        <translation>{partition} 缺少已确认的记录：高水位为 {highWatermark}，而日志末端偏移量为 {logEnd}（落后 {missing}）。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or truncated, or the newest segment is missing.</source>
-        <translation>日志末尾丢失或被截断，或最新的日志段缺失。</translation>
-    </message>
-    <message>
-        <source>The broker lowers the high watermark to the log end offset. If this replica becomes leader, its followers truncate the missing records too.</source>
-        <translation>broker 会把高水位降到日志末端偏移量。如果此副本成为 leader，follower 也会截断这些缺失的记录。</translation>
-    </message>
-    <message>
-        <source>High watermark is 0 or missing</source>
-        <translation>高水位为 0 或缺失</translation>
-    </message>
-    <message>
-        <source>The replica starts with its high watermark at the log start offset. Consumers see no records until it advances, and a follower without leader epochs truncates its log to it.</source>
-        <translation>副本启动时高水位位于日志起始偏移量。高水位推进之前消费者看不到记录，没有 Leader Epoch 的 follower 会把日志截断到该处。</translation>
-    </message>
-    <message>
-        <source>The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.</source>
-        <translation>{partition} 在检查点中的高水位为 0，而日志末端偏移量为 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>The checkpoint file was lost, or has not been written since the first records were committed.</source>
-        <translation>检查点文件丢失，或自首批记录提交以来尚未写入。</translation>
-    </message>
-    <message>
-        <source>The high watermark stays at the log start offset until the leader advances it.</source>
-        <translation>在 leader 推进之前，高水位停留在日志起始偏移量。</translation>
-    </message>
-    <message>
-        <source>Set the entry to the log end offset only if the partition has no other replicas.</source>
-        <translation>仅当该分区没有其他副本时，才把该条目设为日志末端偏移量。</translation>
-    </message>
-    <message>
-        <source>{partition} has no checkpointed high watermark. Its log end offset is {logEnd}.</source>
-        <translation>检查点中没有 {partition} 的高水位。其日志末端偏移量为 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>Metadata log is behind its snapshot</source>
-        <translation>元数据日志落后于快照</translation>
-    </message>
-    <message>
-        <source>The metadata log is behind its snapshot: the log end offset is {logEnd}, but {file} ends at offset {snapshotOffset}.</source>
-        <translation>元数据日志落后于快照：日志末端偏移量为 {logEnd}，而 {file} 结束于偏移量 {snapshotOffset}。</translation>
-    </message>
-    <message>
-        <source>The node continues from the snapshot at offset {snapshotOffset}. Any later metadata has to come from the quorum.</source>
-        <translation>节点从偏移量 {snapshotOffset} 处的快照继续。之后的元数据只能从仲裁组获取。</translation>
-    </message>
-    <message>
         <source>Cleaner checkpoint out of range</source>
         <translation>清理器检查点超出范围</translation>
-    </message>
-    <message>
-        <source>The log cleaner resumes at its checkpointed offset, or at the log start offset if that is out of range. Some Kafka versions before 2.5 loop forever instead.</source>
-        <translation>日志清理器从检查点偏移量继续；超出范围时则从日志起始偏移量开始。Kafka 2.5 之前的某些版本会陷入死循环。</translation>
     </message>
     <message>
         <source>Cleaner checkpoint</source>
@@ -2152,352 +1510,6 @@
     <message>
         <source>Log start offset</source>
         <translation>日志起始偏移量</translation>
-    </message>
-    <message>
-        <source>The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is not between log start offset {logStart} and log end offset {logEnd}.</source>
-        <translation>{partition} 的清理器检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
-    </message>
-    <message>
-        <source>The log was truncated or restored, or its oldest records were deleted.</source>
-        <translation>日志被截断或恢复过，或最旧的记录已被删除。</translation>
-    </message>
-    <message>
-        <source>The log cleaner compacts the whole log again, from the log start offset.</source>
-        <translation>日志清理器会从日志起始偏移量开始重新压实整个日志。</translation>
-    </message>
-    <message>
-        <source>Remove the partition&apos;s entry from {file}.</source>
-        <translation>从 {file} 中删除该分区的条目。</translation>
-    </message>
-    <message>
-        <source>Stale checkpoint entries</source>
-        <translation>过时的检查点条目</translation>
-    </message>
-    <message>
-        <source>A checkpoint file lists partitions that are not in this log dir. The entries are harmless.</source>
-        <translation>检查点文件列出了不在此日志目录中的分区。这些条目没有危害。</translation>
-    </message>
-    <message numerus="yes">
-        <source>{file} has %n entries for partitions that are not in this log dir, including {topicPartition}.</source>
-        <translation>
-            <numerusform>{file} 中有 %n 个条目对应的分区不在此日志目录中，包括 {topicPartition}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Partitions were deleted or moved.</source>
-        <translation>分区已被删除或迁移。</translation>
-    </message>
-    <message>
-        <source>The broker drops stale entries the next time it writes the file.</source>
-        <translation>broker 下次写入该文件时会丢弃过时的条目。</translation>
-    </message>
-    <message>
-        <source>Leftover temporary checkpoint file</source>
-        <translation>残留的临时检查点文件</translation>
-    </message>
-    <message>
-        <source>The broker writes each checkpoint to a temporary file and then renames it. A leftover temporary file is harmless.</source>
-        <translation>broker 先把检查点写入临时文件再重命名。残留的临时文件没有危害。</translation>
-    </message>
-    <message>
-        <source>Clean shutdown file contradicts the logs</source>
-        <translation>正常关闭标记文件与日志不符</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file tells the broker that all logs were flushed and closed. The broker then skips log recovery and trusts the indexes.</source>
-        <translation>正常关闭标记文件告诉 broker 所有日志都已刷盘并关闭。broker 因此跳过日志恢复并信任索引。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.</source>
-        <translation>存在正常关闭标记文件，但 {partition} 的活跃段末尾已损坏。</translation>
-    </message>
-    <message>
-        <source>Files were changed or restored after shutdown, the clean shutdown file was created by hand, or Kafka 2.7 or older stopped while loading logs.</source>
-        <translation>关闭后文件被修改或恢复，正常关闭标记文件是手动创建的，或 Kafka 2.7 及更早版本在加载日志时停止。</translation>
-    </message>
-    <message>
-        <source>Delete the clean shutdown file so that the broker runs log recovery. That takes longer and truncates corrupt logs, so first preview a startup after an unclean shutdown.</source>
-        <translation>删除正常关闭标记文件，让 broker 执行日志恢复。这会延长启动时间，并截断损坏的日志，因此请先预览非正常关闭后的启动。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file is present, but the active segment of {partition} still has a preallocated index.</source>
-        <translation>存在正常关闭标记文件，但 {partition} 活跃段的索引仍为预分配状态。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file is present, but recovery point {recoveryPoint} of {partition} differs from its log end offset {logEnd}.</source>
-        <translation>存在正常关闭标记文件，但 {partition} 的恢复点 {recoveryPoint} 与日志末端偏移量 {logEnd} 不一致。</translation>
-    </message>
-    <message>
-        <source>{log} of {partition} was modified at {modified}, after the clean shutdown at {shutdown}.</source>
-        <translation>{partition} 的 {log} 修改于 {modified}，晚于正常关闭的时间 {shutdown}。</translation>
-    </message>
-    <message>
-        <source>Without log recovery the broker uses the segment as it is, so records can become unreadable or be deleted too early.</source>
-        <translation>不经日志恢复，broker 会按原样使用该日志段，记录可能变得不可读或被过早删除。</translation>
-    </message>
-    <message>
-        <source>Clean shutdown file without a broker epoch</source>
-        <translation>正常关闭标记文件中没有 broker epoch</translation>
-    </message>
-    <message>
-        <source>Since Kafka 3.7 the clean shutdown file holds the broker epoch. Without it the broker still skips log recovery, but the controller cannot tell that the shutdown was clean.</source>
-        <translation>自 Kafka 3.7 起，正常关闭标记文件中保存 broker epoch。没有它 broker 仍会跳过日志恢复，但控制器无法确认是正常关闭。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file has no broker epoch. The broker still accepts it.</source>
-        <translation>正常关闭标记文件中没有 broker epoch。broker 仍会接受该文件。</translation>
-    </message>
-    <message>
-        <source>An older Kafka version wrote the file.</source>
-        <translation>该文件由较旧的 Kafka 版本写入。</translation>
-    </message>
-    <message>
-        <source>A running broker locks its log dirs. Files can change during the check, and nothing can be repaired until the broker stops.</source>
-        <translation>运行中的 broker 会锁定其日志目录。检查期间文件可能变化，broker 停止之前无法修复。</translation>
-    </message>
-    <message>
-        <source>This log dir is locked by a running broker.</source>
-        <translation>此日志目录已被运行中的 broker 锁定。</translation>
-    </message>
-    <message>
-        <source>Lock file not writable by the broker</source>
-        <translation>broker 无法写入锁文件</translation>
-    </message>
-    <message>
-        <source>If the broker cannot open .lock for writing, the log dir goes offline. If it is the only log dir, the broker shuts down.</source>
-        <translation>broker 无法以写方式打开 .lock 时，日志目录会离线。如果这是唯一的日志目录，broker 会关闭。</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s user (uid {user}) cannot write to .lock, which is owned by uid {owner}.</source>
-        <translation>broker 用户（uid {user}）无法写入 .lock，该文件属于 uid {owner}。</translation>
-    </message>
-    <message>
-        <source>Make .lock owned and writable by the broker&apos;s user.</source>
-        <translation>使 .lock 归 broker 用户所有且可写。</translation>
-    </message>
-    <message>
-        <source>This file holds the cluster ID and node ID of the log dir. A KRaft broker does not start without it.</source>
-        <translation>该文件保存日志目录的集群 ID 和节点 ID。缺少它时 KRaft broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>meta.properties is missing, so the log dir has no cluster ID or node ID.</source>
-        <translation>meta.properties 缺失，因此该日志目录没有集群 ID 和节点 ID。</translation>
-    </message>
-    <message>
-        <source>The wrong volume is mounted, or the file was not copied.</source>
-        <translation>挂载了错误的卷，或复制时遗漏了该文件。</translation>
-    </message>
-    <message>
-        <source>Restore the file. Never reformat a log dir that contains data.</source>
-        <translation>恢复该文件。切勿重新格式化含有数据的日志目录。</translation>
-    </message>
-    <message>
-        <source>Log dirs belong to different brokers</source>
-        <translation>日志目录属于不同的 broker</translation>
-    </message>
-    <message>
-        <source>All log dirs of a broker must have the same cluster ID and node ID. Otherwise the broker fails to start.</source>
-        <translation>一个 broker 的所有日志目录必须具有相同的集群 ID 和节点 ID，否则 broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>This log dir</source>
-        <translation>此日志目录</translation>
-    </message>
-    <message>
-        <source>Other log dir</source>
-        <translation>另一日志目录</translation>
-    </message>
-    <message>
-        <source>Inconsistent {key} in meta.properties: {here} in this log dir, but {there} in {other}.</source>
-        <translation>meta.properties 中的 {key} 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
-    </message>
-    <message>
-        <source>Volumes were swapped, or a log dir was copied from another broker.</source>
-        <translation>卷被调换，或日志目录是从其他 broker 复制来的。</translation>
-    </message>
-    <message>
-        <source>Mount each volume on its own broker. Edit meta.properties only if the log dir was moved on purpose.</source>
-        <translation>把每个卷挂载到所属的 broker。仅当日志目录是有意迁移时才编辑 meta.properties。</translation>
-    </message>
-    <message>
-        <source>Duplicate directory ID</source>
-        <translation>目录 ID 重复</translation>
-    </message>
-    <message>
-        <source>Each log dir needs a unique directory.id. The broker fails to start if two are the same.</source>
-        <translation>每个日志目录的 directory.id 必须唯一。出现重复时 broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>Duplicate directory.id {directoryId}: {other} has the same ID.</source>
-        <translation>directory.id {directoryId} 重复：{other} 的 ID 与之相同。</translation>
-    </message>
-    <message>
-        <source>Remove the clone from log.dirs.</source>
-        <translation>从 log.dirs 中去掉克隆的目录。</translation>
-    </message>
-    <message>
-        <source>Not a partition directory</source>
-        <translation>不是分区目录</translation>
-    </message>
-    <message>
-        <source>The broker treats the directories in a log dir as partitions. It fails to start if a name is not in the form TOPIC-PARTITION.</source>
-        <translation>broker 把日志目录中的目录都当作分区。名称不符合 TOPIC-PARTITION 格式时，broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>{file} is not a valid partition directory name (expected TOPIC-PARTITION).</source>
-        <translation>{file} 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
-    </message>
-    <message>
-        <source>The log dir is the root of a file system, or contains a backup.</source>
-        <translation>日志目录是文件系统的根目录，或其中含有备份。</translation>
-    </message>
-    <message>
-        <source>Move the directory out of the log dir, or move Kafka&apos;s data into a subdirectory and point log.dirs to it.</source>
-        <translation>把该目录移出日志目录，或把 Kafka 的数据移入子目录并让 log.dirs 指向它。</translation>
-    </message>
-    <message>
-        <source>{file} contains a log directory or partitions, which were not checked.</source>
-        <translation>{file} 中含有日志目录或分区，它们未被检查。</translation>
-    </message>
-    <message>
-        <source>Open {logDir} to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
-        <translation>打开 {logDir} 进行检查。如果它是 broker 的日志目录，保持原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
-    </message>
-    <message>
-        <source>Duplicate partition directories</source>
-        <translation>分区目录重复</translation>
-    </message>
-    <message>
-        <source>A broker can have only one current log per partition. It fails to start if it finds two.</source>
-        <translation>在一个 broker 上，每个分区只能有一个当前日志。发现两个时 broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>Log end offset of the duplicate</source>
-        <translation>重复目录的日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>Topic ID of the duplicate</source>
-        <translation>重复目录的主题 ID</translation>
-    </message>
-    <message>
-        <source>Duplicate log directories for {topicPartition}: this one and {other}.</source>
-        <translation>{topicPartition} 的目录重复：此目录和 {other}。</translation>
-    </message>
-    <message>
-        <source>A disk failed during a replica move, log.dirs was changed, or the directory was copied.</source>
-        <translation>迁移副本期间磁盘故障、log.dirs 被修改，或目录被复制。</translation>
-    </message>
-    <message>
-        <source>Keep the directory with the cluster&apos;s topic ID and the higher log end offset. Move the other out of the log dir.</source>
-        <translation>保留主题 ID 与集群一致且日志末端偏移量更大的目录，把另一个移出日志目录。</translation>
-    </message>
-    <message>
-        <source>Partition copied under another name</source>
-        <translation>分区被复制为其他名称</translation>
-    </message>
-    <message>
-        <source>The broker identifies replicas by topic ID and partition number, so it does not treat the copy as a stray. The copy uses disk space, and no client can read it.</source>
-        <translation>broker 按主题 ID 和分区号识别副本，因此不会把该拷贝视为 stray。它占用磁盘空间，客户端却无法读取。</translation>
-    </message>
-    <message>
-        <source>{dir} appears to be a copy of {other}: both have the same topic ID and partition number.</source>
-        <translation>{dir} 可能是 {other} 的拷贝：两者的主题 ID 和分区号相同。</translation>
-    </message>
-    <message>
-        <source>The broker keeps it open as a log of topic {topic}.</source>
-        <translation>broker 会把它作为主题 {topic} 的日志保持打开。</translation>
-    </message>
-    <message>
-        <source>Future replica</source>
-        <translation>迁移中的副本</translation>
-    </message>
-    <message>
-        <source>A replica that moves between log dirs is copied to a -future directory. It replaces the current log once it has caught up.</source>
-        <translation>在日志目录之间迁移的副本会被复制到 -future 目录，追上进度后替换当前日志。</translation>
-    </message>
-    <message>
-        <source>{topicPartition} is being moved to this log dir ({allocated} so far).</source>
-        <translation>{topicPartition} 正在迁移到此日志目录（目前为 {allocated}）。</translation>
-    </message>
-    <message>
-        <source>A move between log dirs is in progress or was abandoned.</source>
-        <translation>日志目录之间的迁移正在进行或已被放弃。</translation>
-    </message>
-    <message>
-        <source>The broker resumes the move if it is still requested.</source>
-        <translation>如果仍需迁移，broker 会继续进行。</translation>
-    </message>
-    <message>
-        <source>Directory marked for deletion</source>
-        <translation>已标记为删除的目录</translation>
-    </message>
-    <message>
-        <source>The broker removes a -delete directory after a delay. It still loads the directory at startup, so corruption in it can make startup fail.</source>
-        <translation>broker 会延迟删除 -delete 目录。启动时仍会加载该目录，因此其中的损坏可能导致启动失败。</translation>
-    </message>
-    <message>
-        <source>This replica of {topicPartition} is marked for deletion ({allocated}).</source>
-        <translation>{topicPartition} 的此副本已标记为删除（{allocated}）。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted, or the replica was reassigned.</source>
-        <translation>主题已删除，或副本已被重新分配。</translation>
-    </message>
-    <message>
-        <source>The broker deletes the directory after file.delete.delay.ms.</source>
-        <translation>broker 会在 file.delete.delay.ms 之后删除该目录。</translation>
-    </message>
-    <message>
-        <source>If you need the space, delete the directory by hand while the broker is stopped.</source>
-        <translation>如需释放空间，在 broker 停止时手动删除该目录。</translation>
-    </message>
-    <message>
-        <source>Stray replica</source>
-        <translation>stray 副本</translation>
-    </message>
-    <message>
-        <source>The broker renames a directory to -stray if the cluster metadata does not assign that replica to it. The directory stays on disk until you remove it.</source>
-        <translation>如果集群元数据没有把某个副本分配给该 broker，broker 会把其目录重命名为 -stray。该目录会一直保留，直到手动删除。</translation>
-    </message>
-    <message>
-        <source>The broker marked this replica of {topicPartition} as stray ({allocated}).</source>
-        <translation>broker 已把 {topicPartition} 的此副本标记为 stray（{allocated}）。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost.</source>
-        <translation>broker 停机期间主题被删除、重新创建或重新分配，或主题 ID 丢失。</translation>
-    </message>
-    <message>
-        <source>The broker does not serve these records, and retention never deletes them.</source>
-        <translation>broker 不提供这些记录，保留策略也不会删除它们。</translation>
-    </message>
-    <message>
-        <source>If you need the records, write the correct topic ID and rename the directory back. Otherwise delete it.</source>
-        <translation>如果需要这些记录，写入正确的主题 ID 并恢复目录名；否则删除该目录。</translation>
-    </message>
-    <message>
-        <source>Partition without log segments</source>
-        <translation>没有日志段的分区</translation>
-    </message>
-    <message>
-        <source>The directory has no .log file, so the broker creates an empty log. Either the partition was being created or its segments were deleted.</source>
-        <translation>目录中没有 .log 文件，因此 broker 会创建空日志。该分区要么正在创建，要么日志段已被删除。</translation>
-    </message>
-    <message>
-        <source>The partition directory has no .log file.</source>
-        <translation>分区目录中没有 .log 文件。</translation>
-    </message>
-    <message>
-        <source>The partition was just created, or its files were deleted or not copied.</source>
-        <translation>分区刚刚创建，或其文件已被删除或未被复制。</translation>
-    </message>
-    <message>
-        <source>The replica continues with an empty log at offset {logStart}.</source>
-        <translation>该副本从偏移量 {logStart} 处的空日志继续。</translation>
-    </message>
-    <message>
-        <source>If the partition had data, restore it before startup.</source>
-        <translation>如果该分区原有数据，在启动前恢复。</translation>
     </message>
     <message>
         <source>Record count in the header</source>
@@ -2742,208 +1754,8 @@
         <translation>broker 不限制批次解压后的大小。</translation>
     </message>
     <message>
-        <source>Rebuild leader-epoch-checkpoint from the leader epochs of the batches.</source>
-        <translation>根据批次中的 Leader Epoch 重建 leader-epoch-checkpoint。</translation>
-    </message>
-    <message>
-        <source>Entries for leader epochs without any batch.</source>
-        <translation>没有任何批次的 Leader Epoch 的条目。</translation>
-    </message>
-    <message>
-        <source>After a leader change, replicas can truncate to the wrong offset and diverge.</source>
-        <translation>leader 切换后，副本可能截断到错误的偏移量，导致数据不一致。</translation>
-    </message>
-    <message>
-        <source>Out-of-order leader epochs</source>
-        <translation>Leader Epoch 乱序</translation>
-    </message>
-    <message>
-        <source>Leader epochs never decrease along a log. Here, records of an older leader follow those of a newer one, so replicas that compare epochs can truncate to the wrong offset.</source>
-        <translation>日志中的 Leader Epoch 不会减小。此处旧 leader 的记录出现在新 leader 的记录之后，副本比较 Epoch 时可能截断到错误的偏移量。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The leader epoch decreases %n times in segment {segment}, first at offset {offset}: epoch {leaderEpoch} follows epoch {leaderEpochBefore} (offset {offsetBefore}).</source>
-        <translation>
-            <numerusform>日志段 {segment} 中的 Leader Epoch 回退了 %n 次（始于偏移量 {offset}）：Epoch {leaderEpoch} 出现在 Epoch {leaderEpochBefore}（偏移量 {offsetBefore}）之后。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Mixed files from two replicas, segments restored from a backup, or a bit flip.</source>
-        <translation>混用了两个副本的文件、从备份还原了日志段，或发生位翻转。</translation>
-    </message>
-    <message>
-        <source>Records that exist only on this replica.</source>
-        <translation>仅存在于此副本上的记录。</translation>
-    </message>
-    <message>
-        <source>Implausible leader epoch</source>
-        <translation>Leader Epoch 异常</translation>
-    </message>
-    <message>
-        <source>The CRC does not cover the leader epoch of a batch. Log recovery copies a corrupt value into leader-epoch-checkpoint, and the replica then reports an epoch that never existed.</source>
-        <translation>批次的 Leader Epoch 不在 CRC 的校验范围内。日志恢复会把损坏的值写入 leader-epoch-checkpoint，之后副本会报告一个从未存在过的 Epoch。</translation>
-    </message>
-    <message>
-        <source>Nearest known leader epoch</source>
-        <translation>最邻近的已知 Leader Epoch</translation>
-    </message>
-    <message>
-        <source>Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment {segment}: the nearest known epoch is {neighbourEpoch}.</source>
-        <translation>日志段 {segment} 物理位置 {batchPosition} 处的 Leader Epoch {leaderEpoch} 异常：最邻近的已知 Epoch 为 {neighbourEpoch}。</translation>
-    </message>
-    <message>
-        <source>A bit flip in the batch header.</source>
-        <translation>批次头中发生位翻转。</translation>
-    </message>
-    <message>
-        <source>The CRC does not cover this field, so the broker uses the wrong value.</source>
-        <translation>该字段不在 CRC 的校验范围内，因此 broker 会使用错误的值。</translation>
-    </message>
-    <message>
-        <source>Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.</source>
-        <translation>将该字段改为相邻批次的 Epoch，并重建 leader-epoch-checkpoint。</translation>
-    </message>
-    <message>
-        <source>Malformed leader-epoch-checkpoint</source>
-        <translation>leader-epoch-checkpoint 格式错误</translation>
-    </message>
-    <message>
-        <source>The broker reads leader-epoch-checkpoint when it loads the partition. A parse error takes the whole log dir offline or makes startup fail.</source>
-        <translation>broker 加载分区时会读取 leader-epoch-checkpoint。解析出错会使整个日志目录离线，或导致启动失败。</translation>
-    </message>
-    <message>
         <source>Position</source>
         <translation>物理位置</translation>
-    </message>
-    <message>
-        <source>Malformed line {line} in leader-epoch-checkpoint: {reason}</source>
-        <translation>leader-epoch-checkpoint 第 {line} 行格式错误：{reason}</translation>
-    </message>
-    <message>
-        <source>A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit.</source>
-        <translation>断电（Kafka 3.7 不会对此文件刷盘）、磁盘已满，或手动编辑。</translation>
-    </message>
-    <message>
-        <source>Leader epochs and start offsets must not be negative. The broker rejects such an entry and fails to start.</source>
-        <translation>Leader Epoch 和起始偏移量不能为负数。broker 会拒绝这样的条目，导致启动失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n negative entries in leader-epoch-checkpoint, starting with epoch {epoch}, start offset {start}.</source>
-        <translation>
-            <numerusform>leader-epoch-checkpoint 中有 %n 个负数条目（始于 Epoch {epoch}、起始偏移量 {start}）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Out-of-order entries in leader-epoch-checkpoint</source>
-        <translation>leader-epoch-checkpoint 条目乱序</translation>
-    </message>
-    <message>
-        <source>Leader epochs and their start offsets must both increase. The broker drops entries that conflict with a later one.</source>
-        <translation>Leader Epoch 及其起始偏移量都必须递增。broker 会丢弃与后面条目冲突的条目。</translation>
-    </message>
-    <message>
-        <source>Batches that contradict the remaining entries</source>
-        <translation>与剩余条目矛盾的批次数</translation>
-    </message>
-    <message>
-        <source>Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.</source>
-        <translation>leader-epoch-checkpoint 条目乱序：broker 会保留 {entries} 个条目中的 {kept} 个。</translation>
-    </message>
-    <message>
-        <source>The broker stopped between truncating the log and writing this file.</source>
-        <translation>broker 在截断日志之后、写入此文件之前停止。</translation>
-    </message>
-    <message>
-        <source>Rewrite the file without the conflicting entries.</source>
-        <translation>重写该文件，去掉冲突的条目。</translation>
-    </message>
-    <message>
-        <source>Rewrite the file without the conflicting entries, then run the check again.</source>
-        <translation>重写该文件，去掉冲突的条目，然后重新检查。</translation>
-    </message>
-    <message>
-        <source>Leader epoch at or beyond the log end offset</source>
-        <translation>Leader Epoch 不早于日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>An entry in leader-epoch-checkpoint starts at or beyond the log end offset. The broker drops it when it loads the partition.</source>
-        <translation>leader-epoch-checkpoint 中某个条目的起始偏移量不小于日志末端偏移量。broker 加载分区时会将其丢弃。</translation>
-    </message>
-    <message>
-        <source>Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.</source>
-        <translation>Leader Epoch {epoch} 从偏移量 {start} 开始，大于日志末端偏移量 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>The replica became leader and received no records, or the log was truncated.</source>
-        <translation>副本成为 leader 后没有收到记录，或日志被截断。</translation>
-    </message>
-    <message>
-        <source>Remove the entry, or let the broker drop it at startup.</source>
-        <translation>删除该条目，或交由 broker 在启动时丢弃。</translation>
-    </message>
-    <message>
-        <source>Normal: leader epoch {epoch} starts at the log end offset {logEnd} and has no records.</source>
-        <translation>正常：Leader Epoch {epoch} 从日志末端偏移量 {logEnd} 开始，其中没有记录。</translation>
-    </message>
-    <message>
-        <source>Leader epoch below the log start offset</source>
-        <translation>Leader Epoch 早于日志起始偏移量</translation>
-    </message>
-    <message>
-        <source>The first entry in leader-epoch-checkpoint starts below the log start offset. This is harmless, and the broker adjusts the entry itself.</source>
-        <translation>leader-epoch-checkpoint 第一个条目的起始偏移量小于日志起始偏移量。这没有危害，broker 会自行调整该条目。</translation>
-    </message>
-    <message>
-        <source>Normal: leader epoch {epoch} starts at offset {start}, below the log start offset {logStart}.</source>
-        <translation>正常：Leader Epoch {epoch} 从偏移量 {start} 开始，小于日志起始偏移量 {logStart}。</translation>
-    </message>
-    <message>
-        <source>Missing or empty leader-epoch-checkpoint</source>
-        <translation>leader-epoch-checkpoint 缺失或为空</translation>
-    </message>
-    <message>
-        <source>The batches have leader epochs, but leader-epoch-checkpoint lists none. The broker restores them only for segments that it recovers. Without them, a follower truncates to its high watermark and can diverge from the leader.</source>
-        <translation>批次带有 Leader Epoch，但 leader-epoch-checkpoint 中没有任何条目。broker 只会为执行日志恢复的日志段补回条目。缺少这些条目时，follower 会截断到高水位，可能与 leader 不一致。</translation>
-    </message>
-    <message>
-        <source>Latest leader epoch in the log</source>
-        <translation>日志中最新的 Leader Epoch</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.</source>
-        <translation>leader-epoch-checkpoint 缺失，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
-    </message>
-    <message>
-        <source>The file was deleted or emptied manually, or the message format was downgraded.</source>
-        <translation>文件被手动删除或清空，或消息格式曾被降级。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.</source>
-        <translation>leader-epoch-checkpoint 中没有条目，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
-    </message>
-    <message>
-        <source>leader-epoch-checkpoint does not match the log</source>
-        <translation>leader-epoch-checkpoint 与日志不一致</translation>
-    </message>
-    <message>
-        <source>The file records the start offset of each leader epoch, and replicas use it to decide where to truncate. Its entries differ from the epochs stored in the batches.</source>
-        <translation>该文件记录每个 Leader Epoch 的起始偏移量，副本据此决定截断位置。其中的条目与批次中存储的 Epoch 不一致。</translation>
-    </message>
-    <message numerus="yes">
-        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, {epoch} in the file.</source>
-        <translation>
-            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致（始于偏移量 {offset}）：批次中的 Epoch 为 {leaderEpoch}，文件中为 {epoch}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Mixed files from two replicas, or a corrupt file.</source>
-        <translation>混用了两个副本的文件，或文件损坏。</translation>
-    </message>
-    <message numerus="yes">
-        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, no entry for that offset in the file.</source>
-        <translation>
-            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致（始于偏移量 {offset}）：批次中的 Epoch 为 {leaderEpoch}，文件中没有涵盖该偏移量的条目。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Position of the batch</source>
@@ -2954,22 +1766,6 @@
         <translation>前一个 Leader Epoch</translation>
     </message>
     <message>
-        <source>First corrupt position</source>
-        <translation>首个损坏位置</translation>
-    </message>
-    <message>
-        <source>Corrupt bytes</source>
-        <translation>损坏的字节数</translation>
-    </message>
-    <message>
-        <source>Expected offset</source>
-        <translation>预期偏移量</translation>
-    </message>
-    <message>
-        <source>Position of the next valid batch</source>
-        <translation>下一个有效批次的物理位置</translation>
-    </message>
-    <message>
         <source>Base offset of the next valid batch</source>
         <translation>下一个有效批次的基准偏移量</translation>
     </message>
@@ -2978,540 +1774,12 @@
         <translation>缺失的偏移量数（至少）</translation>
     </message>
     <message>
-        <source>Stored batch length</source>
-        <translation>存储的批次长度</translation>
-    </message>
-    <message>
-        <source>Length that matches the CRC</source>
-        <translation>与 CRC 匹配的长度</translation>
-    </message>
-    <message>
-        <source>Truncate the segment after its last valid batch and rebuild its indexes.</source>
-        <translation>在最后一个有效批次之后截断日志段，并重建其索引。</translation>
-    </message>
-    <message>
-        <source>The records in the corrupt bytes. They leave an offset gap.</source>
-        <translation>损坏字节中的记录，会留下偏移量空缺。</translation>
-    </message>
-    <message>
-        <source>Consumers and followers cannot read past this position.</source>
-        <translation>消费者和 follower 无法越过此位置继续读取。</translation>
-    </message>
-    <message>
-        <source>Consumers and followers cannot read past this position. If log recovery covers this segment, it discards everything from here on.</source>
-        <translation>消费者和 follower 无法越过此位置继续读取。若日志恢复涉及此日志段，此位置之后的数据都会被丢弃。</translation>
-    </message>
-    <message>
-        <source>Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise they stay, and consumers cannot read past them.</source>
-        <translation>只有在非正常关闭之后，日志恢复才会截断这些字节；否则它们会保留，消费者无法越过它们继续读取。</translation>
-    </message>
-    <message>
-        <source>Corrupt batch length at position {from} of segment {segment}: {lengthField} instead of {rightLength}. The records are intact.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的批次长度损坏：应为 {rightLength}，实际为 {lengthField}。记录完好。</translation>
-    </message>
-    <message>
-        <source>Set the length field to {rightLength}, which matches the CRC.</source>
-        <translation>将长度字段改为与 CRC 匹配的 {rightLength}。</translation>
-    </message>
-    <message>
-        <source>Incomplete last batch</source>
-        <translation>最后一个批次不完整</translation>
-    </message>
-    <message>
-        <source>The last batch of a segment was only partly written. Log recovery truncates it. Without recovery it stays, and consumers cannot read past it.</source>
-        <translation>日志段的最后一个批次只写入了一部分。日志恢复会将其截断；若不执行日志恢复，它会保留，消费者无法越过它继续读取。</translation>
-    </message>
-    <message>
-        <source>Declared batch size</source>
-        <translation>声明的批次大小</translation>
-    </message>
-    <message>
-        <source>Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.</source>
-        <translation>日志段 {segment} 的最后一个批次不完整：{declared} 字节中只写入了 {written} 字节。</translation>
-    </message>
-    <message>
-        <source>A crash or power failure during a write, a full disk, or an incomplete copy.</source>
-        <translation>写入时崩溃或断电、磁盘已满，或复制不完整。</translation>
-    </message>
-    <message>
-        <source>Truncate the incomplete batch and rebuild the indexes of the segment.</source>
-        <translation>截断不完整的批次，并重建该日志段的索引。</translation>
-    </message>
-    <message>
-        <source>Incomplete last batch in segment {segment}: only {bytes} at position {from}, less than a batch header.</source>
-        <translation>日志段 {segment} 的最后一个批次不完整：物理位置 {from} 处只有 {bytes}，不足一个批次头。</translation>
-    </message>
-    <message>
-        <source>The broker appends new batches after the incomplete one, where consumers cannot read them.</source>
-        <translation>broker 会在不完整的批次之后追加新批次，消费者无法读到这些批次。</translation>
-    </message>
-    <message>
         <source>The missing records, unless another replica has them.</source>
         <translation>缺失的记录（除非其他副本中还有）。</translation>
     </message>
     <message>
-        <source>Segment ends in zeros</source>
-        <translation>日志段末尾为零</translation>
-    </message>
-    <message>
-        <source>Zeros follow the last batch. Log recovery truncates them. In the active segment after a clean shutdown, the broker reads them as a batch of size 0 and fails to start.</source>
-        <translation>最后一个批次之后全是零，日志恢复会将其截断。若出现在正常关闭后的活跃段中，broker 会将其当作大小为 0 的批次，导致启动失败。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} ends in {bytes} of zeros, starting at position {from}.</source>
-        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 全为零。</translation>
-    </message>
-    <message>
-        <source>log.preallocate, or a power failure before the file system wrote the data.</source>
-        <translation>启用了 log.preallocate，或文件系统写入数据之前断电。</translation>
-    </message>
-    <message>
-        <source>Zeros inside a segment</source>
-        <translation>日志段中间出现零</translation>
-    </message>
-    <message>
-        <source>A range of the segment is zero-filled, and valid batches follow it. Consumers and followers cannot read past the zeros. Log recovery truncates the log there and discards everything after them.</source>
-        <translation>日志段中有一段被零填充，其后仍有有效批次。消费者和 follower 无法越过这些零继续读取。日志恢复会在此处截断，并丢弃其后的全部数据。</translation>
-    </message>
-    <message>
-        <source>Position of the zeros</source>
-        <translation>零的起始物理位置</translation>
-    </message>
-    <message>
-        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.</source>
-        <translation>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，该处的记录已丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost.</source>
-        <translation>
-            <numerusform>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，%n 条记录已丢失。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>CRC mismatch</source>
-        <translation>CRC 不匹配</translation>
-    </message>
-    <message>
-        <source>The content of a batch does not match its CRC. The broker serves it unchecked, and consumers fail on it. Log recovery truncates the log at this batch.</source>
-        <translation>批次内容与其 CRC 不匹配。broker 不经校验就将其发出，消费者读到时会报错。日志恢复会在此批次处截断日志。</translation>
-    </message>
-    <message>
-        <source>Batch size</source>
-        <translation>批次大小</translation>
-    </message>
-    <message>
-        <source>Position of a possible bit flip</source>
-        <translation>可能发生位翻转的物理位置</translation>
-    </message>
-    <message numerus="yes">
-        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配（始于物理位置 {position}）：存储值 {storedCrc}，计算值 {computedCrc}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A bit flip in memory, on disk or on the network, or a partly overwritten file.</source>
-        <translation>内存、磁盘或网络中发生位翻转，或文件被部分覆盖。</translation>
-    </message>
-    <message>
-        <source>The records of the removed batches. They leave an offset gap.</source>
-        <translation>被移除批次中的记录，会留下偏移量空缺。</translation>
-    </message>
-    <message>
-        <source>Corrupt batch header</source>
-        <translation>批次头损坏</translation>
-    </message>
-    <message>
-        <source>The length field of a batch locates the next batch. If it is wrong, the broker cannot find the valid batches that follow, and log recovery truncates them.</source>
-        <translation>批次的长度字段用于定位下一个批次。该字段出错时，broker 找不到其后的有效批次，日志恢复会将它们截断。</translation>
-    </message>
-    <message>
-        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: too small for a batch. The next valid batch is at position {end}.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：小于批次的最小长度。下一个有效批次位于物理位置 {end}。</translation>
-    </message>
-    <message>
-        <source>Corrupt bytes in a batch header.</source>
-        <translation>批次头中有字节损坏。</translation>
-    </message>
-    <message>
-        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的数据无法读取。下一个有效批次位于物理位置 {end}。</translation>
-    </message>
-    <message>
-        <source>Batch length too large</source>
-        <translation>批次长度过大</translation>
-    </message>
-    <message>
-        <source>A length that points past the end of the file looks like an incomplete last batch to the broker. Log recovery truncates the log there, including any valid batches that follow.</source>
-        <translation>长度超出文件末尾时，broker 会将其视为不完整的最后一个批次。日志恢复会在此处截断，其后的有效批次也会被丢弃。</translation>
-    </message>
-    <message>
-        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: past the end of the file. The next valid batch is at position {end}.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：超出文件末尾。下一个有效批次位于物理位置 {end}。</translation>
-    </message>
-    <message>
-        <source>Invalid magic byte</source>
-        <translation>magic 字节无效</translation>
-    </message>
-    <message>
-        <source>The magic byte identifies the message format of a batch, and the CRC does not cover it. Clients reject a batch with a wrong magic byte.</source>
-        <translation>magic 字节标识批次的消息格式，不在 CRC 的校验范围内。客户端会拒绝 magic 字节错误的批次。</translation>
-    </message>
-    <message>
-        <source>Stored magic</source>
-        <translation>存储的 magic</translation>
-    </message>
-    <message numerus="yes">
-        <source>Invalid magic byte in %n batches of segment {segment}, the first at position {position}: {magic} instead of 2. The records are intact.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的 magic 字节无效（始于物理位置 {position}）：应为 2，实际为 {magic}。记录完好。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A bit flip in the magic byte.</source>
-        <translation>magic 字节发生位翻转。</translation>
-    </message>
-    <message>
-        <source>The broker serves the batch, and clients reject it.</source>
-        <translation>broker 会发出该批次，客户端会拒绝它。</translation>
-    </message>
-    <message>
-        <source>Set the magic byte to 2, which matches the CRC.</source>
-        <translation>将 magic 字节改为与 CRC 匹配的 2。</translation>
-    </message>
-    <message>
-        <source>Corrupt base offset or leader epoch</source>
-        <translation>基准偏移量或 Leader Epoch 损坏</translation>
-    </message>
-    <message>
-        <source>The CRC does not cover the base offset and leader epoch of a batch. This batch has a valid CRC, but one of these fields contradicts the adjacent batches.</source>
-        <translation>批次的基准偏移量和 Leader Epoch 不在 CRC 的校验范围内。此批次的 CRC 有效，但其中一个字段与相邻批次矛盾。</translation>
-    </message>
-    <message>
-        <source>Expected base offset</source>
-        <translation>预期的基准偏移量</translation>
-    </message>
-    <message>
-        <source>Next leader epoch</source>
-        <translation>后一个 Leader Epoch</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: base offset {baseOffset} instead of {expectedBaseOffset}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：基准偏移量应为 {expectedBaseOffset}，实际为 {baseOffset}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A bit flip in the first 16 bytes of the batch.</source>
-        <translation>批次的前 16 个字节中发生位翻转。</translation>
-    </message>
-    <message>
-        <source>Set the field to the value that fits the adjacent batches.</source>
-        <translation>将该字段改为与相邻批次一致的值。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：Leader Epoch 为 {leaderEpoch}，而前后分别为 {leaderEpochBefore} 和 {leaderEpochAfter}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Segment ends in unreadable data</source>
-        <translation>日志段末尾的数据无法读取</translation>
-    </message>
-    <message>
-        <source>The bytes after the last valid batch cannot be parsed. Any batches that were stored there are lost. Log recovery truncates the log at this position.</source>
-        <translation>最后一个有效批次之后的字节无法解析，原先存放在该处的批次已丢失。日志恢复会在此位置截断日志。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.</source>
-        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 无法读取。</translation>
-    </message>
-    <message>
-        <source>The end of the file was overwritten, or contains blocks of another file.</source>
-        <translation>文件末尾被覆盖，或混入了其他文件的数据块。</translation>
-    </message>
-    <message>
-        <source>Any records in the unreadable bytes.</source>
-        <translation>无法读取的字节中可能包含的记录。</translation>
-    </message>
-    <message>
-        <source>Segment larger than 2 GiB</source>
-        <translation>日志段超过 2 GiB</translation>
-    </message>
-    <message>
-        <source>Positions in a segment are 32-bit integers. The broker cannot open a .log file larger than 2147483647 bytes and fails to start.</source>
-        <translation>日志段中的物理位置是 32 位整数。broker 无法打开超过 2147483647 字节的 .log 文件，会启动失败。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.</source>
-        <translation>日志段 {segment} 过大，broker 无法打开：{logSize}，上限为 2147483647 字节。</translation>
-    </message>
-    <message>
-        <source>Segment files were concatenated manually.</source>
-        <translation>日志段文件被手动拼接。</translation>
-    </message>
-    <message>
-        <source>Split the file at batch boundaries into segments named after their base offsets.</source>
-        <translation>在批次边界处将文件拆分为多个日志段，并以各自的基准偏移量命名。</translation>
-    </message>
-    <message>
-        <source>Segment larger than segment.bytes</source>
-        <translation>日志段超过 segment.bytes</translation>
-    </message>
-    <message>
-        <source>The segment exceeds segment.bytes by more than one batch. This is valid: the setting was higher when it was written, or log compaction merged segments.</source>
-        <translation>日志段超出 segment.bytes 一个批次以上。这是合法的：写入时该配置更大，或日志压实合并了日志段。</translation>
-    </message>
-    <message>
-        <source>Normal: segment {segment} ({logSize}) is larger than segment.bytes ({segmentBytes}).</source>
-        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes（{segmentBytes}）。</translation>
-    </message>
-    <message>
-        <source>segment.bytes was higher when the segment was written.</source>
-        <translation>写入该日志段时 segment.bytes 的值更大。</translation>
-    </message>
-    <message>
-        <source>The broker reads segments of up to 2147483647 bytes.</source>
-        <translation>broker 可以读取不超过 2147483647 字节的日志段。</translation>
-    </message>
-    <message>
-        <source>Normal: segment {segment} ({logSize}) is larger than the default segment.bytes ({segmentBytes}).</source>
-        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes 的默认值（{segmentBytes}）。</translation>
-    </message>
-    <message>
-        <source>Mixed message formats</source>
-        <translation>消息格式混用</translation>
-    </message>
-    <message>
-        <source>Batches in an older message format remain after an upgrade, and the broker still reads them. An older format after a newer one indicates a downgrade. Formats v0 and v1 support neither leader epochs nor transactions.</source>
-        <translation>升级后会留下旧消息格式的批次，broker 仍可读取。旧格式出现在新格式之后说明发生过降级。v0 和 v1 格式不支持 Leader Epoch 和事务。</translation>
-    </message>
-    <message>
-        <source>Previous magic</source>
-        <translation>之前的 magic</translation>
-    </message>
-    <message>
-        <source>New magic</source>
-        <translation>之后的 magic</translation>
-    </message>
-    <message>
-        <source>Message format downgrade at offset {offset}: v{magic} follows v{magicBefore}.</source>
-        <translation>偏移量 {offset} 处消息格式降级：v{magic} 出现在 v{magicBefore} 之后。</translation>
-    </message>
-    <message>
-        <source>message.format.version was lowered.</source>
-        <translation>message.format.version 被调低。</translation>
-    </message>
-    <message>
-        <source>The broker reads both formats. The older one supports neither leader epochs nor transactions.</source>
-        <translation>broker 可以读取这两种格式。旧格式不支持 Leader Epoch 和事务。</translation>
-    </message>
-    <message>
-        <source>Normal: the message format changes from v{magicBefore} to v{magic} at offset {offset}.</source>
-        <translation>正常：消息格式在偏移量 {offset} 处由 v{magicBefore} 变为 v{magic}。</translation>
-    </message>
-    <message>
-        <source>An upgrade, or log compaction that rewrote old batches.</source>
-        <translation>升级，或日志压实重写了旧批次。</translation>
-    </message>
-    <message>
-        <source>The broker still reads older message formats.</source>
-        <translation>broker 仍可读取旧的消息格式。</translation>
-    </message>
-    <message>
-        <source>Wrong segment name</source>
-        <translation>日志段名称错误</translation>
-    </message>
-    <message>
-        <source>The file name of a segment is its base offset, a lower bound for its offsets. With a wrong name, fetches read the wrong file and log recovery can fail.</source>
-        <translation>日志段的文件名即其基准偏移量，是其中偏移量的下界。名称错误时，拉取请求会读错文件，日志恢复也可能失败。</translation>
-    </message>
-    <message>
-        <source>Base offset in the file name</source>
-        <translation>文件名中的基准偏移量</translation>
-    </message>
-    <message>
-        <source>Last offset of the previous segment</source>
-        <translation>上一个日志段的最后偏移量</translation>
-    </message>
-    <message>
-        <source>Wrong segment name: segment {segment} starts at offset {firstOffset}.</source>
-        <translation>日志段名称错误：日志段 {segment} 从偏移量 {firstOffset} 开始。</translation>
-    </message>
-    <message>
-        <source>Files were renamed manually or copied from another partition.</source>
-        <translation>文件被手动重命名，或复制自其他分区。</translation>
-    </message>
-    <message>
-        <source>The broker selects segments by name, so fetches can return the wrong records.</source>
-        <translation>broker 按名称选择日志段，因此拉取请求可能返回错误的记录。</translation>
-    </message>
-    <message>
-        <source>Rename all files of the segment after its first offset, if that fits between the adjacent segments.</source>
-        <translation>若不与相邻日志段冲突，将该日志段的所有文件按其第一个偏移量重命名。</translation>
-    </message>
-    <message>
-        <source>Previous offset</source>
-        <translation>前一个偏移量</translation>
-    </message>
-    <message>
         <source>Consumers skip the missing offsets without an error.</source>
         <translation>消费者会跳过缺失的偏移量，不会报错。</translation>
-    </message>
-    <message>
-        <source>Out-of-order offsets</source>
-        <translation>偏移量乱序</translation>
-    </message>
-    <message>
-        <source>Offsets in a log must increase. Where they go back, two histories of the partition are mixed, and consumers read offsets twice or loop. If log recovery detects this at an index entry, it empties the segment and deletes all later ones.</source>
-        <translation>日志中的偏移量必须递增。偏移量回退说明分区的两段历史混在了一起，消费者会重复读取或陷入循环。若日志恢复在某个索引项处发现此问题，会清空该日志段并删除其后的所有日志段。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Out-of-order offsets in %n batches of segment {segment}, the first at position {position}: base offset {firstOffset} follows offset {offsetBefore}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量乱序（始于物理位置 {position}）：基准偏移量 {firstOffset} 出现在偏移量 {offsetBefore} 之后。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An unclean leader election, a log end offset that went back because of a corrupt index, or mixed files from two replicas.</source>
-        <translation>发生了 unclean leader 选举、索引损坏导致日志末端偏移量回退，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Consumers can read some offsets twice.</source>
-        <translation>消费者可能重复读取部分偏移量。</translation>
-    </message>
-    <message>
-        <source>The records of the removed range.</source>
-        <translation>被移除范围内的记录。</translation>
-    </message>
-    <message>
-        <source>If the entries of the rebuilt offset index are out of order too, the broker fails to start.</source>
-        <translation>若重建出的偏移量索引项同样乱序，broker 会启动失败。</translation>
-    </message>
-    <message>
-        <source>If the entries of the rebuilt offset index are out of order too, the broker empties this segment and deletes all later ones.</source>
-        <translation>若重建出的偏移量索引项同样乱序，broker 会清空此日志段并删除其后的所有日志段。</translation>
-    </message>
-    <message>
-        <source>Offset below the segment&apos;s base offset</source>
-        <translation>偏移量小于日志段的基准偏移量</translation>
-    </message>
-    <message>
-        <source>No offset in a segment may be below the base offset in its file name. Log recovery treats such a batch as an offset overflow, cannot split the segment and fails.</source>
-        <translation>日志段中的偏移量不得小于文件名中的基准偏移量。日志恢复会将这样的批次视为偏移量溢出，又无法拆分该日志段，因而失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Offsets out of range in %n batches of segment {segment}, the first at position {position}: last offset {lastOffset} is below the segment&apos;s base offset.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量越界（始于物理位置 {position}）：最后偏移量 {lastOffset} 小于日志段的基准偏移量。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Files were renamed manually, or parts of two segments are mixed.</source>
-        <translation>文件被手动重命名，或两个日志段的内容混在了一起。</translation>
-    </message>
-    <message>
-        <source>The batches below the base offset.</source>
-        <translation>小于基准偏移量的批次。</translation>
-    </message>
-    <message>
-        <source>Segment offset overflow</source>
-        <translation>日志段偏移量溢出</translation>
-    </message>
-    <message>
-        <source>Indexes store 32-bit offsets relative to the base offset of the segment, so a batch beyond that range cannot be indexed. Since Kafka 2.0, log recovery splits the segment if its last batch overflows. Otherwise recovery fails.</source>
-        <translation>索引存储的是相对于日志段基准偏移量的 32 位相对偏移量，超出此范围的批次无法建立索引。自 Kafka 2.0 起，若最后一个批次溢出，日志恢复会拆分该日志段；否则恢复会失败。</translation>
-    </message>
-    <message>
-        <source>Relative offset</source>
-        <translation>相对偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>Offset overflow in %n batches of segment {segment}, the first at position {position}: relative offset {distance} exceeds 2147483647. The segment must be split before that batch.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量溢出（始于物理位置 {position}）：相对偏移量 {distance} 超过 2147483647。必须在该批次之前拆分日志段。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
-        <translation>Kafka 0.9 至 1.1 从头复制了一个压实主题。</translation>
-    </message>
-    <message>
-        <source>In a compacted topic, the log cleaner cannot clean this segment until it is split.</source>
-        <translation>在压实主题中，此日志段被拆分之前，日志清理器无法清理它。</translation>
-    </message>
-    <message>
-        <source>Split the segment where the relative offset overflows, as log recovery does.</source>
-        <translation>像日志恢复那样，在相对偏移量溢出处拆分日志段。</translation>
-    </message>
-    <message>
-        <source>Overlapping segments</source>
-        <translation>日志段重叠</translation>
-    </message>
-    <message>
-        <source>A segment contains offsets at or above the base offset of the next segment. The two can hold different records for the same offset.</source>
-        <translation>日志段中含有不小于下一个日志段基准偏移量的偏移量。两者在同一偏移量上可能存有不同的记录。</translation>
-    </message>
-    <message>
-        <source>An interrupted segment swap, a restored segment, or mixed files from two replicas.</source>
-        <translation>日志段替换被中断、还原了某个日志段，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Fetches for these offsets read the later segment. A fetch that starts before them can return the records of the earlier one.</source>
-        <translation>拉取这些偏移量时读取的是后一个日志段；从更早位置开始的拉取则可能返回前一个日志段中的记录。</translation>
-    </message>
-    <message>
-        <source>Use leader epochs and producer sequence numbers to decide which range is correct, and remove the other.</source>
-        <translation>根据 Leader Epoch 和生产者序列号判断哪一段正确，并移除另一段。</translation>
-    </message>
-    <message>
-        <source>Offset gap between batches</source>
-        <translation>批次之间存在偏移量空缺</translation>
-    </message>
-    <message>
-        <source>Some offsets have no record. This is normal in a topic that has ever been compacted. In any other topic the records are lost, and consumers skip the gap without an error.</source>
-        <translation>部分偏移量没有对应的记录。对于压实过的主题，这是正常现象；对于其他主题，则说明记录已丢失，消费者会跳过空缺而不报错。</translation>
-    </message>
-    <message>
-        <source>Missing offsets in all gaps</source>
-        <translation>所有空缺中缺失的偏移量数</translation>
-    </message>
-    <message>
-        <source>Log compaction, or a batch that was removed from the log or never reached the disk.</source>
-        <translation>日志压实，或某个批次被从日志中移除、或从未写入磁盘。</translation>
-    </message>
-    <message>
-        <source>Log compaction removes records and never renumbers the remaining ones.</source>
-        <translation>日志压实会移除记录，但不会改变其余记录的偏移量。</translation>
-    </message>
-    <message>
-        <source>Offset gap between segments</source>
-        <translation>日志段之间存在偏移量空缺</translation>
-    </message>
-    <message>
-        <source>Offsets are missing between the end of one segment and the start of the next. A fetch inside the gap returns the next available record without an error.</source>
-        <translation>一个日志段的末尾与下一个日志段的开头之间缺少偏移量。在空缺内拉取会返回下一条可用的记录，不会报错。</translation>
-    </message>
-    <message>
-        <source>A segment was deleted manually, lost its directory entry, or was truncated during the recovery of a missing index.</source>
-        <translation>日志段被手动删除、目录项丢失，或因索引缺失而在日志恢复时被截断。</translation>
-    </message>
-    <message>
-        <source>Missing segment</source>
-        <translation>日志段缺失</translation>
-    </message>
-    <message>
-        <source>Index or snapshot files of a segment exist, but its .log file and its offsets are missing. The broker starts without the segment and deletes the orphaned files.</source>
-        <translation>日志段的索引或快照文件还在，但其 .log 文件和相应的偏移量已缺失。broker 会在缺少该日志段的情况下启动，并删除这些孤立文件。</translation>
-    </message>
-    <message>
-        <source>Orphaned files</source>
-        <translation>孤立文件数</translation>
-    </message>
-    <message>
-        <source>The .log file was deleted manually, or a power failure lost its directory entry (Kafka before 3.0 did not flush the directory).</source>
-        <translation>.log 文件被手动删除，或断电导致其目录项丢失（Kafka 3.0 之前不会对目录刷盘）。</translation>
     </message>
     <message>
         <source>The first segment has a base offset above 0, which is normal once retention has deleted segments. It indicates data loss if checkpoints still refer to earlier offsets.</source>
@@ -3842,714 +2110,8 @@
         <translation>复制文件时请保留其修改时间。</translation>
     </message>
     <message>
-        <source>Index entry</source>
-        <translation>索引项</translation>
-    </message>
-    <message>
-        <source>Offset in the entry</source>
-        <translation>索引项中的偏移量</translation>
-    </message>
-    <message>
-        <source>Position in the entry</source>
-        <translation>索引项中的物理位置</translation>
-    </message>
-    <message>
-        <source>Trailing zero entries</source>
-        <translation>末尾全零索引项数</translation>
-    </message>
-    <message>
-        <source>Following offset</source>
-        <translation>后一个偏移量</translation>
-    </message>
-    <message>
-        <source>Previous position</source>
-        <translation>前一个物理位置</translation>
-    </message>
-    <message>
-        <source>Following position</source>
-        <translation>后一个物理位置</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log.</source>
-        <translation>根据日志重建索引。</translation>
-    </message>
-    <message>
-        <source>Check whether the log has lost records. Then rebuild the index and force log recovery at the next startup.</source>
-        <translation>先确认日志是否丢失了记录，再重建索引，并在下次启动时强制执行日志恢复。</translation>
-    </message>
-    <message>
-        <source>Fetches scan the segment from the beginning. They are slower but correct.</source>
-        <translation>拉取请求会从头扫描该日志段，速度较慢，但结果正确。</translation>
-    </message>
-    <message>
-        <source>Fetches use the index without validating it.</source>
-        <translation>拉取请求直接使用该索引，不做校验。</translation>
-    </message>
-    <message>
-        <source>The log end offset falls back to {segment}, so the broker reuses this segment&apos;s offsets for new records.</source>
-        <translation>日志末端偏移量回退到 {segment}，broker 会把该日志段的偏移量重复分配给新记录。</translation>
-    </message>
-    <message>
-        <source>Except in Kafka 1.1 to 2.2, a missing .index file triggers log recovery of its segment, even after a clean shutdown. That slows startup and truncates the segment at its first corrupt batch, if any.</source>
-        <translation>除 Kafka 1.1 至 2.2 外，缺少 .index 文件会触发该日志段的日志恢复，正常关闭后也是如此。这会拖慢启动；若有损坏的批次，日志段会在第一个损坏处被截断。</translation>
-    </message>
-    <message>
-        <source>Missing offset index: segment {segment} ({logSize}) has no .index file.</source>
-        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件。</translation>
-    </message>
-    <message>
-        <source>Index files were deleted or not copied, or the disk was full.</source>
-        <translation>索引文件被删除或未被复制，或磁盘已满。</translation>
-    </message>
-    <message>
-        <source>Normal: the empty active segment {segment} has no .index file.</source>
-        <translation>正常：空的活跃段 {segment} 没有 .index 文件。</translation>
-    </message>
-    <message>
-        <source>The broker has not created the file yet.</source>
-        <translation>broker 尚未创建该文件。</translation>
-    </message>
-    <message>
-        <source>Missing offset index: segment {segment} ({logSize}) has no .index file, and its log is corrupt. Log recovery truncates a segment at its first corrupt batch.</source>
-        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件，且日志已损坏。日志恢复会在第一个损坏的批次处截断日志段。</translation>
-    </message>
-    <message>
-        <source>Repair the corrupt log first.</source>
-        <translation>先修复损坏的日志。</translation>
-    </message>
-    <message>
-        <source>Orphaned index file</source>
-        <translation>孤立的索引文件</translation>
-    </message>
-    <message>
-        <source>Each index belongs to the .log file with the same base offset. An orphaned index may be the only evidence of a lost segment.</source>
-        <translation>每个索引都属于基准偏移量相同的 .log 文件。孤立的索引可能是日志段丢失的唯一证据。</translation>
-    </message>
-    <message>
-        <source>Orphaned index file: {file} has no matching .log file.</source>
-        <translation>孤立的索引文件：{file} 没有对应的 .log 文件。</translation>
-    </message>
-    <message>
-        <source>An interrupted deletion, a manually removed .log file, or a power failure.</source>
-        <translation>删除过程被中断、.log 文件被手动删除，或发生断电。</translation>
-    </message>
-    <message>
-        <source>Find out why the .log file is missing, then delete the index.</source>
-        <translation>先查明 .log 文件缺失的原因，再删除该索引。</translation>
-    </message>
-    <message>
-        <source>Evidence that the segment existed.</source>
-        <translation>该日志段曾经存在的证据。</translation>
-    </message>
-    <message>
-        <source>Incomplete offset index</source>
-        <translation>偏移量索引不完整</translation>
-    </message>
-    <message>
-        <source>Offset index entries are 8 bytes long. Trailing bytes indicate an interrupted write, so the last entries may be missing or wrong.</source>
-        <translation>偏移量索引的每项为 8 字节。末尾有多余字节说明写入被中断，最后几项可能缺失或有误。</translation>
-    </message>
-    <message>
-        <source>Trailing bytes</source>
-        <translation>末尾多余字节数</translation>
-    </message>
-    <message>
-        <source>Incomplete offset index in segment {segment}: its size, {fileSize}, is not a multiple of 8.</source>
-        <translation>日志段 {segment} 的偏移量索引不完整：大小为 {fileSize}，不是 8 字节的整数倍。</translation>
-    </message>
-    <message>
-        <source>A full disk, an interrupted copy, or a file system repair.</source>
-        <translation>磁盘已满、复制被中断，或文件系统经过修复。</translation>
-    </message>
-    <message>
-        <source>The broker uses the complete entries and ignores the trailing bytes.</source>
-        <translation>broker 使用完整的索引项，忽略末尾多余的字节。</translation>
-    </message>
-    <message>
-        <source>Offset index ends below the base offset</source>
-        <translation>偏移量索引末项小于基准偏移量</translation>
-    </message>
-    <message>
-        <source>A segment has no offsets below its base offset. Such an entry misleads offset lookups, so consumers can skip records.</source>
-        <translation>日志段中不存在小于基准偏移量的偏移量。这样的索引项会误导偏移量查找，消费者可能跳过记录。</translation>
-    </message>
-    <message>
-        <source>Corrupt offset index: its last offset, {entryOffset}, is below base offset {baseOffset}. Consumers can skip records.</source>
-        <translation>偏移量索引损坏：最后一项的偏移量 {entryOffset} 小于基准偏移量 {baseOffset}。消费者可能跳过记录。</translation>
-    </message>
-    <message>
-        <source>Disk corruption, or an index from another segment.</source>
-        <translation>磁盘数据损坏，或索引来自其他日志段。</translation>
-    </message>
-    <message>
-        <source>Offset index ends at the base offset</source>
-        <translation>偏移量索引末项等于基准偏移量</translation>
-    </message>
-    <message>
-        <source>The base offset can only be in the first batch, at position 0. A fetch that uses this entry skips everything before the entry&apos;s position.</source>
-        <translation>基准偏移量只可能位于物理位置 0 的第一个批次中。使用该索引项的拉取请求会跳过其物理位置之前的全部数据。</translation>
-    </message>
-    <message>
-        <source>Corrupt offset index: its last entry maps base offset {baseOffset} to position {entryPosition}. Consumers can skip the records before that position.</source>
-        <translation>偏移量索引损坏：最后一项把基准偏移量 {baseOffset} 映射到物理位置 {entryPosition}。消费者可能跳过该位置之前的记录。</translation>
-    </message>
-    <message>
-        <source>Disk corruption.</source>
-        <translation>磁盘数据损坏。</translation>
-    </message>
-    <message>
-        <source>Preallocated offset index of the active segment</source>
-        <translation>活跃段的预分配偏移量索引</translation>
-    </message>
-    <message>
-        <source>The active segment&apos;s index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker counts them as entries.</source>
-        <translation>活跃段的索引以零预分配，并在正常关闭时裁剪。若存在正常关闭标记文件而这些零仍在，broker 会把它们当作索引项。</translation>
-    </message>
-    <message>
-        <source>Untrimmed offset index: the index of active segment {segment} ({indexSize}) ends in zeros despite a clean shutdown.</source>
-        <translation>偏移量索引未裁剪：虽为正常关闭，活跃段 {segment} 的索引（{indexSize}）仍以零结尾。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file was created manually, or the index was copied from a running broker.</source>
-        <translation>正常关闭标记文件是手动创建的，或索引复制自运行中的 broker。</translation>
-    </message>
-    <message>
-        <source>The broker counts the zeros as entries and rolls the segment if they fill the index. Fetches scan this segment from the beginning.</source>
-        <translation>broker 把这些零当作索引项，若索引因此已满则滚动日志段。拉取请求会从头扫描该日志段。</translation>
-    </message>
-    <message>
-        <source>Normal: the offset index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
-        <translation>正常：活跃段的偏移量索引是预分配的（{indexSize}），以零结尾。</translation>
-    </message>
-    <message>
-        <source>The broker is running, or it did not shut down cleanly.</source>
-        <translation>broker 正在运行，或未正常关闭。</translation>
-    </message>
-    <message>
-        <source>The broker trims an index when it rolls the segment. Remaining zeros count as entries and make fetches scan the segment from the beginning.</source>
-        <translation>broker 在滚动日志段时裁剪索引。残留的零会被当作索引项，使拉取请求从头扫描日志段。</translation>
-    </message>
-    <message>
-        <source>Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) ends in zeros, which slows fetches.</source>
-        <translation>偏移量索引未裁剪：已滚动的日志段 {segment} 的索引（{indexSize}）以零结尾，会拖慢拉取。</translation>
-    </message>
-    <message>
-        <source>An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker.</source>
-        <translation>日志段替换被中断、手动创建了正常关闭标记文件，或复制自运行中的 broker。</translation>
-    </message>
-    <message>
-        <source>Offset index contains only zeros</source>
-        <translation>偏移量索引全为零</translation>
-    </message>
-    <message>
-        <source>The log is large enough to need index entries, but the index has none. Fetches scan the segment from the beginning.</source>
-        <translation>日志已大到需要索引项，但索引中一项也没有。拉取请求会从头扫描日志段。</translation>
-    </message>
-    <message>
-        <source>The offset index of segment {segment} ({indexSize}) contains only zeros, which slows fetches.</source>
-        <translation>日志段 {segment} 的偏移量索引（{indexSize}）全为零，会拖慢拉取。</translation>
-    </message>
-    <message>
-        <source>Offsets out of order in the offset index</source>
-        <translation>偏移量索引中的偏移量乱序</translation>
-    </message>
-    <message>
-        <source>Offset lookups use binary search, which needs increasing offsets. Otherwise a fetch can start too late in the log and skip records.</source>
-        <translation>偏移量查找使用二分查找，要求偏移量递增；否则拉取的起点可能过于靠后，从而跳过记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption.</source>
-        <translation>旧版 broker 写入了重复的偏移量、混用了两个副本的文件，或磁盘数据损坏。</translation>
-    </message>
-    <message>
-        <source>Positions out of order in the offset index</source>
-        <translation>偏移量索引中的物理位置乱序</translation>
-    </message>
-    <message>
-        <source>Positions must increase with offsets. Otherwise fetches start at the wrong place in the log.</source>
-        <translation>物理位置必须随偏移量递增，否则拉取会从日志中错误的位置开始。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: position {positionAfter} follows position {positionBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：物理位置 {positionAfter} 出现在物理位置 {positionBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Disk corruption, or two concatenated index files.</source>
-        <translation>磁盘数据损坏，或两个索引文件被拼接在一起。</translation>
-    </message>
-    <message>
-        <source>Offset index points past the end of the log</source>
-        <translation>偏移量索引指向日志末尾之外</translation>
-    </message>
-    <message>
-        <source>The index refers to data that is not in the log. In the active segment this can reset the log end offset to the base offset, so offsets are reused. In a rolled segment, fetches skip to the next segment.</source>
-        <translation>索引指向了日志中不存在的数据。在活跃段中，这可能使日志末端偏移量回退到基准偏移量，导致偏移量被重复使用；在已滚动的日志段中，拉取会跳到下一个日志段。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: %n entries point outside the complete batches of segment {segment} ({logSize}).</source>
-        <translation>
-            <numerusform>偏移量索引损坏：有 %n 个索引项指向日志段 {segment}（{logSize}）的完整批次之外。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A fetch that uses such an entry continues in the next segment, so consumers skip the records in between.</source>
-        <translation>用到这类索引项的拉取请求会从下一个日志段继续，消费者因此跳过其间的记录。</translation>
-    </message>
-    <message>
-        <source>Offset index points inside a batch</source>
-        <translation>偏移量索引指向批次内部</translation>
-    </message>
-    <message>
-        <source>A fetch that starts inside a batch reads invalid data. It fails with CRC or record size errors even if the log is intact.</source>
-        <translation>从批次内部开始的拉取会读到无效数据，即使日志完好，也会报 CRC 或记录大小错误。</translation>
-    </message>
-    <message>
-        <source>Position of the enclosing batch</source>
-        <translation>所在批次的物理位置</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: no batch starts at position {entryPosition} of segment {segment} (entry {entry}; %n entries affected). Fetches can fail.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：日志段 {segment} 的物理位置 {entryPosition} 不是批次的起点（索引项 {entry}，共 %n 项异常）。拉取可能失败。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A stale index from another version of the segment, or disk corruption.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或磁盘数据损坏。</translation>
-    </message>
-    <message>
-        <source>Offset index entry skips records</source>
-        <translation>偏移量索引项跳过了记录</translation>
-    </message>
-    <message>
-        <source>A fetch starts at the position given by the index. It misses requested records that are stored before that position.</source>
-        <translation>拉取从索引给出的物理位置开始，会漏掉存放在该位置之前的所需记录。</translation>
-    </message>
-    <message>
-        <source>Last offset before that position</source>
-        <translation>该物理位置之前的最后偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after offset {lastOffsetBefore} (entry {entry}; %n entries affected). Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：偏移量 {entryOffset} 被映射到物理位置 {entryPosition}，而该位置在偏移量 {lastOffsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A stale index from another version of the segment, or a bug in an old Kafka version.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或旧版 Kafka 的缺陷。</translation>
-    </message>
-    <message>
-        <source>Harmless offset index mismatch</source>
-        <translation>无害的偏移量索引不匹配</translation>
-    </message>
-    <message>
-        <source>Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports such entries as mismatches, but lookups are correct.</source>
-        <translation>Kafka 2.0 至 3.9.0 及 4.0.0 为一次追加（可含多个批次）的最后偏移量建索引，1.1 及更早版本则使用第一个偏移量。kafka-dump-log.sh 会将这类索引项报告为不匹配，但查找结果正确。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: %n offset index entries of segment {segment} do not hold the last offset of their batch. Lookups are still correct.</source>
-        <translation>
-            <numerusform>正常：日志段 {segment} 有 %n 个偏移量索引项记录的不是所指批次的最后偏移量。查找结果仍然正确。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A follower or the log cleaner appended several batches at once, or an old Kafka version wrote the index.</source>
-        <translation>follower 或日志清理器一次追加了多个批次，或索引由旧版 Kafka 写入。</translation>
-    </message>
-    <message>
-        <source>Offset index entry beyond the last offset</source>
-        <translation>偏移量索引项超出最后偏移量</translation>
-    </message>
-    <message>
-        <source>After a clean shutdown the broker finds the log end offset from the active segment&apos;s last index entry. If no batch reaches that entry&apos;s offset, the log end offset falls back to the base offset.</source>
-        <translation>正常关闭后，broker 根据活跃段的最后一个索引项确定日志末端偏移量。若没有批次达到该项的偏移量，日志末端偏移量会回退到基准偏移量。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stale offset index: it refers to offset {entryOffset}, but segment {segment} ends at offset {lastOffset} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>偏移量索引已过时：它指向偏移量 {entryOffset}，但日志段 {segment} 止于偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The log was truncated, but the index was not.</source>
-        <translation>日志被截断，而索引没有。</translation>
-    </message>
-    <message>
-        <source>Large gap in the offset index</source>
-        <translation>偏移量索引间隔过大</translation>
-    </message>
-    <message>
-        <source>A fetch scans the log from the preceding index entry. A gap of more than 64 times index.interval.bytes is valid but slows fetches.</source>
-        <translation>拉取从前一个索引项开始扫描日志。超过 index.interval.bytes 64 倍的间隔是合法的，但会拖慢拉取。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval}.</source>
-        <translation>
-            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger index.interval.bytes when the segment was written.</source>
-        <translation>Kafka 3.9.1 或 4.0.1 之前的 follower 单次拉取量很大，或写入该日志段时 index.interval.bytes 更大。</translation>
-    </message>
-    <message>
-        <source>Fetches inside a gap are slower but correct.</source>
-        <translation>落在间隔内的拉取速度较慢，但结果正确。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval} (default).</source>
-        <translation>
-            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}（默认值）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Dense offset index</source>
-        <translation>偏移量索引过密</translation>
-    </message>
-    <message>
-        <source>The broker adds an entry after more than index.interval.bytes of data. Closer entries only use more index space.</source>
-        <translation>broker 每写入超过 index.interval.bytes 的数据才添加一个索引项。更密的索引项只会多占用索引空间。</translation>
-    </message>
-    <message>
-        <source>Distance from the previous entry</source>
-        <translation>与前一索引项的距离</translation>
-    </message>
-    <message numerus="yes">
-        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval}. Lookups are still correct.</source>
-        <translation>
-            <numerusform>偏移量索引过密：按 index.interval.bytes={interval} 计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval} (default). Lookups are still correct.</source>
-        <translation>
-            <numerusform>偏移量索引过密：按 index.interval.bytes={interval}（默认值）计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Empty offset index</source>
-        <translation>偏移量索引为空</translation>
-    </message>
-    <message>
-        <source>Empty offset index: segment {segment} holds {logSize} but has no index entries.</source>
-        <translation>偏移量索引为空：日志段 {segment} 有 {logSize} 数据，却没有索引项。</translation>
-    </message>
-    <message>
-        <source>A missing index was recreated as an empty file, or the index was truncated.</source>
-        <translation>缺失的索引被重新创建为空文件，或索引被截断。</translation>
-    </message>
-    <message>
-        <source>segment.index.bytes too small for log recovery</source>
-        <translation>segment.index.bytes 过小，无法完成日志恢复</translation>
-    </message>
-    <message>
-        <source>Log recovery adds an index entry every index.interval.bytes. If the entries exceed segment.index.bytes, recovery fails and the broker does not start.</source>
-        <translation>日志恢复每隔 index.interval.bytes 添加一个索引项。若索引项超出 segment.index.bytes，恢复失败，broker 无法启动。</translation>
-    </message>
-    <message>
-        <source>Index capacity in entries</source>
-        <translation>索引可容纳的项数</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} allows {usable}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit} 只允许 {usable} 个。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Increase segment.index.bytes, or split the segment.</source>
-        <translation>调大 segment.index.bytes，或拆分该日志段。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} (default) allows {usable}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit}（默认值）只允许 {usable} 个。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Active index exceeds segment.index.bytes</source>
-        <translation>活跃段的索引超过 segment.index.bytes</translation>
-    </message>
-    <message>
-        <source>After a clean shutdown the broker resizes the active segment&apos;s indexes to segment.index.bytes. Startup fails if the existing entries do not fit.</source>
-        <translation>正常关闭后，broker 会把活跃段的索引调整为 segment.index.bytes。若容纳不下现有索引项，启动失败。</translation>
-    </message>
-    <message>
-        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes}. The broker cannot resize it.</source>
-        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}。broker 无法调整其大小。</translation>
-    </message>
-    <message>
-        <source>segment.index.bytes was lowered, or the clean shutdown file exists although the indexes were never trimmed.</source>
-        <translation>segment.index.bytes 被调低，或索引从未裁剪却存在正常关闭标记文件。</translation>
-    </message>
-    <message>
-        <source>Increase segment.index.bytes, or remove the clean shutdown file so that log recovery rebuilds the indexes.</source>
-        <translation>调大 segment.index.bytes，或删除正常关闭标记文件，让日志恢复重建索引。</translation>
-    </message>
-    <message>
-        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes} (default). The broker cannot resize it.</source>
-        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（默认值）。broker 无法调整其大小。</translation>
-    </message>
-    <message>
-        <source>Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.</source>
-        <translation>正常：正常关闭后，空的活跃段 {segment} 的偏移量索引为空。</translation>
-    </message>
-    <message>
-        <source>The broker stopped before any record was written to the segment.</source>
-        <translation>broker 停止时，该日志段尚未写入任何记录。</translation>
-    </message>
-    <message>
-        <source>The broker serves stored batches to consumers unchanged.</source>
-        <translation>broker 会把已存储的批次原样提供给消费者。</translation>
-    </message>
-    <message>
-        <source>A third-party client or tool wrote the batch.</source>
-        <translation>该批次由第三方客户端或工具写入。</translation>
-    </message>
-    <message>
-        <source>Producer sequence gap</source>
-        <translation>生产者序列号不连续</translation>
-    </message>
-    <message>
-        <source>A leader rejects batches with out-of-order sequence numbers. A gap in the log means that the leader had lost the producer&apos;s state, or that a batch is missing.</source>
-        <translation>leader 会拒绝序列号乱序的批次。日志中序列号不连续，说明 leader 曾丢失该生产者的状态，或有批次缺失。</translation>
-    </message>
-    <message>
-        <source>Previous sequence number</source>
-        <translation>前一个序列号</translation>
-    </message>
-    <message numerus="yes">
-        <source>Sequence gap at offset {offset}: producer {producerId} jumps from {sequenceBefore} to {baseSequence} (%n batches affected). No offsets are missing.</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处序列号不连续：生产者 {producerId} 从 {sequenceBefore} 跳到 {baseSequence}（共涉及 %n 个批次）。没有偏移量缺失。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The leader had lost or expired the producer&apos;s state.</source>
-        <translation>leader 上该生产者的状态已丢失或过期。</translation>
-    </message>
-    <message>
-        <source>Compare the partition with another replica.</source>
-        <translation>将该分区与其他副本比较。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Missing records before offset {offset}: producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across an offset gap (%n batches affected).</source>
-        <translation>
-            <numerusform>偏移量 {offset} 之前有记录缺失：生产者 {producerId} 的序列号从 {sequenceBefore} 跳到 {baseSequence}，其间的偏移量也不连续（共涉及 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A batch or segment was lost.</source>
-        <translation>有批次或日志段丢失。</translation>
-    </message>
-    <message>
-        <source>Duplicate batch</source>
-        <translation>重复的批次</translation>
-    </message>
-    <message>
-        <source>Two batches of one producer have the same sequence numbers, so a retry was not deduplicated. Consumers read the records twice.</source>
-        <translation>同一生产者的两个批次序列号相同，说明重试未被去重。消费者会读到这些记录两次。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Duplicate batch at offset {offset}: producer {producerId} already wrote sequences {baseSequence} to {lastSequence} (%n batches affected). Consumers read these records twice.</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的批次重复：生产者 {producerId} 已写入过序列号 {baseSequence} 至 {lastSequence}（共涉及 %n 个批次）。消费者会读到这些记录两次。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The producer retried after the leader had lost its producer state.</source>
-        <translation>leader 丢失生产者状态后，生产者进行了重试。</translation>
-    </message>
-    <message>
-        <source>Deduplicate the records in the consuming application.</source>
-        <translation>在消费端应用中对记录去重。</translation>
-    </message>
-    <message>
-        <source>Producer epoch decreases</source>
-        <translation>生产者 Epoch 回退</translation>
-    </message>
-    <message>
-        <source>A lower epoch belongs to a fenced producer instance. Log recovery can fail on it up to Kafka 2.4; later versions log a warning.</source>
-        <translation>较小的 Epoch 属于已被隔离的生产者实例。Kafka 2.4 及更早版本的日志恢复可能因此失败，之后的版本只记录警告。</translation>
-    </message>
-    <message>
-        <source>Previous producer epoch</source>
-        <translation>之前的生产者 Epoch</translation>
-    </message>
-    <message numerus="yes">
-        <source>The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} at offset {offset} (%n batches affected).</source>
-        <translation>
-            <numerusform>生产者 {producerId} 的 Epoch 在偏移量 {offset} 处从 {producerEpochBefore} 回退到 {producerEpoch}（共涉及 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A transaction coordinator bug, or mixed files from two replicas.</source>
-        <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting it, because its log recovery can fail here.</source>
-        <translation>Kafka 2.5 及以上版本无需处理。更早版本的日志恢复可能在此失败，请先升级再启动。</translation>
-    </message>
-    <message>
-        <source>Missing sequence number</source>
-        <translation>缺少序列号</translation>
-    </message>
-    <message>
-        <source>A batch with a producer ID has a sequence number, except for transaction markers and offset commits. Without one the broker cannot deduplicate retries.</source>
-        <translation>除事务标记和偏移量提交外，带生产者 ID 的批次都有序列号。没有序列号，broker 就无法对重试去重。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The batch at offset {offset} has producer ID {producerId} but no sequence number (%n batches affected).</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的批次有生产者 ID {producerId}，但没有序列号（共涉及 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Transactional batch without a producer ID</source>
-        <translation>事务批次缺少生产者 ID</translation>
-    </message>
-    <message>
-        <source>No transaction marker can commit or abort a batch that has no producer ID. A broker rejects such a batch from a client.</source>
-        <translation>没有生产者 ID 的批次无法由任何事务标记提交或中止。broker 会拒绝客户端发来的此类批次。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The batch at offset {offset} is transactional but has no producer ID (%n batches affected).</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的批次是事务批次，但没有生产者 ID（共涉及 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Non-transactional batch inside a transaction</source>
-        <translation>事务中出现非事务批次</translation>
-    </message>
-    <message>
-        <source>A producer with an open transaction may only write transactional batches. Startup fails if the broker replays this batch to rebuild producer state.</source>
-        <translation>有未结束事务的生产者只能写入事务批次。若 broker 为重建生产者状态而重放该批次，启动会失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from offset {firstOffset} (%n batches affected). Log recovery of this segment would fail.</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处是非事务批次：生产者 {producerId} 有始于偏移量 {firstOffset} 的未结束事务（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Two producers with the same ID, or mixed files from two replicas.</source>
-        <translation>两个生产者使用了同一 ID，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>Started at</source>
-        <translation>开始时间</translation>
-    </message>
-    <message>
         <source>Blocked offsets</source>
         <translation>被阻塞的偏移量数</translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n producers affected); read_committed consumers stop at offset {lastStableOffset}.</source>
-        <translation>
-            <numerusform>生产者 {producerId}（Epoch {producerEpoch}）的事务已持续 {age} 未结束（共涉及 %n 个生产者）；read_committed 消费者会停在偏移量 {lastStableOffset}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A lost transaction marker, or a batch that arrived after its transaction had ended.</source>
-        <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
-    </message>
-    <message>
-        <source>Producer {producerId} (epoch {producerEpoch}) has an open transaction from offset {firstOffset}; read_committed consumers wait until it ends.</source>
-        <translation>生产者 {producerId}（Epoch {producerEpoch}）有始于偏移量 {firstOffset} 的未结束事务；read_committed 消费者会等待其结束。</translation>
-    </message>
-    <message>
-        <source>Transaction marker without records</source>
-        <translation>没有对应记录的事务标记</translation>
-    </message>
-    <message>
-        <source>A marker has no effect if its producer has no open transaction in the partition. Coordinators resend markers, and a transaction need not write to every partition that it added.</source>
-        <translation>若生产者在该分区没有未结束的事务，事务标记不起作用。协调器会重发标记，事务也不一定向加入的每个分区写入数据。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: the transaction marker of producer {producerId} at offset {offset} ends no open transaction (first of %n such markers).</source>
-        <translation>
-            <numerusform>正常：生产者 {producerId} 在偏移量 {offset} 处的事务标记没有对应的未结束事务（共 %n 个此类标记）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A retry, an empty transaction, or records removed by log compaction or retention.</source>
-        <translation>重试、空事务，或记录已被日志压实或保留策略删除。</translation>
-    </message>
-    <message>
-        <source>Invalid transaction marker</source>
-        <translation>无效的事务标记</translation>
-    </message>
-    <message>
-        <source>A control batch has a valid CRC but is neither COMMIT nor ABORT. Log recovery can truncate everything after it, and startup fails whenever the batch is replayed.</source>
-        <translation>控制批次的 CRC 正确，但既不是 COMMIT 也不是 ABORT。日志恢复可能截断其后的全部数据，且每次重放该批次都会导致启动失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Invalid transaction marker at offset {offset}: the control batch of producer {producerId} is neither COMMIT nor ABORT (%n batches affected). Log recovery of this segment would fail.</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的事务标记无效：生产者 {producerId} 的控制批次既不是 COMMIT 也不是 ABORT（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Remove the batch before the broker starts.</source>
-        <translation>在 broker 启动前移除该批次。</translation>
-    </message>
-    <message>
-        <source>The transaction marker, so the transaction stays open.</source>
-        <translation>该事务标记；事务将因此保持未结束状态。</translation>
-    </message>
-    <message>
-        <source>A control batch holds one transaction marker. Log compaction can leave it empty, which is normal. If it has several records, only the first counts.</source>
-        <translation>控制批次包含一个事务标记。日志压实可能使其变空，这是正常的；若有多条记录，只有第一条有效。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The control batch at offset {offset} has {recordsCount} records instead of 1 (%n batches affected).</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的控制批次有 {recordsCount} 条记录，应为 1 条（共涉及 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker uses the first record as the transaction marker.</source>
-        <translation>broker 把第一条记录用作事务标记。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: the control batch at offset {offset} is empty (first of %n such batches). Log compaction removed its transaction marker.</source>
-        <translation>
-            <numerusform>正常：偏移量 {offset} 处的控制批次为空（共 %n 个此类批次）。日志压实已移除其事务标记。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Log compaction keeps the batch header to preserve the producer&apos;s epoch.</source>
-        <translation>日志压实保留批次头，以保存生产者的 Epoch。</translation>
-    </message>
-    <message>
-        <source>Too many producers to check</source>
-        <translation>生产者过多，无法检查</translation>
-    </message>
-    <message>
-        <source>Seglens tracks a limited number of producers to bound its memory use. Beyond that limit, transactions and producer snapshots are not fully checked.</source>
-        <translation>为限制内存占用，Seglens 只跟踪有限数量的生产者。超出上限后，事务和生产者快照不会得到完整检查。</translation>
-    </message>
-    <message>
-        <source>The log has more than {limit} producers. Transactions and producer snapshots were not fully checked from offset {from}.</source>
-        <translation>日志中的生产者超过 {limit} 个。自偏移量 {from} 起，事务和生产者快照未得到完整检查。</translation>
-    </message>
-    <message>
-        <source>Applications create many short-lived producers.</source>
-        <translation>应用创建了大量短生命周期的生产者。</translation>
-    </message>
-    <message>
-        <source>The broker keeps each producer&apos;s state in memory until it expires.</source>
-        <translation>broker 会把每个生产者的状态保存在内存中，直到其过期。</translation>
     </message>
     <message>
         <source>Rebuild the producer snapshot from the log.</source>
@@ -4806,454 +2368,6 @@
         <translation>将该文件移出分区目录。</translation>
     </message>
     <message>
-        <source>Timestamp in the entry</source>
-        <translation>索引项中的时间戳</translation>
-    </message>
-    <message>
-        <source>Timestamp lookups use the index without validating it and can return wrong offsets.</source>
-        <translation>按时间戳查找时直接使用该索引，不做校验，可能返回错误的偏移量。</translation>
-    </message>
-    <message>
-        <source>Retention and timestamp lookups use the modification time of the .log file as the segment&apos;s largest timestamp.</source>
-        <translation>保留策略和按时间戳查找会把 .log 文件的修改时间当作该日志段的最大时间戳。</translation>
-    </message>
-    <message>
-        <source>A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or mixed files from two replicas.</source>
-        <translation>Kafka 4.0.1 和 4.1.0 已修复的竞态条件（KAFKA-19407），或混用了两个副本的文件。</translation>
-    </message>
-    <message>
-        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Timestamp lookups can skip the segment.</source>
-        <translation>日志段 {segment} 的时间索引以零结尾，broker 会将其读作 1970 年。按时间戳查找可能跳过该日志段。</translation>
-    </message>
-    <message>
-        <source>The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
-        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
-    </message>
-    <message>
-        <source>The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
-        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}（默认值）。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
-    </message>
-    <message>
-        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Retention can delete the segment at its next check.</source>
-        <translation>日志段 {segment} 的时间索引以零结尾，broker 会将其读作 1970 年。保留策略可能在下次检查时删除该日志段。</translation>
-    </message>
-    <message>
-        <source>Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.</source>
-        <translation>若不重建索引，该日志段一旦成为最旧的日志段就会被保留策略删除。</translation>
-    </message>
-    <message>
-        <source>Retention counts the segment&apos;s age from {entryTimestamp} and can delete it too early.</source>
-        <translation>保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能过早将其删除。</translation>
-    </message>
-    <message>
-        <source>Time-based retention counts the segment&apos;s age from {entryTimestamp}, so it can keep this and all later segments too long.</source>
-        <translation>基于时间的保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能使它及之后的所有日志段保留过久。</translation>
-    </message>
-    <message>
-        <source>Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.</source>
-        <translation>时间索引有误：它止于 {entryTimestamp}，但日志段 {segment} 的有效批次都没有时间戳。</translation>
-    </message>
-    <message>
-        <source>Outside log recovery the broker replaces a missing .timeindex with an empty file. Retention then uses the modification time of the .log file, which copying can change.</source>
-        <translation>若不执行日志恢复，broker 只会用空文件代替缺失的 .timeindex。此后保留策略依据 .log 文件的修改时间，而复制可能改变该时间。</translation>
-    </message>
-    <message>
-        <source>Missing time index: segment {segment} has no .timeindex file, although it has a record from {maxTimestamp}.</source>
-        <translation>缺少时间索引：日志段 {segment} 有 {maxTimestamp} 的记录，却没有 .timeindex 文件。</translation>
-    </message>
-    <message>
-        <source>Index files were deleted or not copied.</source>
-        <translation>索引文件被删除或未被复制。</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log, preserving the modification time of the .log file.</source>
-        <translation>根据日志重建索引，并保持 .log 文件的修改时间不变。</translation>
-    </message>
-    <message>
-        <source>Normal: the empty active segment {segment} has no .timeindex file.</source>
-        <translation>正常：空的活跃段 {segment} 没有 .timeindex 文件。</translation>
-    </message>
-    <message>
-        <source>Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.</source>
-        <translation>正常：日志段 {segment} 没有 .timeindex 文件，其中也未发现时间戳。</translation>
-    </message>
-    <message>
-        <source>The segment predates Kafka 0.10.1, or its empty time index was not copied.</source>
-        <translation>该日志段写于 Kafka 0.10.1 之前，或其空的时间索引未被复制。</translation>
-    </message>
-    <message>
-        <source>Empty time index</source>
-        <translation>时间索引为空</translation>
-    </message>
-    <message>
-        <source>A rolled segment&apos;s time index ends with its largest timestamp. If the index is empty, retention uses the modification time of the .log file instead.</source>
-        <translation>已滚动日志段的时间索引以其最大时间戳结尾。若索引为空，保留策略会改用 .log 文件的修改时间。</translation>
-    </message>
-    <message>
-        <source>Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.</source>
-        <translation>时间索引为空：日志段 {segment} 的时间戳最大为 {maxTimestamp}，却没有索引项。</translation>
-    </message>
-    <message>
-        <source>The broker recreated a missing .timeindex as an empty file.</source>
-        <translation>broker 把缺失的 .timeindex 重新创建成了空文件。</translation>
-    </message>
-    <message>
-        <source>Incomplete time index</source>
-        <translation>时间索引不完整</translation>
-    </message>
-    <message>
-        <source>Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, so the last entry, which retention relies on, may be missing.</source>
-        <translation>时间索引的每项为 12 字节。末尾有多余字节说明写入被中断，保留策略所依据的最后一项可能缺失。</translation>
-    </message>
-    <message>
-        <source>Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.</source>
-        <translation>日志段 {segment} 的时间索引不完整：大小为 {fileSize}，不是 12 字节的整数倍。</translation>
-    </message>
-    <message>
-        <source>A full disk or an interrupted copy.</source>
-        <translation>磁盘已满或复制被中断。</translation>
-    </message>
-    <message>
-        <source>Preallocated time index of the active segment</source>
-        <translation>活跃段的预分配时间索引</translation>
-    </message>
-    <message>
-        <source>The active segment&apos;s time index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker dates the segment to 1970 and retention can delete it.</source>
-        <translation>活跃段的时间索引以零预分配，并在正常关闭时裁剪。若存在正常关闭标记文件而这些零仍在，broker 会认为该日志段属于 1970 年，保留策略可能将其删除。</translation>
-    </message>
-    <message>
-        <source>Rebuild the index and force log recovery at the next startup.</source>
-        <translation>重建索引，并在下次启动时强制执行日志恢复。</translation>
-    </message>
-    <message>
-        <source>Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
-        <translation>正常：活跃段的时间索引是预分配的（{indexSize}），以零结尾。</translation>
-    </message>
-    <message>
-        <source>The broker takes a segment&apos;s largest timestamp from its last time index entry. Zeros mean 1970, so time-based retention treats the segment as expired, however new its records are.</source>
-        <translation>broker 从时间索引的最后一项获取日志段的最大时间戳。零表示 1970 年，因此无论记录多新，基于时间的保留策略都会认为该日志段已过期。</translation>
-    </message>
-    <message>
-        <source>A manually created clean shutdown file, an interrupted segment swap, or a crash after the recovery point had passed the segment.</source>
-        <translation>手动创建了正常关闭标记文件、日志段替换被中断，或在恢复点越过该日志段后发生崩溃。</translation>
-    </message>
-    <message>
-        <source>Time index ends before its first timestamp</source>
-        <translation>时间索引末项早于首项</translation>
-    </message>
-    <message>
-        <source>Timestamps in a time index must increase. Retention and timestamp lookups treat the last one as the segment&apos;s largest.</source>
-        <translation>时间索引中的时间戳必须递增。保留策略和按时间戳查找都把最后一个当作日志段的最大时间戳。</translation>
-    </message>
-    <message>
-        <source>Corrupt time index in segment {segment}: its last timestamp, {entryTimestamp}, is earlier than its first, {firstTimestamp}.</source>
-        <translation>日志段 {segment} 的时间索引损坏：最后一个时间戳 {entryTimestamp} 早于第一个时间戳 {firstTimestamp}。</translation>
-    </message>
-    <message>
-        <source>Timestamps out of order in the time index</source>
-        <translation>时间索引中的时间戳乱序</translation>
-    </message>
-    <message>
-        <source>Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return wrong offsets.</source>
-        <translation>按时间戳查找使用二分查找，要求时间戳递增，否则可能返回错误的偏移量。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt time index: timestamp {entryTimestamp} is out of order (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>时间索引损坏：时间戳 {entryTimestamp} 乱序（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offsets out of order in the time index</source>
-        <translation>时间索引中的偏移量乱序</translation>
-    </message>
-    <message>
-        <source>Offsets in a time index must not decrease. Appends to the active segment can fail if the offset of its last entry is too high.</source>
-        <translation>时间索引中的偏移量不得减小。若活跃段最后一项的偏移量过大，追加可能失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>时间索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The last entry is beyond the log end offset, so appends and replication can fail.</source>
-        <translation>最后一个索引项超出了日志末端偏移量，追加和复制可能失败。</translation>
-    </message>
-    <message>
-        <source>Time index entry below the base offset</source>
-        <translation>时间索引项小于基准偏移量</translation>
-    </message>
-    <message>
-        <source>A segment has no offsets below its base offset. Timestamp lookups that use such an entry can return wrong offsets.</source>
-        <translation>日志段中不存在小于基准偏移量的偏移量。用到这类索引项的时间戳查找可能返回错误的偏移量。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt time index: offset {entryOffset} is below base offset {segment} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>时间索引损坏：偏移量 {entryOffset} 小于基准偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Time index refers to a missing offset</source>
-        <translation>时间索引指向不存在的偏移量</translation>
-    </message>
-    <message>
-        <source>Each entry records the offset at which a timestamp was first reached. If no batch contains that offset, the index is from another version of the segment.</source>
-        <translation>每个索引项记录首次达到某时间戳时的偏移量。若没有批次包含该偏移量，说明索引属于该日志段的另一个版本。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stale time index: offset {entryOffset} is not in segment {segment} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>时间索引已过时：偏移量 {entryOffset} 不在日志段 {segment} 中（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The index predates a truncation or log compaction.</source>
-        <translation>该索引生成于截断或日志压实之前。</translation>
-    </message>
-    <message>
-        <source>Time index does not match the log</source>
-        <translation>时间索引与日志不一致</translation>
-    </message>
-    <message>
-        <source>Each entry holds the largest timestamp so far and an offset in the batch that reached it. If the log disagrees, timestamp lookups can return wrong offsets.</source>
-        <translation>每个索引项记录到目前为止的最大时间戳，以及达到该时间戳的批次中的偏移量。若与日志不一致，按时间戳查找可能返回错误的偏移量。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}; %n entries affected). The largest timestamp up to that batch is {logTimestamp}.</source>
-        <translation>
-            <numerusform>时间索引不匹配：{entryTimestamp} 与偏移量 {entryOffset} 不对应（索引项 {entry}，共 %n 项异常）。截至该批次的最大时间戳为 {logTimestamp}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A stale index from another version of the segment, or an edited log.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或日志被修改过。</translation>
-    </message>
-    <message>
-        <source>Time index ends too early</source>
-        <translation>时间索引末项过早</translation>
-    </message>
-    <message>
-        <source>Time-based retention uses a rolled segment&apos;s last time index entry. If that is older than the newest record, the segment can be deleted too early.</source>
-        <translation>基于时间的保留策略依据已滚动日志段的最后一个时间索引项。若它早于最新的记录，日志段可能被过早删除。</translation>
-    </message>
-    <message>
-        <source>The time index of segment {segment} ends too early: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
-        <translation>日志段 {segment} 的时间索引末项过早：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
-    </message>
-    <message>
-        <source>The last entry was lost in a crash, or the index is older than the log.</source>
-        <translation>最后一个索引项在崩溃中丢失，或索引比日志旧。</translation>
-    </message>
-    <message>
-        <source>Time index ends too late</source>
-        <translation>时间索引末项过晚</translation>
-    </message>
-    <message>
-        <source>Time-based retention uses a segment&apos;s last time index entry. If that is newer than every record, this and all later segments can be kept too long.</source>
-        <translation>基于时间的保留策略依据日志段的最后一个时间索引项。若它晚于所有记录，该日志段及之后的所有日志段都可能保留过久。</translation>
-    </message>
-    <message>
-        <source>The time index of segment {segment} ends too late: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
-        <translation>日志段 {segment} 的时间索引末项过晚：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
-    </message>
-    <message>
-        <source>The log was truncated without its index, or the index is corrupt.</source>
-        <translation>日志被截断而索引没有，或索引已损坏。</translation>
-    </message>
-    <message>
-        <source>Rebuild the transaction index from the log.</source>
-        <translation>根据日志重建事务索引。</translation>
-    </message>
-    <message>
-        <source>The broker uses the index to tell read_committed consumers which records to skip, without comparing it with the log.</source>
-        <translation>broker 依据该索引告知 read_committed 消费者应跳过哪些记录，不会与日志核对。</translation>
-    </message>
-    <message>
-        <source>Incomplete transaction index</source>
-        <translation>事务索引不完整</translation>
-    </message>
-    <message>
-        <source>Transaction index entries are 34 bytes long. An incomplete entry hides an aborted transaction from consumers and misaligns any entries appended after it.</source>
-        <translation>事务索引的每项为 34 字节。不完整的索引项会使消费者无从得知某个已中止的事务，并使之后追加的索引项错位。</translation>
-    </message>
-    <message>
-        <source>Incomplete transaction index in segment {segment}: its size, {fileSize}, is not a multiple of 34.</source>
-        <translation>日志段 {segment} 的事务索引不完整：大小为 {fileSize}，不是 34 字节的整数倍。</translation>
-    </message>
-    <message>
-        <source>The broker appends the next aborted transaction after the trailing bytes, so all new entries are misread.</source>
-        <translation>broker 会把下一个已中止的事务追加在多余字节之后，导致所有新索引项被错误解析。</translation>
-    </message>
-    <message>
-        <source>Unknown transaction index version</source>
-        <translation>未知的事务索引版本</translation>
-    </message>
-    <message>
-        <source>Every entry must have version 0. The broker reads all entries at startup, and another version can make startup fail.</source>
-        <translation>每个索引项的版本都必须为 0。broker 启动时会读取所有索引项，其他版本可能导致启动失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt transaction index in segment {segment}: version {version} instead of 0 (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引损坏：版本为 {version}，应为 0（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Disk corruption, or entries appended after an incomplete entry.</source>
-        <translation>磁盘数据损坏，或在不完整的索引项之后追加了索引项。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry below the base offset</source>
-        <translation>事务索引项小于基准偏移量</translation>
-    </message>
-    <message>
-        <source>Each entry refers to an ABORT marker in its own segment. An entry below the base offset triggers log recovery of the segment, which also deletes later producer snapshots.</source>
-        <translation>每个索引项对应本日志段中的一个 ABORT 标记。小于基准偏移量的索引项会触发该日志段的日志恢复，并删除之后的生产者快照。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt transaction index: last offset {lastOffset} is below base offset {segment} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>事务索引损坏：最后偏移量 {lastOffset} 小于基准偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Entries are sorted by the offset of their ABORT marker. An entry that is out of order is wrong or duplicated.</source>
-        <translation>索引项按 ABORT 标记的偏移量排序。乱序的索引项要么有误，要么重复。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt transaction index in segment {segment}: last offset {offsetAfter} follows last offset {offsetBefore} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引损坏：最后偏移量 {offsetAfter} 出现在最后偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Interrupted log recovery, or disk corruption.</source>
-        <translation>日志恢复被中断，或磁盘数据损坏。</translation>
-    </message>
-    <message>
-        <source>Invalid offset range in the transaction index</source>
-        <translation>事务索引中的偏移量范围无效</translation>
-    </message>
-    <message>
-        <source>A transaction cannot start after its ABORT marker. With such an entry, read_committed consumers can see aborted records.</source>
-        <translation>事务不可能在其 ABORT 标记之后才开始。存在这样的索引项时，read_committed 消费者可能读到已中止的记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt transaction index in segment {segment}: first offset {firstOffset} is above last offset {lastOffset} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引损坏：第一个偏移量 {firstOffset} 大于最后偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Transaction index does not match the log</source>
-        <translation>事务索引与日志不一致</translation>
-    </message>
-    <message>
-        <source>read_committed consumers skip the records that the transaction index lists as aborted. A wrong entry can make them skip committed records.</source>
-        <translation>read_committed 消费者会跳过事务索引列为已中止的记录。错误的索引项可能使其跳过已提交的记录。</translation>
-    </message>
-    <message>
-        <source>First offset according to the log</source>
-        <translation>根据日志得出的第一个偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} (entry {entry}; %n entries affected). read_committed consumers can skip committed records.</source>
-        <translation>
-            <numerusform>事务索引有误：生产者 {producerId} 在偏移量 {lastOffset} 处没有 ABORT 标记（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The index predates a truncation or belongs to another log.</source>
-        <translation>该索引生成于截断之前，或属于其他日志。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: an aborted transaction starts at offset {expectedFirstOffset}, not {firstOffset} (entry {entry}; %n entries affected). read_committed consumers can skip committed records.</source>
-        <translation>
-            <numerusform>事务索引有误：已中止的事务始于偏移量 {expectedFirstOffset}，而非 {firstOffset}（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Aborted transaction missing from the index</source>
-        <translation>索引中缺少已中止的事务</translation>
-    </message>
-    <message>
-        <source>Consumers learn about aborted transactions only from the transaction index. They read a transaction that is missing there as committed, without any error.</source>
-        <translation>消费者只能通过事务索引得知已中止的事务。索引中缺少的事务会被当作已提交读取，且不会报错。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The transaction index of segment {segment} lacks %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引缺少 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction.</source>
-        <translation>.txnindex 文件被删除、未被复制，或被日志压实错误地重写。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Missing transaction index: segment {segment} has %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>缺少事务索引：日志段 {segment} 有 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset} (%n entries affected). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>事务索引有误：已中止的事务始于偏移量 {firstOffset}，而非 {indexedOffset}（共 %n 项异常）。read_committed 消费者会读到已中止的记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Wrong last stable offset in the transaction index</source>
-        <translation>事务索引中的最后稳定偏移量有误</translation>
-    </message>
-    <message>
-        <source>An entry&apos;s last stable offset tells the broker when to stop searching for aborted transactions. If it is too high, some can be missed; if it is too low, the search only takes longer.</source>
-        <translation>broker 根据索引项的最后稳定偏移量决定何时停止查找已中止的事务。该值过大可能漏掉事务；过小只会使查找变慢。</translation>
-    </message>
-    <message>
-        <source>Last stable offset according to the log</source>
-        <translation>根据日志得出的最后稳定偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} should be {expectedLastStableOffset} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引有误：最后稳定偏移量为 {lastStableOffset}，应为 {expectedLastStableOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A bug in an old Kafka version, or disk corruption.</source>
-        <translation>旧版 Kafka 的缺陷，或磁盘数据损坏。</translation>
-    </message>
-    <message>
-        <source>Transaction index entry beyond the last offset</source>
-        <translation>事务索引项超出最后偏移量</translation>
-    </message>
-    <message>
-        <source>Each entry refers to an ABORT marker in its own segment. An entry beyond the last offset is from another version of the segment.</source>
-        <translation>每个索引项对应本日志段中的一个 ABORT 标记。超出最后偏移量的索引项属于该日志段的另一个版本。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stale transaction index: it refers to offset {lastOffset}, but segment {segment} has no offset above {segmentLastOffset} (entry {entry}; %n entries affected).</source>
-        <translation>
-            <numerusform>事务索引已过时：它指向偏移量 {lastOffset}，但日志段 {segment} 没有大于 {segmentLastOffset} 的偏移量（索引项 {entry}，共 %n 项异常）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A segment without aborted transactions needs no transaction index. An empty file is harmless.</source>
-        <translation>没有已中止事务的日志段不需要事务索引，空文件无害。</translation>
-    </message>
-    <message>
-        <source>Normal: the transaction index of segment {segment} is empty.</source>
-        <translation>正常：日志段 {segment} 的事务索引为空。</translation>
-    </message>
-    <message>
-        <source>Log recovery found no aborted transactions.</source>
-        <translation>日志恢复未发现已中止的事务。</translation>
-    </message>
-    <message>
         <source>The broker does not need snapshots at or below the log start offset. It deletes them at startup.</source>
         <translation>broker 不需要小于或等于日志起始偏移量的快照，会在启动时将其删除。</translation>
     </message>
@@ -5366,18 +2480,6 @@
     <message>
         <source>There is no partition directory to check.</source>
         <translation>没有可检查的分区目录。</translation>
-    </message>
-    <message>
-        <source>Only the selected checks or files are covered.</source>
-        <translation>仅涵盖所选的检查项或文件。</translation>
-    </message>
-    <message>
-        <source>Batches were not read, only file names, sizes and the ends of files.</source>
-        <translation>未读取批次，仅读取了文件名、大小和文件首尾。</translation>
-    </message>
-    <message>
-        <source>Records were not decoded, only batch headers and checksums were read.</source>
-        <translation>未解码记录，仅读取了批次头和校验和。</translation>
     </message>
     <message>
         <source>The root files of the log dir are not here: checkpoints and the clean shutdown file were not checked.</source>
@@ -5656,10 +2758,6 @@
         <translation>日志加载后，%1 未通过完整性检查。</translation>
     </message>
     <message>
-        <source>Splitting segment %1 fails at position %2, where there is no valid batch.</source>
-        <translation>拆分日志段 %1 在物理位置 %2 处失败，该处没有有效批次。</translation>
-    </message>
-    <message>
         <source>Acknowledged records are missing or corrupt.</source>
         <translation>已确认的记录缺失或损坏。</translation>
     </message>
@@ -5862,150 +2960,6 @@
     <message>
         <source>The copy needs at most %1; free space is %2.</source>
         <translation>拷贝最多占用 %1，可用空间为 %2。</translation>
-    </message>
-    <message>
-        <source>Neither A nor B contains any batches.</source>
-        <translation>A 和 B 都没有批次。</translation>
-    </message>
-    <message>
-        <source>A and B contain the same records up to offset %1, but batched or encoded differently (batches affected: %2 in A, %3 in B).</source>
-        <translation>A 和 B 到偏移量 %1 为止的记录相同，但分批或编码方式不同（涉及 A 的 %2 个批次、B 的 %3 个批次）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>A and B contain the same %n batches, up to offset %1.</source>
-        <translation>
-            <numerusform>A 和 B 的 %n 个批次相同，直到偏移量 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A and B match where they overlap; %1 continues to offset %2, %3 ends before offset %4.</source>
-        <translation>A 和 B 都有记录的部分一致；%1 延续到偏移量 %2，%3 在偏移量 %4 之前结束。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has the newer records. The records of %2 before offset %3 precede the log of %1, in the range that retention deletes.</source>
-        <translation>保留 %1：它有较新的记录。%2 在偏移量 %3 之前的记录早于 %1 的日志，属于保留策略删除的范围。</translation>
-    </message>
-    <message>
-        <source>A and B match where they overlap and end at the same offset; %1 starts earlier, at offset %2, and %3 at offset %4.</source>
-        <translation>A 和 B 都有记录的部分一致，直到末尾；%1 开始得更早，始于偏移量 %2，%3 始于偏移量 %4。</translation>
-    </message>
-    <message>
-        <source>A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.</source>
-        <translation>除压实会移除的记录外，A 和 B 相同：A 缺少 %1 条记录，B 缺少 %2 条。</translation>
-    </message>
-    <message>
-        <source>Either can be kept: replicas are compacted at different times, and compaction removes superseded records, old tombstones and transaction markers.</source>
-        <translation>保留哪一份都可以：压实会移除已有同键较新记录的记录、旧的墓碑记录和事务标记，而各副本压实的时间不同。</translation>
-    </message>
-    <message>
-        <source>Only %1 of the missing records were examined, so compaction may not explain all of them.</source>
-        <translation>缺失的记录只查看了 %1 条，因此不知道是否全部由压实移除。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has everything in %2, except records that compaction removes, and more.</source>
-        <translation>保留 %1：它拥有 %2 的全部内容（压实会移除的记录除外），而且更多。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has everything in %2, and more.</source>
-        <translation>保留 %1：%2 有的它都有，而且更多。</translation>
-    </message>
-    <message>
-        <source>Both are missing records that compaction would not remove: %1 in A, first at offset %2; %3 in B, first at offset %4.</source>
-        <translation>两者各缺少压实不会移除的记录：A 缺少 %1 条，第一个偏移量是 %2；B 缺少 %3 条，第一个偏移量是 %4。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: neither has all records.</source>
-        <translation>仅凭文件无法决定保留哪一份：两者的记录都不全。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is missing %n records in the middle of its log that compaction would not remove, starting at offset %2.</source>
-        <translation>
-            <numerusform>%1 的日志中间缺少 %n 条压实不会移除的记录，从偏移量 %2 起。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keep %1: it has these records, and no newer records with the same keys. Compaction also removes aborted records, which this comparison does not identify.</source>
-        <translation>保留 %1：它有这些记录，且没有键相同的较新记录。日志压实也会移除已中止事务的记录，本次比较无法识别这类记录。</translation>
-    </message>
-    <message>
-        <source>A and B match except for corrupt data in both, first at offset %1.</source>
-        <translation>除损坏外 A 和 B 一致；两者都有损坏，第一处在偏移量 %1。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: each has records that the other has lost. Run salvage on both to see what can be recovered.</source>
-        <translation>仅凭文件无法决定保留哪一份：每一份都有另一份已丢失的记录。请对两者运行 salvage，查看可恢复的数据。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: both have lost the records at these offsets.</source>
-        <translation>仅凭文件无法决定保留哪一份：两者都已丢失这些偏移量的记录。</translation>
-    </message>
-    <message>
-        <source>A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.</source>
-        <translation>除损坏的数据外 A 和 B 一致：%2 从偏移量 %1 起有损坏，而 %3 在该处完好。</translation>
-    </message>
-    <message>
-        <source>A and B match where they overlap; %1 ends before offset %2, %3 continues to offset %4 with corrupt data starting at offset %5.</source>
-        <translation>A 和 B 都有记录的部分一致；%1 在偏移量 %2 之前结束，%3 延续到偏移量 %4，从偏移量 %5 起有损坏。</translation>
-    </message>
-    <message>
-        <source>A and B contain the same valid batches up to the end of %1, before offset %2; after that, %3 has only corrupt data.</source>
-        <translation>A 和 B 的完整批次相同，直到 %1 在偏移量 %2 之前的末尾；其后 %3 只有损坏内容。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: %1 is intact, but %2 has records that it lacks. Run salvage on %2 to recover them.</source>
-        <translation>仅凭文件无法决定保留哪一份：%1 完整，但 %2 有它缺少的记录。对 %2 进行抢救可留住这些记录。</translation>
-    </message>
-    <message>
-        <source>Keep %1: it has everything that is intact in %2.</source>
-        <translation>保留 %1：%2 中完整的内容它都有。</translation>
-    </message>
-    <message>
-        <source>A and B differ at offset %1 and match again from offset %2.</source>
-        <translation>A 和 B 从偏移量 %1 起不同，从偏移量 %2 起又相同。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: diverged replicas do not converge again by themselves, so one of the two was modified afterwards.</source>
-        <translation>仅凭文件无法决定保留哪一份：副本分叉后不会自行重新一致，因此两者之一事后被更改过。</translation>
-    </message>
-    <message>
-        <source>A and B diverge at offset %1: they contain different records from there on.</source>
-        <translation>A 和 B 从偏移量 %1 起分叉：从该处起两者的记录不同。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: the batches carry no leader epoch.</source>
-        <translation>仅凭文件无法决定保留哪一份：批次没有 Leader Epoch。</translation>
-    </message>
-    <message>
-        <source>A and B diverge at offset %1: %2 continues in leader epoch %3; %4 ends there, at the start of its leader epoch %5.</source>
-        <translation>A 和 B 从偏移量 %1 起分叉：%2 以 Leader Epoch %3 延续；%4 在该处结束，从该处起处于 Leader Epoch %5。</translation>
-    </message>
-    <message>
-        <source>A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.</source>
-        <translation>A 和 B 从偏移量 %1 起分叉：从该处起 A 的记录属于 Leader Epoch %2，B 的属于 Epoch %3。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: an epoch has one leader, so one of the two was modified afterwards, or written by a leader without this epoch&apos;s records.</source>
-        <translation>仅凭文件无法决定保留哪一份：一个 Epoch 只有一个 leader，因此两者之一事后被更改过，或由没有该 Epoch 记录的 leader 写入。</translation>
-    </message>
-    <message>
-        <source>The files do not show which one to keep: %1 has the newer epoch where they diverge, but %3 has the latest epoch overall, %2.</source>
-        <translation>仅凭文件无法决定保留哪一份：在分叉处 %1 的 Epoch 较新，但最新的 Epoch %2 在 %3 中。</translation>
-    </message>
-    <message>
-        <source>Keep %1: its leader epoch is newer. As its follower, %2 would be truncated to offset %3.</source>
-        <translation>保留 %1：它的 Leader Epoch 较新。%2 作为其 follower 会被截断到偏移量 %3。</translation>
-    </message>
-    <message>
-        <source>The high watermark of %1 is %2, so none of the truncated records were committed on that replica.</source>
-        <translation>%1 的高水位是 %2，因此被截断的记录在该副本上都未提交。</translation>
-    </message>
-    <message>
-        <source>The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica but would be truncated, as after an unclean leader election.</source>
-        <translation>%1 的高水位是 %2：偏移量 %3 至 %4 在该副本上已提交，但仍会被截断，与 unclean leader 选举之后一样。</translation>
-    </message>
-    <message>
-        <source>%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches out of order: %4.</source>
-        <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
     </message>
     <message>
         <source>The entry extends %1 past the end.</source>
@@ -6472,80 +3426,6 @@
         <translation>正常关闭时的 broker Epoch。对日志恢复而言，只看该文件是否存在。</translation>
     </message>
     <message>
-        <source>To be deleted: it ends below the log start offset %1.</source>
-        <translation>将删除：其所有偏移量都小于日志起始偏移量 %1。</translation>
-    </message>
-    <message>
-        <source>To be deleted: the log still reaches retention.bytes %1 without it.</source>
-        <translation>将删除：删除后日志大小仍不低于 retention.bytes %1。</translation>
-    </message>
-    <message>
-        <source>To be deleted: it has no timestamps, and its .log file was last modified at %1, more than retention.ms %2 ago.</source>
-        <translation>将删除：没有时间戳，其 .log 文件最后修改于 %1，已超过 retention.ms %2。</translation>
-    </message>
-    <message>
-        <source>To be deleted: its largest timestamp is %1, more than retention.ms %2 ago.</source>
-        <translation>将删除：最大时间戳为 %1，已超过 retention.ms %2。</translation>
-    </message>
-    <message>
-        <source>Retained: an empty active segment is never deleted.</source>
-        <translation>不删除：空的活跃段从不删除。</translation>
-    </message>
-    <message>
-        <source>Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.</source>
-        <translation>不删除：之前的日志段 %1 被保留，而删除在第一个被保留的日志段处停止。</translation>
-    </message>
-    <message>
-        <source>Retained: there is no time or size limit.</source>
-        <translation>不删除：时间和大小都没有限制。</translation>
-    </message>
-    <message>
-        <source>Retained: the cleanup policy is compact only, so only segments below the log start offset are deleted.</source>
-        <translation>不删除：只启用了压实；只有在日志起始偏移量之前结束的日志段才会删除。</translation>
-    </message>
-    <message>
-        <source>Topic retention does not apply to the metadata log; its segments are deleted based on snapshots.</source>
-        <translation>主题的保留策略不适用于元数据日志；其日志段依据快照删除。</translation>
-    </message>
-    <message>
-        <source>Retained until %1: it has no timestamps, and its .log file was last modified at %2.</source>
-        <translation>%1 之前不删除：它不含时间信息，其 .log 最后写入于 %2。</translation>
-    </message>
-    <message>
-        <source>Retained until %1: its largest timestamp, %2, is in the future and blocks the deletion of all later segments.</source>
-        <translation>%1 之前不删除：其最新记录的时间 %2 在未来，并使其后的所有日志段都无法删除。</translation>
-    </message>
-    <message>
-        <source>Retained until %1: its largest timestamp is %2.</source>
-        <translation>%1 之前不删除：其最新记录的时间为 %2。</translation>
-    </message>
-    <message>
-        <source>Retained for an unknown time: this segment or an earlier one has no timestamp.</source>
-        <translation>不删除，期限未知：此日志段或之前的某个日志段没有时间戳。</translation>
-    </message>
-    <message>
-        <source>Retained: without it the log would be smaller than retention.bytes %1.</source>
-        <translation>不删除：删除后日志大小将低于 retention.bytes %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Retention deletes nothing at %1: all %n segments are retained.</source>
-        <translation>
-            <numerusform>在 %1，保留策略不删除任何内容：全部 %n 个日志段都保留。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Rolled by size: %1 bytes, and %2 more would have exceeded segment.bytes %3.</source>
-        <translation>按大小滚动：已有 %1 字节，再加 %2 字节会超过 segment.bytes %3。</translation>
-    </message>
-    <message>
-        <source>These settings do not explain the roll; segment.bytes below %1 or segment.ms below %2 would.</source>
-        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 或 segment.ms 低于 %2 才能解释。</translation>
-    </message>
-    <message>
-        <source>These settings do not explain the roll; segment.bytes below %1 would.</source>
-        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 才能解释。</translation>
-    </message>
-    <message>
         <source>The transaction is larger than %1.</source>
         <translation>该事务的内容超过 %1。</translation>
     </message>
@@ -6654,10 +3534,6 @@
     <message>
         <source>Remove the entry for %1</source>
         <translation>删除 %1 的行</translation>
-    </message>
-    <message>
-        <source>The broker cannot read it, and an empty checkpoint is equivalent to a missing one.</source>
-        <translation>broker 无法读取它，而空的检查点等同于没有。</translation>
     </message>
     <message>
         <source>The log end offset is now %1.</source>
@@ -7002,10 +3878,6 @@
         </translation>
     </message>
     <message>
-        <source>Its entries differ from those rebuilt from the log.</source>
-        <translation>其索引项与从日志重建的结果不同。</translation>
-    </message>
-    <message>
         <source>Changes to top-level files at the next startup</source>
         <translation>下次启动对顶层文件的操作</translation>
     </message>
@@ -7051,7 +3923,7 @@
     </message>
     <message>
         <source>Wrong results</source>
-        <translation>结果错误</translation>
+        <translation>返回错误数据</translation>
     </message>
     <message>
         <source>Degraded</source>
@@ -7080,10 +3952,6 @@
     <message>
         <source>Not loaded: %1</source>
         <translation>未加载：%1</translation>
-    </message>
-    <message>
-        <source>Then: log start offset %1, log end offset %2, recovery point %3, segments %4.</source>
-        <translation>之后：日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3，日志段数 %4。</translation>
     </message>
     <message>
         <source>Truncated: %1 containing no complete batch.</source>
@@ -7219,116 +4087,6 @@
         <source>An empty file.</source>
         <translation>空文件。</translation>
     </message>
-    <message>
-        <source>There is no %1, so reading starts at position 0.</source>
-        <translation>没有 %1，因此从物理位置 0 开始读取。</translation>
-    </message>
-    <message>
-        <source>%1 has no entries, so reading starts at position 0.</source>
-        <translation>%1 没有索引项，因此从物理位置 0 开始读取。</translation>
-    </message>
-    <message>
-        <source>The first entry of %1 is already above offset %2, so reading starts at position 0.</source>
-        <translation>%1 的第一个索引项已大于偏移量 %2，因此从物理位置 0 开始读取。</translation>
-    </message>
-    <message numerus="yes">
-        <source>After %n comparisons the broker selects entry %1 of %2, the last one at or below offset %3: offset %4 at position %5.</source>
-        <translation>
-            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不大于偏移量 %3 的最后一项：偏移量 %4，物理位置 %5。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker selects entry %1 of %2, which has a negative position, so the lookup fails.</source>
-        <translation>broker 选中 %2 的索引项 %1，其物理位置为负，因此查找失败。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Scanning from position %1, the broker skips %n batches; the batch at position %2 reaches the target.</source>
-        <translation>
-            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次；物理位置 %2 处的批次达到目标。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Scanning from position %1, the broker skips %n batches and fails at position %2, where there is no valid batch.</source>
-        <translation>
-            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，在物理位置 %2 处失败：该处没有有效批次。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Scanning from position %1, the broker skips %n batches and reaches the end of the data at position %2 without a match.</source>
-        <translation>
-            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，直到物理位置 %2 处的数据末尾仍未找到目标。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The batch at position %1 should contain the target, but its records cannot be read.</source>
-        <translation>目标应在物理位置 %1 处的批次中，但无法读取该批次的记录。</translation>
-    </message>
-    <message>
-        <source>Its first record at or after %1 has offset %2 and timestamp %3.</source>
-        <translation>其中不早于 %1 的第一条记录的偏移量是 %2，时间戳是 %3。</translation>
-    </message>
-    <message>
-        <source>The record with offset %1 is in the batch at position %2.</source>
-        <translation>偏移量 %1 的记录在物理位置 %2 处的批次中。</translation>
-    </message>
-    <message>
-        <source>There is no record with offset %1; the next one is offset %2, in the batch at position %3.</source>
-        <translation>没有偏移量 %1 的记录；下一条是偏移量 %2，在物理位置 %3 处的批次中。</translation>
-    </message>
-    <message>
-        <source>Offset %1 is below the log start offset %2, so the broker reports it as out of range.</source>
-        <translation>偏移量 %1 低于日志起始偏移量 %2：broker 会报告偏移量超出范围。</translation>
-    </message>
-    <message>
-        <source>Segment %1 has the largest base offset at or below offset %2.</source>
-        <translation>在基准偏移量不大于 %2 的日志段中，日志段 %1 的基准偏移量最大。</translation>
-    </message>
-    <message>
-        <source>No batch in that segment reaches offset %1, so the broker continues with segment %2.</source>
-        <translation>该日志段中没有批次达到偏移量 %1，因此 broker 继续查找日志段 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment %1 is the first whose largest timestamp, %2, is not before %3; %n segments are skipped.</source>
-        <translation>
-            <numerusform>日志段 %1 是最大时间戳 %2 不早于 %3 的第一个日志段；跳过 %n 个日志段。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The time index of segment %1 has no timestamp, so the modification time of its .log file is used: %2, not before %3; %n segments are skipped.</source>
-        <translation>
-            <numerusform>日志段 %1 的时间索引没有时间戳，因此以 .log 的修改时间为准：%2，不早于 %3；跳过 %n 个日志段。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>After %n comparisons the broker selects entry %1 of %2, the last one at or before %3: timestamp %4, offset %5.</source>
-        <translation>
-            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不晚于 %3 的最后一项：时间戳 %4，偏移量 %5。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A full scan finds no such record: an index gives the broker a wrong result.</source>
-        <translation>完整扫描未找到这样的记录：索引使 broker 得到错误结果。</translation>
-    </message>
-    <message>
-        <source>Scanning past the point where the broker fails finds offset %1, in the batch at position %2 of segment %3.</source>
-        <translation>越过 broker 失败之处继续扫描，可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
-    </message>
-    <message>
-        <source>A full scan finds offset %1, in the batch at position %2 of segment %3: an index gives the broker a wrong result.</source>
-        <translation>完整扫描可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中：索引使 broker 得到错误结果。</translation>
-    </message>
-    <message>
-        <source>The files still contain offset %1, in the batch at position %2 of segment %3.</source>
-        <translation>文件中仍有偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
-    </message>
-    <message>
-        <source>Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.</source>
-        <translation>偏移量 %1 是控制记录 %2，在物理位置 %3 处的批次中；消费者永远不会收到它。</translation>
-    </message>
-    <message>
-        <source>Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it occupies an offset, but consumers never receive it.</source>
-        <translation>偏移量 %1 是生产者 %3（Epoch %4）的 %2 标记，在物理位置 %5 处的批次中；它占用一个偏移量，但消费者永远不会收到它。</translation>
-    </message>
     <message numerus="yes">
         <source>Skipped %n entries of %1 whose paths are invalid or point outside the archive. The first is %2.</source>
         <translation>
@@ -7344,24 +4102,12 @@
         <translation>记录类型 %1 仅由 Kafka 的早期预览版本写入，而此记录不符合其中任何一种格式。</translation>
     </message>
     <message>
-        <source>The key is too short to tell a type.</source>
-        <translation>键太短，无法得知类型。</translation>
-    </message>
-    <message>
-        <source>The value is too short to tell a version.</source>
-        <translation>值太短，无法得知版本。</translation>
-    </message>
-    <message>
         <source>Metadata records of kind %1 are not known.</source>
         <translation>未知的元数据记录类型 %1。</translation>
     </message>
     <message>
         <source>Frame version %1 of a metadata record is not known.</source>
         <translation>未知的元数据记录帧版本 %1。</translation>
-    </message>
-    <message>
-        <source>The value is no metadata record: its frame cannot be read.</source>
-        <translation>该值不是元数据记录：无法读取其类型和版本。</translation>
     </message>
     <message>
         <source>Version %1 of a %2 is not known; the newest known is %3.</source>
@@ -7564,10 +4310,6 @@
         <translation>该主题是自动或手动创建的，而非由其应用创建。</translation>
     </message>
     <message>
-        <source>The topic sets no retention.ms, so the broker&apos;s applies. Kafka&apos;s default is assumed; server.properties may set another.</source>
-        <translation>该主题未设置 retention.ms，因此使用 broker 的配置。此处假定为 Kafka 默认值；server.properties 可能另有设置。</translation>
-    </message>
-    <message>
         <source>Committed offset beyond the log end</source>
         <translation>已提交偏移量超出日志末端</translation>
     </message>
@@ -7576,24 +4318,12 @@
         <translation>该组的消费延迟为负。其消费者会重置位置；若日志已增长到超过该偏移量，则会静默跳过之前的记录。</translation>
     </message>
     <message>
-        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. Probably the log was truncated after the commit.</source>
-        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。日志很可能在提交后被截断。</translation>
-    </message>
-    <message>
         <source>An unclean leader election, lost unflushed data, or a restore from an older copy.</source>
         <translation>unclean leader 选举、未刷盘的数据丢失，或从较旧的备份恢复。</translation>
     </message>
     <message>
         <source>Stop the group and reset it to the first record that it has not processed (kafka-consumer-groups.sh --reset-offsets).</source>
         <translation>停止该组，并将其重置到第一条尚未处理的记录（kafka-consumer-groups.sh --reset-offsets）。</translation>
-    </message>
-    <message>
-        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. Probably the log was lost or the topic was recreated.</source>
-        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。很可能日志曾丢失或主题被重新创建。</translation>
-    </message>
-    <message>
-        <source>The commit of {committedAt} belongs to an earlier log of this name.</source>
-        <translation>{committedAt} 的提交属于之前的同名日志。</translation>
     </message>
     <message>
         <source>Stop group {group} and reset it to the earliest offset.</source>
@@ -7628,14 +4358,6 @@
         <translation>记录在该组提交之前已被删除。从其偏移量拉取会因 OFFSET_OUT_OF_RANGE 失败。</translation>
     </message>
     <message>
-        <source>Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Probably offsets {committedOffset} to {lastMissed} were deleted unread.</source>
-        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 始于 {logStart}。偏移量 {committedOffset} 至 {lastMissed} 很可能未被读取就已删除。</translation>
-    </message>
-    <message>
-        <source>Retention or DeleteRecords overtook a slow or stopped group.</source>
-        <translation>消费者组过慢或已停止，记录在被消费前就被保留策略或 DeleteRecords 删除。</translation>
-    </message>
-    <message>
         <source>If the running cluster shows the same offsets, stop the group and reset it to the earliest offset. Consider a longer retention.</source>
         <translation>若运行中的集群显示相同的偏移量，请停止该组并将其重置到最早的偏移量。可考虑延长保留时间。</translation>
     </message>
@@ -7650,10 +4372,6 @@
     <message>
         <source>Removed at</source>
         <translation>删除时间</translation>
-    </message>
-    <message>
-        <source>Probably the offsets of group {group} expired: offset {committedOffset} of {partition} was removed at {removedAt}, {idle} after its commit.</source>
-        <translation>消费者组 {group} 的偏移量很可能已过期：{partition} 的偏移量 {committedOffset} 在提交 {idle} 后于 {removedAt} 被删除。</translation>
     </message>
     <message>
         <source>The group was inactive for longer than offsets.retention.minutes, or its offsets were deleted.</source>
@@ -7688,10 +4406,6 @@
         <translation>除非应用在别处保存偏移量，否则应让其提交。设置 auto.offset.reset=earliest 可读取被跳过的记录。</translation>
     </message>
     <message>
-        <source>Group {group} ran {stops} times and never committed an offset. Probably every start begins at the log end and skips what was sent in between.</source>
-        <translation>消费者组 {group} 运行了 {stops} 次，从未提交偏移量。很可能每次启动都从日志末端开始，跳过其间发送的记录。</translation>
-    </message>
-    <message>
         <source>Group offsets in the wrong partition</source>
         <translation>消费者组偏移量位于错误的分区</translation>
     </message>
@@ -7714,10 +4428,6 @@
     <message>
         <source>Restart any broker that has run since before the change. To resume from the earlier offsets, stop the group and reset it to those that seglens groups lists as Orphaned.</source>
         <translation>重启所有自变更前一直运行的 broker。若要从之前的偏移量继续，请停止该组，并将其重置到 seglens groups 中标为 Orphaned 的偏移量。</translation>
-    </message>
-    <message>
-        <source>Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} ({partition} at {committedOffset}). Probably the partition count changed.</source>
-        <translation>消费者组 {group} 现在使用 {coordinatorPartition}，但其之前的偏移量位于 {dir}（{partition} 为 {committedOffset}）。分区数很可能已改变。</translation>
     </message>
     <message>
         <source>Groups not fully checked</source>
@@ -7780,20 +4490,8 @@
         <translation>Kafka Connect、Debezium、Kafka Streams、Schema Registry 和 MirrorMaker 将状态保存在需要特定配置的主题中。应用根据主题名称或前几条记录推断。</translation>
     </message>
     <message>
-        <source>Probably {dir} belongs to {owner} and needs {required}, which is not set for the topic.</source>
-        <translation>{dir} 很可能属于 {owner}，需要 {required}，但该主题未如此设置。</translation>
-    </message>
-    <message>
         <source>Set {required} on the topic.</source>
         <translation>为该主题设置 {required}。</translation>
-    </message>
-    <message>
-        <source>Probably {dir} belongs to {owner} and needs {required}. Retention now deletes its records after {retention}, the last at {expiresAt}.</source>
-        <translation>{dir} 很可能属于 {owner}，需要 {required}。目前保留策略会在 {retention} 后删除其记录，最后一条于 {expiresAt} 删除。</translation>
-    </message>
-    <message>
-        <source>Probably {dir} belongs to {owner} and needs a single partition, but the topic has at least {partitions}.</source>
-        <translation>{dir} 很可能属于 {owner}，只能有一个分区，但该主题至少有 {partitions} 个。</translation>
     </message>
     <message>
         <source>Stop the application and move its records to a topic with one partition.</source>
@@ -7810,18 +4508,6 @@
     <message>
         <source>Last deleted offset</source>
         <translation>最后删除的偏移量</translation>
-    </message>
-    <message>
-        <source>Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted.</source>
-        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除。</translation>
-    </message>
-    <message>
-        <source>Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted, and a retention of {retention} takes the rest by {expiresAt}.</source>
-        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除，{retention} 的保留时间将使其余记录在 {expiresAt} 前过期。</translation>
-    </message>
-    <message>
-        <source>Set {required} on the topic: with delete, state that is not rewritten in time is lost. Then restore what the application is missing.</source>
-        <translation>为该主题设置 {required}：使用 delete 时，未及时重写的状态会丢失。然后恢复应用缺失的内容。</translation>
     </message>
     <message>
         <source>Set {required} on the topic. Then take a new snapshot, or rebuild the history with snapshot.mode=recovery if no schema changed since the connector stopped.</source>
@@ -7848,26 +4534,6 @@
         <translation>修复生产者，并让消费者处理或跳过此类记录（Kafka Connect 中使用 errors.tolerance=all 和死信队列）。</translation>
     </message>
     <message>
-        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. Probably consumers fail on it.</source>
-        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。消费者很可能因此失败。</translation>
-    </message>
-    <message>
-        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. Probably consumers fail on it.</source>
-        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。消费者很可能因此失败。</translation>
-    </message>
-    <message>
-        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
-        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
-    </message>
-    <message>
-        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
-        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
-    </message>
-    <message>
-        <source>Record {offset} is not a JSON object or array, unlike the records next to it. Probably it blocks group {group}, which is at offset {committedOffset}.</source>
-        <translation>记录 {offset} 与相邻记录不同，不是 JSON 对象或数组。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
-    </message>
-    <message>
         <source>To skip it, stop group {group} and reset it to offset {nextOffset}.</source>
         <translation>若要跳过，请停止消费者组 {group} 并将其重置到偏移量 {nextOffset}。</translation>
     </message>
@@ -7888,10 +4554,6 @@
         <translation>可压实时间</translation>
     </message>
     <message>
-        <source>Found {records} records for {keys} keys: the uncompacted records are in the active segment, which is never compacted.</source>
-        <translation>{keys} 个键共有 {records} 条记录：未压实的记录位于活跃段，而活跃段从不压实。</translation>
-    </message>
-    <message>
         <source>Log compaction runs in the background, not when a record is written.</source>
         <translation>日志压实在后台进行，而不是在写入记录时进行。</translation>
     </message>
@@ -7900,52 +4562,24 @@
         <translation>若要更早压实，请调低 segment.ms 或 max.compaction.lag.ms，并再写入一条记录。</translation>
     </message>
     <message>
-        <source>Found {records} records for {keys} keys: the active segment is never compacted. It rolls with the first write after {rollsAt}, or at {segmentBytes}.</source>
-        <translation>{keys} 个键共有 {records} 条记录：活跃段从不压实。它将在 {rollsAt} 之后首次写入时或达到 {segmentBytes} 时滚动。</translation>
-    </message>
-    <message>
-        <source>Found {records} records for {keys} keys: the dirty ratio is {dirtyPercent}%, and compaction starts above {minPercent}%.</source>
-        <translation>{keys} 个键共有 {records} 条记录：脏数据比例为 {dirtyPercent}%，超过 {minPercent}% 才会压实。</translation>
-    </message>
-    <message>
         <source>To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.</source>
         <translation>若要更早压实，请调低 min.cleanable.dirty.ratio 或 max.compaction.lag.ms。</translation>
-    </message>
-    <message>
-        <source>Found {records} records for {keys} keys: min.compaction.lag.ms ({minLag}) protects them until {cleanableAt}.</source>
-        <translation>{keys} 个键共有 {records} 条记录：min.compaction.lag.ms（{minLag}）使其在 {cleanableAt} 前不被压实。</translation>
     </message>
     <message>
         <source>To compact sooner, lower min.compaction.lag.ms.</source>
         <translation>若要更早压实，请调低 min.compaction.lag.ms。</translation>
     </message>
     <message>
-        <source>Found {records} records for {keys} keys: the log cleaner is disabled.</source>
-        <translation>{keys} 个键共有 {records} 条记录：日志清理器已禁用。</translation>
-    </message>
-    <message>
         <source>Set log.cleaner.enable=true, and log.cleaner.threads to at least 1.</source>
         <translation>设置 log.cleaner.enable=true，并将 log.cleaner.threads 设为至少 1。</translation>
-    </message>
-    <message>
-        <source>Found {records} records for {keys} keys. Probably the log cleaner fails on segment {segment}, which is corrupt or unreadable.</source>
-        <translation>{keys} 个键共有 {records} 条记录。日志清理器很可能在损坏或不可读的日志段 {segment} 上失败。</translation>
     </message>
     <message>
         <source>Repair that segment. The log cleaner tries again after a restart.</source>
         <translation>修复该日志段。日志清理器会在重启后重试。</translation>
     </message>
     <message>
-        <source>Found {records} records for {keys} keys: compaction stops at offset {offset}, where producer {producerId} has an open transaction.</source>
-        <translation>{keys} 个键共有 {records} 条记录：压实止于偏移量 {offset}，生产者 {producerId} 在此有未结束的事务。</translation>
-    </message>
-    <message>
         <source>Run seglens txns to see whether the coordinator will end the transaction.</source>
         <translation>运行 seglens txns 查看协调器是否会结束该事务。</translation>
-    </message>
-    <message>
-        <source>Found {records} records for {keys} keys. Probably the log cleaner has stopped: it is at offset {offset}, although compaction has been due since {cleanableAt}.</source>
-        <translation>{keys} 个键共有 {records} 条记录。日志清理器很可能已停止：自 {cleanableAt} 起就应压实，但它仍在偏移量 {offset}。</translation>
     </message>
     <message>
         <source>The cleaner thread died or marked the partition uncleanable, unless these records arrived recently with old timestamps.</source>
@@ -7968,32 +4602,12 @@
         <translation>已迁移的键数</translation>
     </message>
     <message>
-        <source>Probably the topic grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of the {keys} keys in {dir} up to offset {offset} now go to another partition.</source>
-        <translation>该主题很可能从 {earlierPartitions} 个分区增加到了 {partitions} 个：{dir} 中截至偏移量 {offset} 的 {keys} 个键里，有 {movedKeys} 个现在写入其他分区。</translation>
-    </message>
-    <message>
         <source>Partitions were added to a topic with keyed records.</source>
         <translation>带键记录的主题增加了分区。</translation>
     </message>
     <message>
         <source>If the order per key matters, consume the old records first. For a compacted topic, copy the latest value of each key to a new topic.</source>
         <translation>若需保证同一个键的顺序，请先消费旧记录。对于压实主题，请将每个键的最新值复制到新主题。</translation>
-    </message>
-    <message>
-        <source>The broker does not trim indexes in a -delete or -stray directory.</source>
-        <translation>broker 不会裁剪 -delete 或 -stray 目录中的索引。</translation>
-    </message>
-    <message>
-        <source>A clean shutdown trims the indexes of an empty active segment to 0 bytes. Startup preallocates them again.</source>
-        <translation>正常关闭会把空活跃段的索引裁剪为 0 字节。启动时会重新预分配。</translation>
-    </message>
-    <message>
-        <source>Only some of the root files were copied.</source>
-        <translation>只复制了部分顶层文件。</translation>
-    </message>
-    <message>
-        <source>The prediction assumes that the broker has the file.</source>
-        <translation>预测假定 broker 上有该文件。</translation>
     </message>
     <message>
         <source>Restore bootstrap.checkpoint, or move it away if the metadata log has records: its content is used only for an empty log.</source>
@@ -8111,19 +4725,9 @@
         <source>Topics exist only as long as the metadata log has them. After it is replaced, the broker treats every existing partition as a stray.</source>
         <translation>主题只有记录在元数据日志中才存在。元数据日志被替换后，broker 会把所有现有分区视为 stray 分区。</translation>
     </message>
-    <message numerus="yes">
-        <source>The metadata log was created at {created} ({age} ago) and does not know %n older partitions here (topics in it: {topics}).</source>
-        <translation>
-            <numerusform>元数据日志创建于 {created}（{age}前），不包含这里 %n 个更早的分区（其中的主题数：{topics}）。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The storage was formatted again, or the metadata log was not on a persistent volume.</source>
         <translation>存储被重新格式化，或元数据日志不在持久卷上。</translation>
-    </message>
-    <message>
-        <source>The broker sets these partitions aside as -stray; Kafka 3.6 and older delete them.</source>
-        <translation>broker 会将这些分区标记为 -stray；Kafka 3.6 及更早版本会删除它们。</translation>
     </message>
     <message>
         <source>Do not start the broker. Restore the old __cluster_metadata-0 and its meta.properties. Without a backup, copy the partitions to a safe place first.</source>
@@ -8154,10 +4758,6 @@
     <message>
         <source>The disk was replaced or formatted again.</source>
         <translation>磁盘被更换或重新格式化。</translation>
-    </message>
-    <message>
-        <source>The controller runs as an observer, so the quorum has one vote less.</source>
-        <translation>控制器以观察者身份运行，仲裁组因此少一票。</translation>
     </message>
     <message>
         <source>Use kafka-metadata-quorum.sh: remove-controller with the old directory ID, then add-controller.</source>
@@ -8472,14 +5072,6 @@
         <translation>日志段 %1 的时间索引缺失，将创建一个空索引。</translation>
     </message>
     <message>
-        <source>Segment %1 has an offset out of range, but its last batch does not overflow, so it cannot be split.</source>
-        <translation>日志段 %1 含有超出范围的偏移量，但其最后一个批次未溢出，因此无法拆分。</translation>
-    </message>
-    <message>
-        <source>Segment %1 is split because its relative offsets overflow.</source>
-        <translation>日志段 %1 的相对偏移量溢出，因此被拆分。</translation>
-    </message>
-    <message>
         <source>The directory has no topic ID, which KRaft needs to identify the replica.</source>
         <translation>该目录没有主题 ID，而 KRaft 需要用它来识别副本。</translation>
     </message>
@@ -8504,88 +5096,8 @@
         <translation>{partitions} 个分区中有 {aheadOfLog} 个的检查点或生产者快照超前于日志。broker 曾崩溃，或在运行时被复制。</translation>
     </message>
     <message>
-        <source>Normal: the offset index of segment {segment} is still preallocated ({indexSize}). The segment has too few batches to need an entry.</source>
-        <translation>正常：日志段 {segment} 的偏移量索引仍处于预分配状态（{indexSize}）。该段批次太少，不需要索引项。</translation>
-    </message>
-    <message>
-        <source>First overlapping offset</source>
-        <translation>首个重叠的偏移量</translation>
-    </message>
-    <message>
-        <source>Segments overlap from offset {firstOverlap}: segment {segment} continues to offset {lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.</source>
-        <translation>日志段从偏移量 {firstOverlap} 起重叠：日志段 {segment} 延续到偏移量 {lastOffset}，但从偏移量 {firstOverlap} 拉取时读取的是日志段 {nextBase}。</translation>
-    </message>
-    <message>
-        <source>Missing records</source>
-        <translation>缺失的记录数</translation>
-    </message>
-    <message>
-        <source>Producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across the offset gap before offset {offset}. The loss is inferred: cleanup.policy is unknown, but the log shows no sign of compaction.</source>
-        <translation>生产者 {producerId} 的序列号在偏移量 {offset} 之前的偏移量空缺处从 {sequenceBefore} 跳到 {baseSequence}。丢失属于推断：cleanup.policy 未知，但日志没有压实的迹象。</translation>
-    </message>
-    <message>
-        <source>A producer&apos;s first records are missing</source>
-        <translation>生产者最初的记录缺失</translation>
-    </message>
-    <message>
-        <source>An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 and the producer starts at a higher sequence number, its earlier records are not in this log.</source>
-        <translation>幂等生产者在每个分区中从 0 开始为记录编号。如果日志从偏移量 0 起完整，而生产者从更大的序列号开始，则它更早的记录不在此日志中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records of producer {producerId} never arrived in this log: its first batch, at offset {offset}, has sequence {baseSequence}, and no earlier offset was deleted.</source>
-        <translation>
-            <numerusform>生产者 {producerId} 的 %n 条记录从未写入此日志：它的第一个批次位于偏移量 {offset}，序列号为 {baseSequence}，且之前没有偏移量被删除。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first request failed while the partition was being created and a later one was accepted (KAFKA-15591), or the log was recreated or truncated while the producer was running.</source>
-        <translation>分区创建期间第一个请求失败而后续请求被接受（KAFKA-15591），或日志在生产者运行期间被重新创建或截断。</translation>
-    </message>
-    <message>
-        <source>Check the producer&apos;s log for failed sends and resend those records. Create topics before their producers start.</source>
-        <translation>在生产者日志中查找发送失败的记录并重新发送。请在生产者启动前创建主题。</translation>
-    </message>
-    <message>
-        <source>Likely duplicate from a producer retry</source>
-        <translation>疑似生产者重试造成的重复</translation>
-    </message>
-    <message>
-        <source>Two batches without a producer ID have the same CRC and timestamp. The broker cannot deduplicate the retries of a producer that is not idempotent.</source>
-        <translation>两个没有生产者 ID 的批次具有相同的 CRC 和时间戳。broker 无法对非幂等生产者的重试去重。</translation>
-    </message>
-    <message>
-        <source>Offset of the original batch</source>
-        <translation>原批次的偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>The batch at offset {offset} has the same CRC and timestamp as the batch at offset {originalOffset}, which suggests a retry (%n batches affected).</source>
-        <translation>
-            <numerusform>偏移量 {offset} 处的批次与偏移量 {originalOffset} 处的批次具有相同的 CRC 和时间戳，可能是重试（影响 %n 个批次）。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A producer without idempotence resent a request, or the application sent identical records with the same timestamp.</source>
-        <translation>未启用幂等的生产者重发了请求，或应用发送了内容和时间戳都相同的记录。</translation>
-    </message>
-    <message>
-        <source>Set enable.idempotence=true on the producer, and deduplicate these records in the consumer.</source>
-        <translation>在生产者上设置 enable.idempotence=true，并在消费者中对这些记录去重。</translation>
-    </message>
-    <message>
-        <source>Do not delete this directory: {nested} contains other partitions. Copy them to a safe place before the broker starts.</source>
-        <translation>不要删除此目录：{nested} 包含其他分区。请在 broker 启动前将它们复制到安全的位置。</translation>
-    </message>
-    <message>
-        <source>All .log files are missing. The remaining files show that the log held offsets {firstMissing} to at least {lastMissing}.</source>
-        <translation>所有 .log 文件均缺失。其余文件表明日志曾包含从 {firstMissing} 到至少 {lastMissing} 的偏移量。</translation>
-    </message>
-    <message>
         <source>The files were mistaken for application logs and deleted, or a copy filter or .gitignore dropped *.log.</source>
         <translation>这些文件被误当作应用日志删除，或复制过滤规则、.gitignore 排除了 *.log。</translation>
-    </message>
-    <message>
-        <source>If this is a copy, copy it again with the .log files. Otherwise restore them from a replica or a backup before starting the broker.</source>
-        <translation>如果这是复制的目录，请连同 .log 文件重新复制。否则请在启动 broker 前从副本或备份恢复。</translation>
     </message>
     <message>
         <source>A producer sends timestamps in the wrong unit.</source>
@@ -9138,10 +5650,6 @@
         <translation>最后一个批次不完整，或某个批次的长度已损坏。从运行中的 broker 复制的活跃段，最后一个批次不完整是正常的。</translation>
     </message>
     <message>
-        <source>Run seglens check, which continues after corrupt bytes and finds any valid batches behind them.</source>
-        <translation>运行 seglens check，它会越过损坏的字节继续读取，并找出其后的有效批次。</translation>
-    </message>
-    <message>
         <source>Waiting for an upload to tiered storage</source>
         <translation>等待上传到分层存储</translation>
     </message>
@@ -9176,14 +5684,6 @@
     <message>
         <source>The topic is tiered. Segment {segment} exceeds local retention and stays until it is uploaded. This log dir has no readable record of its uploads.</source>
         <translation>该主题使用分层存储。日志段 {segment} 已超出本地保留限制，会保留到上传完成。此日志目录中没有可读的上传记录。</translation>
-    </message>
-    <message>
-        <source>Exceeds local retention, so it is deleted once uploaded. This log dir has no readable record of its uploads.</source>
-        <translation>已超出本地保留限制，上传后即被删除。此日志目录中没有可读的上传记录。</translation>
-    </message>
-    <message>
-        <source>Log compaction has rewritten this segment, so the reason for the roll is unknown.</source>
-        <translation>日志压实已重写此日志段，因此滚动原因未知。</translation>
     </message>
     <message>
         <source>The other findings may result from the wrong segment name. Check again after this repair.</source>
@@ -9232,30 +5732,6 @@
     <message>
         <source>broker configuration file</source>
         <translation>broker 配置文件</translation>
-    </message>
-    <message>
-        <source>To be deleted locally: it is in tiered storage and exceeds %1.</source>
-        <translation>从本地删除：已在分层存储中，且超出 %1。</translation>
-    </message>
-    <message>
-        <source>Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes.</source>
-        <translation>保留，直到上传完成且超出 local.retention.ms 或 local.retention.bytes。</translation>
-    </message>
-    <message>
-        <source>Retained: it is due for deletion, but extends beyond the high watermark %1.</source>
-        <translation>保留：已满足删除条件，但超出了高水位 %1。</translation>
-    </message>
-    <message>
-        <source>Retained until the next upload: it exceeds local retention, but is not completely in tiered storage.</source>
-        <translation>保留到下次上传：已超出本地保留限制，但尚未完整上传到分层存储。</translation>
-    </message>
-    <message>
-        <source>Retained: cleanup.policy is empty, so nothing is deleted by time or size.</source>
-        <translation>保留：cleanup.policy 为空，不会按时间或大小删除。</translation>
-    </message>
-    <message>
-        <source>Retained: retention does not apply to a stray partition.</source>
-        <translation>保留：保留策略不作用于 stray 分区。</translation>
     </message>
     <message>
         <source>Kafka rejected a batch as corrupt</source>
@@ -9782,34 +6258,6 @@
         <translation>一轮压实（至偏移量 %1）移除 %3 条记录中的 %2 条，日志从 %4 变为 %5。</translation>
     </message>
     <message>
-        <source>Log dirs belong to different clusters</source>
-        <translation>日志目录属于不同的集群</translation>
-    </message>
-    <message>
-        <source>Inconsistent cluster.id in meta.properties: {here} in this log dir, but {there} in {other}.</source>
-        <translation>meta.properties 中的 cluster.id 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
-    </message>
-    <message>
-        <source>A volume is left over from another cluster, or one disk was formatted with a new cluster ID.</source>
-        <translation>某个卷是其他集群遗留的，或某块磁盘用新的集群 ID 格式化过。</translation>
-    </message>
-    <message>
-        <source>Log dir belongs to another broker</source>
-        <translation>日志目录属于另一个 broker</translation>
-    </message>
-    <message>
-        <source>meta.properties has node ID {here}, but the broker is configured with {configured}.</source>
-        <translation>meta.properties 中的节点 ID 为 {here}，但 broker 配置的是 {configured}。</translation>
-    </message>
-    <message>
-        <source>node.id or broker.id was changed, or the volume is mounted on the wrong broker.</source>
-        <translation>node.id 或 broker.id 被修改，或卷挂载到了错误的 broker。</translation>
-    </message>
-    <message>
-        <source>Configure the broker with node ID {here}, or mount the volume of broker {configured}.</source>
-        <translation>将 broker 的节点 ID 配置为 {here}，或挂载 broker {configured} 的卷。</translation>
-    </message>
-    <message>
         <source>Unsupported feature level</source>
         <translation>不支持的特性级别</translation>
     </message>
@@ -9892,10 +6340,6 @@
         <translation>元数据日志中的 {feature} 为 {level}，Kafka {release} 不支持该级别。</translation>
     </message>
     <message>
-        <source>A batch or segment was lost. This is inferred from a matching gap in a producer&apos;s sequence numbers, and does not hold if the topic was ever compacted.</source>
-        <translation>批次或日志段丢失。这是根据生产者序列号中对应的缺口推断的；如果该主题曾被压实，则不成立。</translation>
-    </message>
-    <message>
         <source>up to 3 bytes</source>
         <translation>不超过 3 字节</translation>
     </message>
@@ -9934,14 +6378,6 @@
     <message>
         <source>mixed</source>
         <translation>混合</translation>
-    </message>
-    <message>
-        <source>The active segment rolls on an append: after %1 more, after segment.ms (%2), or when an index is full.</source>
-        <translation>活跃段在追加时滚动：再写入 %1、超过 segment.ms（%2）或索引已满。</translation>
-    </message>
-    <message>
-        <source>The active segment rolls on an append: after %1 more, with a timestamp after %2, or when an index is full.</source>
-        <translation>活跃段在追加时滚动：再写入 %1、时间戳晚于 %2 或索引已满。</translation>
     </message>
     <message>
         <source>Cluster metadata as of offset %1. Brokers: %2, topics: %3, partitions without a leader: %4.</source>
@@ -10298,10 +6734,6 @@
         <translation>该批次已损坏，消费者读取时会失败。</translation>
     </message>
     <message>
-        <source>A scan without indexes gives the same result.</source>
-        <translation>不使用索引的扫描得到相同结果。</translation>
-    </message>
-    <message>
         <source>Not yet verified by a scan.</source>
         <translation>尚未通过扫描验证。</translation>
     </message>
@@ -10479,7 +6911,7 @@
     </message>
     <message>
         <source>What if</source>
-        <translation>假设</translation>
+        <translation>模拟</translation>
     </message>
     <message>
         <source>Segments deleted</source>
@@ -11156,10 +7588,6 @@
         <translation>打开时已取消</translation>
     </message>
     <message>
-        <source>%1 holds no Kafka data</source>
-        <translation>%1 中没有 Kafka 数据</translation>
-    </message>
-    <message>
         <source>a downgrade applies to a whole log dir</source>
         <translation>降级只适用于整个日志目录</translation>
     </message>
@@ -11186,10 +7614,6 @@
     <message>
         <source>%3 open transactions: they block offsets %1 to %2</source>
         <translation>%3 个未结束的事务：阻塞偏移量 %1 到 %2</translation>
-    </message>
-    <message>
-        <source>Unpacking a ZIP file from macOS created it. The original log dir probably does not have it.</source>
-        <translation>它是解压来自 macOS 的 ZIP 文件时生成的，原始日志目录中可能并不存在。</translation>
     </message>
     <message>
         <source>Retention deletes whole segments: a partition would grow to about %1 instead of up to %2.</source>
@@ -12032,38 +8456,6 @@
         <translation>无需处理：仲裁不会选出缺少已提交记录的投票者。</translation>
     </message>
     <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove only the corrupt bytes and keep the batches after them.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请仅移除损坏的字节，并保留其后的批次。</translation>
-    </message>
-    <message>
-        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>下一个日志段之前缺少偏移量，而副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove only the corrupt batches.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请仅移除损坏的批次。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, truncate the segment after its last valid batch.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请在最后一个有效批次之后截断该日志段。</translation>
-    </message>
-    <message>
-        <source>Replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, find the segment that these batches belong to.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请找到这些批次所属的日志段。</translation>
-    </message>
-    <message>
-        <source>Replication never fills a gap. Before the broker starts, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>副本复制不会填补空缺。请在 broker 启动前从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
         <source>{reason}</source>
         <translation>{reason}</translation>
     </message>
@@ -12124,40 +8516,8 @@
         <translation>如果空缺是 Seglens 造成的，请撤销那次更改。否则，请在节点启动前用完好投票者的日志段覆盖这些日志段。</translation>
     </message>
     <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove the batch.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请移除该批次。</translation>
-    </message>
-    <message>
-        <source>gzip or logrotate took the segments for application logs.</source>
-        <translation>gzip 或 logrotate 把日志段当成了应用程序日志。</translation>
-    </message>
-    <message>
-        <source>Before startup, decompress the files to their original names, for example with gunzip *.log.gz, and check again.</source>
-        <translation>启动前，将这些文件解压为原来的名称（例如 gunzip *.log.gz），然后重新检查。</translation>
-    </message>
-    <message>
         <source>Before this broker starts, copy the partition from a replica that has the missing records. Fetching them is safe only while another in-sync replica is the running leader.</source>
         <translation>请在此 broker 启动前，从拥有缺失记录的副本复制该分区。只有当另一个同步副本是正在运行的 leader 时，拉取这些记录才是安全的。</translation>
-    </message>
-    <message>
-        <source>All .log files were compressed, as {example}. The broker does not read such files.</source>
-        <translation>所有 .log 文件都被压缩了，例如 {example}。broker 不读取这类文件。</translation>
-    </message>
-    <message>
-        <source>Log segment replaced by a compressed file</source>
-        <translation>日志段被压缩文件取代</translation>
-    </message>
-    <message>
-        <source>The broker ignores files such as .log.gz. Their records are missing from the log.</source>
-        <translation>broker 忽略 .log.gz 之类的文件，因此日志中缺少其中的记录。</translation>
-    </message>
-    <message>
-        <source>A segment was compressed to {file}. The broker does not read such files.</source>
-        <translation>一个日志段被压缩为 {file}。broker 不读取这类文件。</translation>
-    </message>
-    <message>
-        <source>Consumers skip the records in these files.</source>
-        <translation>消费者会跳过这些文件中的记录。</translation>
     </message>
     <message>
         <source>Restore the segments from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
@@ -12170,10 +8530,6 @@
     <message>
         <source>Restore the flipped bit that explains the CRC mismatch.</source>
         <translation>恢复导致 CRC 不匹配的翻转位。</translation>
-    </message>
-    <message>
-        <source>For the commands, extract or copy the whole partition into a directory, and check that.</source>
-        <translation>要获得命令，请将整个分区解压或复制到一个目录中，再检查该目录。</translation>
     </message>
     <message>
         <source>Start the broker, which repairs this.</source>
@@ -12246,10 +8602,6 @@
         <translation>拷贝缺少 %1 的记录。这些记录只保留在备份中。</translation>
     </message>
     <message>
-        <source>%2 was written as a copy of %1. Name the copy first, then the directory that it replaces</source>
-        <translation>%2 是 %1 的拷贝。请先写拷贝，再写它要替换的目录</translation>
-    </message>
-    <message>
         <source>%1 is not a copy of %2: %3</source>
         <translation>%1 不是 %2 的拷贝：%3</translation>
     </message>
@@ -12260,10 +8612,6 @@
     <message>
         <source>it has no %1</source>
         <translation>它没有 %1</translation>
-    </message>
-    <message>
-        <source>%1 is a partition of a log dir, from which place would remove it. If it is to replace %2, copy it out of its log dir first</source>
-        <translation>%1 是某个日志目录中的分区，place 会把它从那里移走。如果要用它替换 %2，请先把它复制到该日志目录之外</translation>
     </message>
     <message>
         <source>it was scrubbed, so its records are filler</source>
@@ -12620,18 +8968,6 @@
         <translation>抢救会在元数据日志中留下空缺，导致节点无法启动。其他投票者也有这份日志；seglens check 会说明如何恢复它</translation>
     </message>
     <message>
-        <source>Move Kafka&apos;s data into a subdirectory and point log.dirs to it. lost+found belongs to the file system.</source>
-        <translation>请把 Kafka 的数据移到子目录中，并让 log.dirs 指向它。lost+found 属于文件系统。</translation>
-    </message>
-    <message>
-        <source>Check everything before a repair that loses records, because another replica may be intact.</source>
-        <translation>在进行会丢失记录的修复之前，请先完整检查，因为另一个副本可能是完好的。</translation>
-    </message>
-    <message>
-        <source>%1 is a link, not a copy: place would take away the directory %2</source>
-        <translation>%1 是链接而不是拷贝：place 会移走目录 %2</translation>
-    </message>
-    <message>
         <source>Gap in the metadata log</source>
         <translation>元数据日志中有空缺</translation>
     </message>
@@ -12660,20 +8996,8 @@
         <translation>删除或移动分区可能使此日志目录离线。</translation>
     </message>
     <message>
-        <source>The broker stopped, or the files were copied, before it had written the file.</source>
-        <translation>broker 在写入该文件之前就已停止，或文件在此之前被复制。</translation>
-    </message>
-    <message>
-        <source>Only the segment files were copied.</source>
-        <translation>只复制了日志段文件。</translation>
-    </message>
-    <message>
         <source>The log dir will go offline, because the broker&apos;s user (uid {user}) is denied access to its files.</source>
         <translation>日志目录将离线，因为 broker 的用户（uid {user}）无权访问其中的文件。</translation>
-    </message>
-    <message>
-        <source>As root, give the log dir to the broker&apos;s user.</source>
-        <translation>以 root 身份将日志目录交给 broker 的用户。</translation>
     </message>
     <message>
         <source>Interrupted deletion of a segment</source>
@@ -12728,80 +9052,6 @@
         <translation>由于缺少偏移量索引，启动或拉取会很慢。</translation>
     </message>
     <message>
-        <source>Incomplete batch inside a segment</source>
-        <translation>日志段中间有不完整的批次</translation>
-    </message>
-    <message>
-        <source>The batch at position {from} of segment {segment} was cut off after {written} of {declared} bytes. Valid batches follow it, from offset {nextGoodOffset}.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的批次共 {declared} 字节，只写入了 {written} 字节。其后是有效批次，从偏移量 {nextGoodOffset} 开始。</translation>
-    </message>
-    <message>
-        <source>A write failed, usually on a full disk, and later writes were appended after it.</source>
-        <translation>一次写入失败（通常因为磁盘已满），之后的写入追加在它后面。</translation>
-    </message>
-    <message>
-        <source>Remove only the incomplete batch and keep the batches after it.</source>
-        <translation>仅移除不完整的批次，并保留其后的批次。</translation>
-    </message>
-    <message>
-        <source>Only the incomplete batch, whose write had failed. No offset is missing.</source>
-        <translation>仅这个写入失败的不完整批次。没有偏移量缺失。</translation>
-    </message>
-    <message>
-        <source>Fetches from {dir} can return the wrong records.</source>
-        <translation>从 {dir} 拉取可能返回错误的记录。</translation>
-    </message>
-    <message>
-        <source>Confirm that cleanup.policy has never included compact. If it has, the gap is normal.</source>
-        <translation>确认 cleanup.policy 从未包含 compact。如果包含过，该空缺属于正常现象。</translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} can read the same offsets twice.</source>
-        <translation>{dir} 的消费者可能两次读到相同的偏移量。</translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} can get different records for the same offsets, from {firstOverlap} on.</source>
-        <translation>从 {firstOverlap} 起，{dir} 的消费者可能在相同偏移量上读到不同的记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}. Unless the topic has ever been compacted, records are lost.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。除非该主题曾被压实，否则记录已丢失。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Lost records: segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}.</source>
-        <translation>
-            <numerusform>记录丢失：日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Normal: compacted segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}.</source>
-        <translation>
-            <numerusform>正常：已压实的日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Offset gap {range} between segments {previous} and {segment}. Unless the topic has ever been compacted, records are lost.</source>
-        <translation>日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。除非该主题曾被压实，否则记录已丢失。</translation>
-    </message>
-    <message>
-        <source>Lost records: offset gap {range} between segments {previous} and {segment}.</source>
-        <translation>记录丢失：日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} has no .log file.</source>
-        <translation>日志段 {segment} 缺失，导致缺少偏移量 {range}。{file} 没有对应的 .log 文件。</translation>
-    </message>
-    <message>
-        <source>The broker cannot read partition.metadata. {encoding}</source>
-        <translation>broker 无法读取 partition.metadata。{encoding}</translation>
-    </message>
-    <message>
-        <source>The file was saved by an editor or by PowerShell.</source>
-        <translation>该文件由编辑器或 PowerShell 保存。</translation>
-    </message>
-    <message>
         <source>{dir} is a stray partition. {reason}</source>
         <translation>{dir} 是游离分区。{reason}</translation>
     </message>
@@ -12820,86 +9070,6 @@
     <message>
         <source>This replica of {dir}.</source>
         <translation>{dir} 的这个副本。</translation>
-    </message>
-    <message>
-        <source>Records that producer {producerId} sent to {dir} are missing before offset {offset}.</source>
-        <translation>生产者 {producerId} 发送到 {dir} 的记录在偏移量 {offset} 之前有缺失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records that producer {producerId} sent to {dir} were never stored.</source>
-        <translation>
-            <numerusform>生产者 {producerId} 发送到 {dir} 的 %n 条记录从未被存储。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} probably read some records twice.</source>
-        <translation>{dir} 的消费者可能会重复读取部分记录。</translation>
-    </message>
-    <message>
-        <source>Confirm that the application did not mean to send the records at offsets {originalOffset} and {offset} twice.</source>
-        <translation>确认应用并非有意把偏移量 {originalOffset} 和 {offset} 处的记录发送两次。</translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} read duplicate records at offset {offset}.</source>
-        <translation>{dir} 的消费者会在偏移量 {offset} 读到重复记录。</translation>
-    </message>
-    <message>
-        <source>Abort it only if kafka-transactions.sh find-hanging, with --topic, lists it on the running cluster. Aborting discards its records, even if the producer committed them.</source>
-        <translation>仅当 kafka-transactions.sh find-hanging（带 --topic）在运行中的集群上列出该事务时才中止它。中止会丢弃其记录，即使生产者已提交。</translation>
-    </message>
-    <message>
-        <source>read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.</source>
-        <translation>{dir} 的 read_committed 消费者已在偏移量 {lastStableOffset} 处被阻塞 {age}。</translation>
-    </message>
-    <message>
-        <source>Confirm on the running cluster that the transaction of producer {producerId} hangs.</source>
-        <translation>在运行中的集群上确认生产者 {producerId} 的事务已悬挂。</translation>
-    </message>
-    <message>
-        <source>Abort it only if it is listed.</source>
-        <translation>仅当它被列出时才中止。</translation>
-    </message>
-    <message>
-        <source>The records of the transaction, even if the producer committed them.</source>
-        <translation>该事务的记录，即使生产者已提交。</translation>
-    </message>
-    <message>
-        <source>The records of {dir} from offset {logEnd} on are missing from this replica.</source>
-        <translation>此副本缺少 {dir} 从偏移量 {logEnd} 起的记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n acknowledged records of {dir} are missing from this replica.</source>
-        <translation>
-            <numerusform>此副本缺少 {dir} 的 %n 条已确认记录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Consumers cannot read {dir} until its leader advances the high watermark.</source>
-        <translation>在 leader 推进高水位之前，消费者无法读取 {dir}。</translation>
-    </message>
-    <message>
-        <source>The next startup skips log recovery, although {dir} may need it.</source>
-        <translation>下次启动会跳过日志恢复，但 {dir} 可能需要恢复。</translation>
-    </message>
-    <message>
-        <source>The broker will not start, because it has two directories for {topicPartition}.</source>
-        <translation>broker 无法启动，因为 {topicPartition} 有两个目录。</translation>
-    </message>
-    <message>
-        <source>The broker does not serve the records in {dir}.</source>
-        <translation>broker 不提供 {dir} 中的记录。</translation>
-    </message>
-    <message>
-        <source>All records of {dir} are missing from this replica.</source>
-        <translation>此副本缺少 {dir} 的全部记录。</translation>
-    </message>
-    <message>
-        <source>The broker cannot read any record of {dir}.</source>
-        <translation>broker 无法读取 {dir} 的任何记录。</translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} skip the records of a whole segment.</source>
-        <translation>{dir} 的消费者会跳过整个日志段的记录。</translation>
     </message>
     <message>
         <source>Consumers cannot read {dir} below offset {firstBase} from this replica.</source>
@@ -12974,12 +9144,6 @@
     <message>
         <source>The files of the metadata log are missing, so this node no longer knows its topics.</source>
         <translation>元数据日志的文件缺失，因此该节点不再知道它的主题。</translation>
-    </message>
-    <message numerus="yes">
-        <source>With this metadata log, the broker sets aside or deletes %n partitions and their records.</source>
-        <translation>
-            <numerusform>使用此元数据日志时，broker 会搁置或删除 %n 个分区及其记录。</numerusform>
-        </translation>
     </message>
     <message>
         <source>The quorum has lost the vote of controller {node}.</source>
@@ -13120,10 +9284,6 @@
         <translation>消费者组 {group} 在不活跃期间丢失了它在 {partition} 中的位置。</translation>
     </message>
     <message>
-        <source>Only if it should continue at offset {committedOffset}, stop the group and reset it. Do the same for its other partitions.</source>
-        <translation>仅当它应从偏移量 {committedOffset} 继续时，才停止该消费者组并重置。对它的其他分区执行同样的操作。</translation>
-    </message>
-    <message>
         <source>Set offsets.retention.minutes on the brokers above the longest pause of a group.</source>
         <translation>把各 broker 的 offsets.retention.minutes 设为大于消费者组最长的停顿时间。</translation>
     </message>
@@ -13168,20 +9328,12 @@
         <translation>确认 log-cleaner.log 以错误结尾，或 log.cleaner.enable 为 false。</translation>
     </message>
     <message>
-        <source>Found {records} records for {keys} keys. The log cleaner is still at offset {offset}, although {segments} segments have rolled since compaction was due.</source>
-        <translation>发现 {keys} 个键共有 {records} 条记录。自应当压实以来已滚动了 {segments} 个日志段，但日志清理器仍停在偏移量 {offset}。</translation>
-    </message>
-    <message>
         <source>The cleaner thread died, is disabled, or marked the partition uncleanable.</source>
         <translation>清理线程已退出、被禁用，或已把该分区标记为不可清理。</translation>
     </message>
     <message>
         <source>{dir} keeps growing because it is no longer compacted.</source>
         <translation>{dir} 不再被压实，因此持续增长。</translation>
-    </message>
-    <message>
-        <source>Groups take ever longer to load because {dir} is no longer compacted.</source>
-        <translation>{dir} 不再被压实，因此消费者组的加载越来越慢。</translation>
     </message>
     <message>
         <source>Fewer replicas than min.insync.replicas</source>
@@ -13236,10 +9388,6 @@
         <translation>消费者既收不到日志起始偏移量之前的记录，也收不到事务标记。因此即使文件不为空，分区对它们来说也可能是空的。</translation>
     </message>
     <message>
-        <source>The log start offset of {dir} is its log end offset, {logStart}. All {bytes} in its files are below it.</source>
-        <translation>{dir} 的日志起始偏移量等于其日志末端偏移量 {logStart}。文件中的全部 {bytes} 都在它之前。</translation>
-    </message>
-    <message>
         <source>A DeleteRecords request, as from kafka-delete-records.sh or an admin tool&apos;s purge.</source>
         <translation>DeleteRecords 请求，例如来自 kafka-delete-records.sh 或管理工具的清空操作。</translation>
     </message>
@@ -13258,10 +9406,6 @@
     <message>
         <source>Retention or log compaction removed the records.</source>
         <translation>保留策略或日志压实移除了这些记录。</translation>
-    </message>
-    <message>
-        <source>Consumers see {dir} as empty although its offsets differ.</source>
-        <translation>虽然 {dir} 的起止偏移量不同，消费者看到它却是空的。</translation>
     </message>
     <message>
         <source>Consumers of {topic} can see the records of a key out of order.</source>
@@ -13400,24 +9544,12 @@
         <translation>可以启动，但功能仍受损</translation>
     </message>
     <message>
-        <source>Starts, but sets data aside as stray</source>
-        <translation>可以启动，但会将数据作为游离分区搁置</translation>
-    </message>
-    <message>
-        <source>The logs can be loaded, but that does not make the broker ready.</source>
-        <translation>日志可以加载，但这并不能使 broker 就绪。</translation>
-    </message>
-    <message>
         <source>The broker no longer serves the partitions that it treats as stray.</source>
         <translation>broker 不再提供被其视为游离的分区。</translation>
     </message>
     <message>
         <source>Reading %1 log dirs. Those that an earlier setup left behind are read separately.</source>
         <translation>正在读取 %1 个日志目录。早先部署留下的目录会单独读取。</translation>
-    </message>
-    <message>
-        <source>Its cleanup.policy lacks delete, so neither time nor size limits it.</source>
-        <translation>其 cleanup.policy 不含 delete，因此不受时间和大小的限制。</translation>
     </message>
     <message>
         <source>retention.bytes lets each partition keep %1, plus a segment of up to %2.</source>
@@ -13434,10 +9566,6 @@
     <message>
         <source>retention.ms keeps its records for %1, and retention.bytes sets no limit.</source>
         <translation>retention.ms 会将其记录保留 %1，且 retention.bytes 未设限制。</translation>
-    </message>
-    <message>
-        <source>The largest topic is %1, with %2 or %3% of the logs. %4</source>
-        <translation>最大的主题是 %1，有 %2，占日志的 %3%。%4</translation>
     </message>
     <message>
         <source>%1 is an archive of %2 files; extract the one to read</source>
@@ -13470,30 +9598,6 @@
         <translation>broker %1</translation>
     </message>
     <message>
-        <source>The next startup can discard them (%1).</source>
-        <translation>下次启动可能丢弃这些记录（%1）。</translation>
-    </message>
-    <message>
-        <source>They stay missing (%1).</source>
-        <translation>这些记录仍然缺失（%1）。</translation>
-    </message>
-    <message>
-        <source>They stay unreadable (%1).</source>
-        <translation>这些记录仍然无法读取（%1）。</translation>
-    </message>
-    <message>
-        <source>They differ from those of another replica (%1).</source>
-        <translation>这些记录与另一个副本不一致（%1）。</translation>
-    </message>
-    <message>
-        <source>Consumers with read_committed do not get them (%1).</source>
-        <translation>read_committed 消费者读不到这些记录（%1）。</translation>
-    </message>
-    <message>
-        <source>They are intact, but a fetch can fail or return other records (%1).</source>
-        <translation>记录完好，但拉取可能失败或返回其他记录（%1）。</translation>
-    </message>
-    <message>
         <source>%1, in several places from %2 on</source>
         <translation>%1，从 %2 起的多处</translation>
     </message>
@@ -13504,10 +9608,6 @@
     <message>
         <source>%1, %2 to %3</source>
         <translation>%1，%2 至 %3</translation>
-    </message>
-    <message>
-        <source>All saved.</source>
-        <translation>全部可以挽救。</translation>
     </message>
     <message>
         <source>What was checked</source>
@@ -13542,10 +9642,6 @@
         <translation>这是推断的结果，文件本身不能证明。</translation>
     </message>
     <message>
-        <source>Further incidents, which are not on this page: %1.</source>
-        <translation>另有 %1 个故障未列在本页。</translation>
-    </message>
-    <message>
         <source>What is at risk, and what can be saved</source>
         <translation>哪些数据有风险，哪些可以挽救</translation>
     </message>
@@ -13576,10 +9672,6 @@
     <message>
         <source>Empty partitions without problems, which are not listed: %1.</source>
         <translation>另有 %1 个没有问题的空分区未列出。</translation>
-    </message>
-    <message>
-        <source>Part of the logs: %1, batches %2</source>
-        <translation>部分日志：%1，%2 个批次</translation>
     </message>
     <message>
         <source>Every record of the logs (%1)</source>
@@ -13734,10 +9826,6 @@
         <translation>在新集群使用旧文件启动之前先做好准备。seglens check 会列出步骤。</translation>
     </message>
     <message>
-        <source>Check again, for the next steps.</source>
-        <translation>再次检查，以获得后续步骤。</translation>
-    </message>
-    <message>
         <source>Stop all brokers of the new cluster, or keep them stopped.</source>
         <translation>停止新集群的所有 broker，或让它们保持停止。</translation>
     </message>
@@ -13766,28 +9854,12 @@
         <translation>{partition} 的 partition.metadata 中是旧集群的主题 ID。</translation>
     </message>
     <message>
-        <source>The broker sets the directory aside, and the topic is empty.</source>
-        <translation>broker 会搁置该目录，主题将是空的。</translation>
-    </message>
-    <message>
         <source>The new cluster would not serve the old records of {partition}.</source>
         <translation>新集群不会提供 {partition} 的旧记录。</translation>
     </message>
     <message>
         <source>The metadata of the new cluster has no partition {partition}.</source>
         <translation>新集群的元数据中没有分区 {partition}。</translation>
-    </message>
-    <message>
-        <source>Old producer IDs will be given out again</source>
-        <translation>旧的生产者 ID 将被再次分配</translation>
-    </message>
-    <message>
-        <source>A new cluster counts producer IDs from 0. The broker takes the batches of a new producer for duplicates of the old producer with that ID.</source>
-        <translation>新集群从 0 开始分配生产者 ID。broker 会把新生产者的批次当作同一 ID 的旧生产者的重复批次。</translation>
-    </message>
-    <message>
-        <source>The old records of {partition} have producer IDs up to {producerId}, and the new cluster gives out {nextProducerId} next.</source>
-        <translation>{partition} 的旧记录中生产者 ID 最高为 {producerId}，而新集群下一个分配的是 {nextProducerId}。</translation>
     </message>
     <message>
         <source>The broker acknowledges new batches and drops them as duplicates.</source>
@@ -13866,16 +9938,8 @@
         <translation>新集群还没有旧记录。</translation>
     </message>
     <message>
-        <source>Repair the old files first, as their own check says.</source>
-        <translation>先按照对旧文件本身的检查结果修复它们。</translation>
-    </message>
-    <message>
         <source>{partition} already has other records in the new cluster.</source>
         <translation>{partition} 在新集群中已有其他记录。</translation>
-    </message>
-    <message>
-        <source>Keep the clients away. Save the new records if you need them, then delete the new topic and check again. Or adopt the old files into an unused cluster.</source>
-        <translation>不要让客户端连接。如果需要新记录，请先保存，然后删除新主题并再次检查。或者让一个未使用的集群接管旧文件。</translation>
     </message>
     <message>
         <source>Adopting the old files would overwrite new records of {partition}.</source>
@@ -13894,10 +9958,6 @@
         <translation>生产者 {producerId} 在 {partition} 中有未结束的事务，而旧的 __transaction_state 缺失。</translation>
     </message>
     <message>
-        <source>Adopt the old __transaction_state too, and the transaction times out. Without it, check again after the start, for the command that aborts the transaction.</source>
-        <translation>同时接管旧的 __transaction_state，该事务就会超时。如果没有它，请在启动后再次检查，以获得中止该事务的命令。</translation>
-    </message>
-    <message>
         <source>read_committed consumers of {partition} would stop at an old transaction that nobody ends.</source>
         <translation>{partition} 的 read_committed 消费者会停在一个无人结束的旧事务处。</translation>
     </message>
@@ -13910,10 +9970,6 @@
         <translation>删除记录只是提高日志起始偏移量，而它保存在分区目录之外。缺少它时，broker 会再次提供这些记录。</translation>
     </message>
     <message>
-        <source>{partition} began at offset {logStart} in the old cluster, and log-start-offset-checkpoint does not say so here.</source>
-        <translation>{partition} 在旧集群中从偏移量 {logStart} 开始，而这里的 log-start-offset-checkpoint 没有记录这一点。</translation>
-    </message>
-    <message>
         <source>Carry over the old log start offsets with seglens place --adopt.</source>
         <translation>用 seglens place --adopt 迁移旧的日志起始偏移量。</translation>
     </message>
@@ -13924,14 +9980,6 @@
     <message>
         <source>Carry over the old log start offsets. This can be undone.</source>
         <translation>迁移旧的日志起始偏移量。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>The leader epochs of {partition} begin at offset {logStart}, after its first record, and no log start offset says so.</source>
-        <translation>{partition} 的 Leader Epoch 从偏移量 {logStart} 开始，晚于其第一条记录，却没有相应的日志起始偏移量。</translation>
-    </message>
-    <message>
-        <source>Without the old log dir: if these records had been deleted, delete them again with kafka-delete-records.sh after the start.</source>
-        <translation>如果没有旧的日志目录：若这些记录曾被删除，请在启动后用 kafka-delete-records.sh 再次删除。</translation>
     </message>
     <message>
         <source>Check together with the old log dir, whose checkpoint has the log start offset.</source>
@@ -13970,20 +10018,8 @@
         <translation>把旧分区移出所有 broker 的日志目录。集群必须在没有它们的情况下运行，才能完成准备。</translation>
     </message>
     <message>
-        <source>Start the new cluster, and keep all clients away until the old records are in it.</source>
-        <translation>启动新集群，在旧记录进入之前不要让任何客户端连接。</translation>
-    </message>
-    <message>
-        <source>Create the old topics. The partition counts are those of the given files.</source>
-        <translation>创建旧主题。分区数取自给定的文件。</translation>
-    </message>
-    <message>
         <source>Turn off retention.</source>
         <translation>关闭保留策略。</translation>
-    </message>
-    <message>
-        <source>Raise the leader epochs above the old ones, by one election after the other.</source>
-        <translation>通过一次次选举，把 Leader Epoch 提高到旧值之上。</translation>
     </message>
     <message>
         <source>Use up the old producer IDs. This needs a PLAINTEXT listener.</source>
@@ -14012,18 +10048,6 @@
     <message>
         <source>Check the new cluster against the old files of all brokers, for the next steps.</source>
         <translation>对照所有 broker 的旧文件检查新集群，以获得后续步骤。</translation>
-    </message>
-    <message>
-        <source>No partition here has a .log file: they were left out of the copy, or deleted.</source>
-        <translation>这里没有任何分区有 .log 文件：它们在复制时被遗漏，或已被删除。</translation>
-    </message>
-    <message>
-        <source>If this is a copy, copy it again with the .log files, which hold the records.</source>
-        <translation>如果这是一份拷贝，请连同保存记录的 .log 文件重新复制。</translation>
-    </message>
-    <message>
-        <source>If the broker lacks them too, keep it stopped and restore them from a backup, or from other replicas if there are any.</source>
-        <translation>如果 broker 上也没有这些文件，请保持其停止，并从备份恢复；如有其他副本，也可从副本恢复。</translation>
     </message>
     <message>
         <source>Remove that cause and restart the broker, which starts the log cleaner again. If its offset map was too small, increase log.cleaner.dedupe.buffer.size.</source>
@@ -14060,10 +10084,6 @@
     <message>
         <source>Broker %1 has replicas too. Give it the same old files before any broker starts, or it can make the others truncate.</source>
         <translation>broker %1 也有副本。请在任何 broker 启动之前给它相同的旧文件，否则它可能使其他副本截断。</translation>
-    </message>
-    <message>
-        <source>That depends on the manual steps.</source>
-        <translation>取决于手动步骤的结果。</translation>
     </message>
     <message>
         <source>The leader lacks offsets %1 to %2, which are up to %3 records.</source>
@@ -14108,10 +10128,6 @@
     <message>
         <source>Move the log directory to a local Linux file system, a block volume or a named Docker volume.</source>
         <translation>将日志目录移到本地 Linux 文件系统、块存储卷或 Docker 命名卷。</translation>
-    </message>
-    <message>
-        <source>A file is busy or gone on network storage</source>
-        <translation>网络存储上的文件被占用或已消失</translation>
     </message>
     <message>
         <source>NFS and similar file systems keep a deleted file while it is open, and lose open files when the server restarts.</source>
@@ -14256,14 +10272,6 @@
     <message>
         <source>Move the leadership to a replica that has the snapshot, or wait until retention has deleted that segment.</source>
         <translation>将 leader 转移到拥有该快照的副本，或等待保留策略删除该日志段。</translation>
-    </message>
-    <message>
-        <source>The keys of one segment do not fit the cleaner&apos;s buffer</source>
-        <translation>一个日志段的键超出了清理线程的缓冲区</translation>
-    </message>
-    <message>
-        <source>The cleaner thread ends and compacts no topic until the broker restarts. __consumer_offsets keeps growing, and groups take ever longer to load.</source>
-        <translation>清理线程退出，在 broker 重启之前不再压实任何主题。__consumer_offsets 持续增长，消费者组的加载时间越来越长。</translation>
     </message>
     <message>
         <source>Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker.</source>
@@ -14450,16 +10458,8 @@
         <translation>检查可用空间、文件所有者、挂载和 dmesg。</translation>
     </message>
     <message>
-        <source>Something outside stops it during log recovery</source>
-        <translation>日志恢复期间被外部终止</translation>
-    </message>
-    <message>
         <source>Give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise TimeoutStartSec with systemd. If it was OOMKilled, raise the memory limit. A higher num.recovery.threads.per.data.dir shortens recovery. Do not delete files.</source>
         <translation>给它更多时间：在 Kubernetes 中添加 startupProbe 或调高 failureThreshold，或在 systemd 中调高 TimeoutStartSec。如果是 OOMKilled，请调高内存上限。调高 num.recovery.threads.per.data.dir 可以缩短恢复时间。不要删除文件。</translation>
-    </message>
-    <message>
-        <source>Something outside stops it before it is ready</source>
-        <translation>在就绪之前被外部终止</translation>
     </message>
     <message>
         <source>A liveness probe, a service timeout or a memory limit ends the process. The lines before that show what it was waiting for.</source>
@@ -14530,18 +10530,6 @@
         <translation>最近 %1 次运行全部失败。</translation>
     </message>
     <message>
-        <source>%1 starts in a row were stopped from outside. The last got SIGTERM or SIGINT after %2, without an error.</source>
-        <translation>连续 %1 次启动都被外部终止。最后一次在 %2 后收到 SIGTERM 或 SIGINT，没有任何错误。</translation>
-    </message>
-    <message>
-        <source>The start got SIGTERM or SIGINT after %2, without an error.</source>
-        <translation>这次启动在 %2 后收到 SIGTERM 或 SIGINT，没有任何错误。</translation>
-    </message>
-    <message>
-        <source>The broker starts again here, although its previous start logged neither an error nor a signal. That points to SIGKILL, as from a memory limit.</source>
-        <translation>broker 在此处再次启动，而上一次启动既没有记录错误也没有记录信号。这表明是 SIGKILL，例如由内存上限触发。</translation>
-    </message>
-    <message>
         <source>The previous run got a signal, but did not finish its shutdown. Runs without a clean end: %1.</source>
         <translation>上一次运行收到了信号，但没有完成关闭。未正常结束的运行次数：%1。</translation>
     </message>
@@ -14564,10 +10552,6 @@
     <message>
         <source>%1 %2</source>
         <translation>%1%2</translation>
-    </message>
-    <message>
-        <source>Usually the broker was killed. Its preallocated index then still ends in zeros, which read as a last entry at the base offset. The message says nothing about the records, and Kafka 2.3 and later no longer make this check.</source>
-        <translation>通常是 broker 被强制终止。此时其预分配的索引仍以零结尾，这些零被读作位于基准偏移量的最后一个索引项。该消息与记录本身无关，Kafka 2.3 及更高版本不再做此检查。</translation>
     </message>
     <message>
         <source>Kafka 0.9 to 2.2 rebuild the index themselves: let startup finish. With Kafka 0.8, or if kafka-dump-log reports it for a closed segment, stop the broker and run seglens rebuild.</source>
@@ -14642,10 +10626,6 @@
         <translation>{broker} 已使一个日志目录离线。{problem}。</translation>
     </message>
     <message>
-        <source>Restart the broker, since only that brings a log dir back. Check again with its new log.</source>
-        <translation>重启 broker，只有这样才能让日志目录恢复在线。用其新的运行日志再次检查。</translation>
-    </message>
-    <message>
         <source>{broker} failed and was started again. {problem}.</source>
         <translation>{broker} 曾发生故障并已重新启动。{problem}。</translation>
     </message>
@@ -14678,14 +10658,6 @@
         <translation>从 {where} 读取失败。{problem}。</translation>
     </message>
     <message>
-        <source>The replication of {where} is disturbed. {problem}.</source>
-        <translation>{where} 的副本复制受到干扰。{problem}。</translation>
-    </message>
-    <message>
-        <source>Log compaction has stopped, so the disk fills. {problem}.</source>
-        <translation>日志压实已停止，磁盘将被占满。{problem}。</translation>
-    </message>
-    <message>
         <source>{problem}.</source>
         <translation>{problem}。</translation>
     </message>
@@ -14706,10 +10678,6 @@
         <translation>活跃段的索引是预分配的，在正常关闭将其裁剪之前一直以零结尾。Kafka 2.2 及更早版本把这些零读作位于基准偏移量的最后一个索引项，并记录“Corrupt index found”。</translation>
     </message>
     <message>
-        <source>Kafka up to 2.2 logs &quot;Corrupt index found&quot; for {dir}: the broker was killed, so the index ends in zeros, which read as the base offset {segment}.</source>
-        <translation>Kafka 2.2 及更早版本会对 {dir} 记录“Corrupt index found”：broker 被强制终止，因此索引以零结尾，这些零被读作基准偏移量 {segment}。</translation>
-    </message>
-    <message>
         <source>Start the broker. Kafka 0.9 and later rebuild the index themselves.</source>
         <translation>启动 broker。Kafka 0.9 及更高版本会自行重建索引。</translation>
     </message>
@@ -14720,10 +10688,6 @@
     <message>
         <source>The metadata log is that of a static quorum, whose voters are known only from controller.quorum.voters. Without that setting no leader is ever elected.</source>
         <translation>该元数据日志属于静态仲裁组，其投票者只能从 controller.quorum.voters 得知。没有该设置就永远选不出 leader。</translation>
-    </message>
-    <message>
-        <source>The metadata log is that of a static quorum, but {source} shows no controller.quorum.voters. Empty checkpoints are only a trace of the failed start.</source>
-        <translation>该元数据日志属于静态仲裁组，但 {source} 中没有 controller.quorum.voters。空的检查点只是启动失败留下的痕迹。</translation>
     </message>
     <message>
         <source>Set controller.quorum.voters={voters} on every node, with the address of each controller listener. Do not format or delete anything.</source>
@@ -14742,44 +10706,12 @@
         <translation>分区没有 leader 或副本不足</translation>
     </message>
     <message>
-        <source>{partition} can be neither read nor written, because it has no leader.</source>
-        <translation>{partition} 没有 leader，因此既不能读也不能写。</translation>
-    </message>
-    <message>
         <source>Writes to {partition} with acks=all are rejected.</source>
         <translation>对 {partition} 的 acks=all 写入被拒绝。</translation>
     </message>
     <message>
         <source>The topic has too few replicas. Add some, or lower its min.insync.replicas, which makes acknowledged writes less durable.</source>
         <translation>该主题的副本太少。请增加副本，或调低其 min.insync.replicas（这会降低已确认写入的持久性）。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} of {dir} cannot be indexed or compacted.</source>
-        <translation>{dir} 的日志段 {segment} 无法建立索引或压实。</translation>
-    </message>
-    <message>
-        <source>The broker can stop serving the records of {dir}.</source>
-        <translation>broker 可能不再提供 {dir} 的记录。</translation>
-    </message>
-    <message>
-        <source>The broker ignores {file} and uses offset 0 for every partition.</source>
-        <translation>broker 会忽略 {file}，并对每个分区使用偏移量 0。</translation>
-    </message>
-    <message>
-        <source>The broker will not start, because its log dirs belong to different brokers.</source>
-        <translation>broker 无法启动，因为它的日志目录属于不同的 broker。</translation>
-    </message>
-    <message>
-        <source>The broker will not start, because its log dirs belong to different clusters.</source>
-        <translation>broker 无法启动，因为它的日志目录属于不同的集群。</translation>
-    </message>
-    <message>
-        <source>Broker {configured} will not start, because the log dir belongs to broker {here}.</source>
-        <translation>broker {configured} 无法启动，因为该日志目录属于 broker {here}。</translation>
-    </message>
-    <message>
-        <source>The broker will not start, because one of its log dirs is a clone of another.</source>
-        <translation>broker 无法启动，因为它的一个日志目录是另一个的克隆。</translation>
     </message>
     <message>
         <source>read_committed consumers of {dir} are blocked by a transaction whose records are gone.</source>
@@ -14822,10 +10754,6 @@
         <translation>还读取了 %1（%2）。</translation>
     </message>
     <message>
-        <source>To check the data files too, have this run on each broker, and read the results with seglens report --from:</source>
-        <translation>如需同时检查数据文件，请在每个 broker 上运行以下命令，并用 seglens report --from 读取结果：</translation>
-    </message>
-    <message>
         <source>The broker&apos;s data files were not given.</source>
         <translation>未提供 broker 的数据文件。</translation>
     </message>
@@ -14836,10 +10764,6 @@
     <message>
         <source>%1 has over 256 MiB of compressed data: pass the file, or unpack it</source>
         <translation>%1 的压缩数据超过 256 MiB：请传入文件，或先解压</translation>
-    </message>
-    <message>
-        <source>The files show where this comes from, and it is not corruption.</source>
-        <translation>文件显示了它的来源，这不是损坏。</translation>
     </message>
     <message>
         <source>This is why the last start failed.</source>
@@ -14894,10 +10818,6 @@
         </translation>
     </message>
     <message>
-        <source>By the metadata of {metadataTime}, {broker} can be elected, and the others then truncate to its log end.</source>
-        <translation>根据 {metadataTime} 的元数据，{broker} 可能当选 leader，其他副本随后会截断到它的日志末尾。</translation>
-    </message>
-    <message>
         <source>The affected voters are a majority, so they can elect a leader with a shorter log.</source>
         <translation>受影响的投票者占多数，因此它们可能选出日志较短的 leader。</translation>
     </message>
@@ -14932,10 +10852,6 @@
         </translation>
     </message>
     <message>
-        <source>It cannot be elected, so it also fetches them by itself once it follows.</source>
-        <translation>它不会当选 leader，因此成为 follower 后也会自行拉取这些记录。</translation>
-    </message>
-    <message>
         <source>The end of {dir} is missing on {broker}, but not on the other replicas.</source>
         <translation>{broker} 上缺少 {dir} 的末尾部分，但其他副本没有缺失。</translation>
     </message>
@@ -14952,10 +10868,6 @@
         <translation>当 {broker} 是 leader 时，{dir} 中的消费者组（{groups}）可能失去协调器或已提交的偏移量。</translation>
     </message>
     <message>
-        <source>The coordinator logs the error and goes on with what it has read.</source>
-        <translation>协调器会记录该错误，并使用已读取的内容继续运行。</translation>
-    </message>
-    <message>
         <source>Transactions in {dir} can hang or be forgotten while {broker} is the leader.</source>
         <translation>当 {broker} 是 leader 时，{dir} 中的事务可能悬挂或被遗忘。</translation>
     </message>
@@ -14964,10 +10876,6 @@
         <translation>
             <numerusform>{dir} 的 %n 条记录在所有副本上都已丢失。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A replica whose files are not here may still have them.</source>
-        <translation>文件不在此处的副本可能仍有这些记录。</translation>
     </message>
     <message numerus="yes">
         <source>%n records of {dir} are missing from all of these replicas.</source>
@@ -14996,10 +10904,6 @@
         <translation>在追上进度之前，它不会当选 leader。</translation>
     </message>
     <message>
-        <source>{dir} has one replica less until {broker} has fetched it again.</source>
-        <translation>在 {broker} 重新拉取完成之前，{dir} 少一个副本。</translation>
-    </message>
-    <message>
         <source>Confirm that {broker} sets no metadata.log.dir. If it does, check again with that directory instead.</source>
         <translation>请确认 {broker} 没有设置 metadata.log.dir。如果设置了，请改为连同该目录重新检查。</translation>
     </message>
@@ -15024,20 +10928,12 @@
         <translation>目录缺失，但该分区已分配给 {broker}，且它在那里的高水位为 {highWatermark}。</translation>
     </message>
     <message>
-        <source>If the leader of {dir} is running on {others}, start this broker, which then fetches the partition. Otherwise check the log dirs of all these brokers together before any of them starts.</source>
-        <translation>如果 {dir} 的 leader 正在 {others} 上运行，请启动此 broker，它随后会拉取该分区。否则，请在任何一个启动之前一起检查所有这些 broker 的日志目录。</translation>
-    </message>
-    <message>
         <source>Starting {broker} can empty {dir} on all replicas.</source>
         <translation>启动 {broker} 可能清空 {dir} 的所有副本。</translation>
     </message>
     <message>
         <source>Log dir of a broker is empty</source>
         <translation>某个 broker 的日志目录为空</translation>
-    </message>
-    <message>
-        <source>A broker has replicas by the metadata, and the folder that would be its log dir is empty. Its volume is not mounted, or its disk was replaced.</source>
-        <translation>根据元数据，某个 broker 拥有副本，但本应是其日志目录的文件夹为空。它的卷没有挂载，或磁盘已被更换。</translation>
     </message>
     <message>
         <source>Empty folder</source>
@@ -15057,12 +10953,6 @@
         <source>Check the mount. If the data is gone, format the log dir with the cluster ID {clusterId}, and check again before the broker starts.</source>
         <translation>请检查挂载。如果数据已丢失，请用集群 ID {clusterId} 格式化该日志目录，并在 broker 启动前再次检查。</translation>
     </message>
-    <message numerus="yes">
-        <source>All %n replicas of {broker} are absent, and it cannot start.</source>
-        <translation>
-            <numerusform>{broker} 的全部 %n 个副本都不存在，它无法启动。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Confirm that the log dir is empty on {broker} too, and that its volume is mounted.</source>
         <translation>请确认该日志目录在 {broker} 上同样为空，并且其卷已挂载。</translation>
@@ -15070,10 +10960,6 @@
     <message>
         <source>If its data is gone, format it with that broker&apos;s settings.</source>
         <translation>如果其数据已丢失，请使用该 broker 的配置进行格式化。</translation>
-    </message>
-    <message>
-        <source>Start it while the other brokers run, so that it fetches from them. If they are stopped, first check again, because it could be elected.</source>
-        <translation>请在其他 broker 运行时启动它，使它从其他 broker 拉取数据。如果它们已停止，请先再次检查，因为它可能当选 leader。</translation>
     </message>
     <message>
         <source>If {broker} is elected, {dir} loses its records from offset {logEnd} on.</source>
@@ -15084,24 +10970,12 @@
         <translation>无需处理：在追上进度之前，它不会当选 leader。</translation>
     </message>
     <message>
-        <source>The missing records are above every checkpointed high watermark, so the files do not show that they were acknowledged.</source>
-        <translation>缺少的记录高于所有检查点中的高水位，因此文件无法表明它们已被确认。</translation>
-    </message>
-    <message>
-        <source>Nothing to do, unless the hosts lost power. Then seglens repair with all log dirs keeps these records.</source>
-        <translation>无需处理，除非主机曾断电。在那种情况下，对所有日志目录运行 seglens repair 可以保留这些记录。</translation>
-    </message>
-    <message>
         <source>What consumers read from {dir} depends on which broker is the leader.</source>
         <translation>消费者从 {dir} 读到什么，取决于哪个 broker 是 leader。</translation>
     </message>
     <message>
         <source>A replica that was out of sync was elected.</source>
         <translation>一个不同步的副本当选了 leader。</translation>
-    </message>
-    <message>
-        <source>The other one has a newer leader epoch, so this one truncates to offset {offset} when it follows.</source>
-        <translation>另一个副本的 Leader Epoch 更新，因此此副本成为 follower 时会截断到偏移量 {offset}。</translation>
     </message>
     <message>
         <source>Export the records from offset {offset} on before this broker starts.</source>
@@ -15118,10 +10992,6 @@
         <translation>这些记录尚未复制，leader 就已变更。</translation>
     </message>
     <message>
-        <source>It truncates to offset {offset} when it follows.</source>
-        <translation>它成为 follower 时会截断到偏移量 {offset}。</translation>
-    </message>
-    <message>
         <source>from %1 to %2</source>
         <translation>%1 至 %2</translation>
     </message>
@@ -15136,10 +11006,6 @@
     <message>
         <source>Other replicas have them intact, except for %1.</source>
         <translation>除 %1 外，其他副本完好地保存着它们。</translation>
-    </message>
-    <message>
-        <source>Together the replicas are whole.</source>
-        <translation>各副本合在一起是完整的。</translation>
     </message>
     <message>
         <source>They are intact on %1.</source>
@@ -15198,10 +11064,6 @@
         <translation>恢复后的日志没有此日志段。</translation>
     </message>
     <message>
-        <source>No replica has batches for these bytes.</source>
-        <translation>没有任何副本保存着与这些字节对应的批次。</translation>
-    </message>
-    <message>
         <source>%1 to %2 from %3</source>
         <translation>%1 至 %2（来自 %3）</translation>
     </message>
@@ -15242,16 +11104,8 @@
         <translation>无法证明 %1 是同一个日志。请添加一个与这里完好的日志段有重叠的日志段，或将这些文件连同其 partition.metadata 和 leader-epoch-checkpoint 放入名为 %2 的目录。</translation>
     </message>
     <message>
-        <source>Segment {firstOffset} exists too. Compare the two with seglens compare, and move the one that is not needed out of the directory.</source>
-        <translation>日志段 {firstOffset} 也存在。请用 seglens compare 比较两者，并将不需要的那个移出目录。</translation>
-    </message>
-    <message>
         <source>The records at {lost}. They leave the same gap on all replicas.</source>
         <translation>位于{lost} 的记录。它们会在所有副本上留下相同的空缺。</translation>
-    </message>
-    <message>
-        <source>A majority of the voters is intact, so the node also heals if it starts after them.</source>
-        <translation>多数投票者完好，因此该节点在它们之后启动也能自行恢复。</translation>
     </message>
     <message>
         <source>At startup {broker} loses part of its metadata log, and must fetch it again.</source>
@@ -15262,10 +11116,6 @@
         <translation>以下位置的记录已损坏或缺失：{places}。{intact}</translation>
     </message>
     <message>
-        <source>A node never fetches what is missing inside its log.</source>
-        <translation>节点不会拉取其日志内部缺失的内容。</translation>
-    </message>
-    <message>
         <source>A gap in its metadata log stops {broker} at startup.</source>
         <translation>元数据日志中的空缺会使 {broker} 在启动时停止。</translation>
     </message>
@@ -15274,28 +11124,8 @@
         <translation>{broker} 上缺少该目录及其中位于{offsets} 的记录。{intact}</translation>
     </message>
     <message>
-        <source>A partition directory was renamed or copied by hand.</source>
-        <translation>分区目录被手动重命名或复制。</translation>
-    </message>
-    <message>
-        <source>If the broker should serve its records, give the directory its name back instead. Otherwise move it out of the log dir.</source>
-        <translation>如果 broker 应当提供其中的记录，请改为恢复该目录的原名。否则请将它移出日志目录。</translation>
-    </message>
-    <message>
-        <source>The records in {file}, which remain only in the backup.</source>
-        <translation>{file} 中的记录，它们只会保留在备份中。</translation>
-    </message>
-    <message>
         <source>It is a copy of %1.</source>
         <translation>它是 %1 的拷贝。</translation>
-    </message>
-    <message>
-        <source>%4 has the same topic ID, and the same batch at offset %2 (leader epoch %1, CRC %3).</source>
-        <translation>%4 的主题 ID 相同，并且在偏移量 %2 处有相同的批次（Leader Epoch %1，CRC %3）。</translation>
-    </message>
-    <message>
-        <source>%4 has the same batch at offset %2 (leader epoch %1, CRC %3).</source>
-        <translation>%4 在偏移量 %2 处有相同的批次（Leader Epoch %1，CRC %3）。</translation>
     </message>
     <message>
         <source>%2 is the same partition, with the topic ID %1.</source>
@@ -15326,24 +11156,12 @@
         <translation>{broker} 报告了问题。{problem}。</translation>
     </message>
     <message>
-        <source>The files agree (%1).</source>
-        <translation>文件与此一致（%1）。</translation>
-    </message>
-    <message>
-        <source>Nothing is corrupt in the files.</source>
-        <translation>文件没有损坏。</translation>
-    </message>
-    <message>
         <source>Read %1 (%2) of Kafka %3.</source>
         <translation>已读取 Kafka %3 的 %1（%2）。</translation>
     </message>
     <message>
         <source>Read %1 (%2).</source>
         <translation>已读取 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>The files have related findings, but they are only notes.</source>
-        <translation>文件中有相关的检查结果，但都只是提示。</translation>
     </message>
     <message>
         <source>The broker&apos;s application log (server.log)</source>
@@ -15394,18 +11212,6 @@
         <translation>无法解码生产者的批次</translation>
     </message>
     <message>
-        <source>Outside the ISR it is not elected. To know, add the output of kafka-topics.sh --describe to the check.</source>
-        <translation>不在 ISR 中的副本不会当选 leader。要确认这一点，请在检查时加上 kafka-topics.sh --describe 的输出。</translation>
-    </message>
-    <message>
-        <source>These records are above its high watermark, so only producers with acks=1 can miss them. seglens records --from {offset} exports them.</source>
-        <translation>这些记录高于其高水位，因此只有使用 acks=1 的生产者可能受影响。seglens records --from {offset} 可以导出它们。</translation>
-    </message>
-    <message>
-        <source>These files cannot bring them back.</source>
-        <translation>仅凭这些文件无法找回。</translation>
-    </message>
-    <message>
         <source>Earlier ERROR lines of other kinds that are not listed: %1.</source>
         <translation>未列出的更早的其他类型 ERROR 日志行：%1。</translation>
     </message>
@@ -15434,16 +11240,8 @@
         <translation>存活探针、服务超时或内存上限在日志加载完成之前终止了进程，下一次启动又要重新恢复。</translation>
     </message>
     <message>
-        <source>A memory limit, a power failure or too short a time for stopping ended the process. Each time, the next startup runs log recovery.</source>
-        <translation>内存上限、断电或过短的停止时限终止了进程。每次之后的启动都要执行日志恢复。</translation>
-    </message>
-    <message>
         <source>Confirm that these files were copied in from another cluster. If not, skip these steps.</source>
         <translation>请确认这些文件是从另一个集群复制进来的。如果不是，请跳过这些步骤。</translation>
-    </message>
-    <message>
-        <source>If the files were repaired after this was logged, start the broker and check again with its new log. The next steps apply only if the error returns.</source>
-        <translation>如果文件是在记录这条日志之后修复的，请启动 broker，并连同新的日志再次检查。仅当错误再次出现时，才需要执行后续步骤。</translation>
     </message>
     <message>
         <source>Nothing to repair: the broker fetches the partition from the leader once it runs.</source>
@@ -15476,10 +11274,6 @@
     <message>
         <source>The new cluster would lack records of {partition} where the old files are not intact.</source>
         <translation>新集群会缺少 {partition} 在旧文件不完好处的记录。</translation>
-    </message>
-    <message>
-        <source>The metadata assigns replicas to a broker whose log dir is not in the case. If one of them is corrupt and elected, it can make the others truncate.</source>
-        <translation>元数据将副本分配给了一个日志目录不在此处的 broker。如果其中某个副本已损坏并当选 leader，它可能使其他副本被截断。</translation>
     </message>
     <message>
         <source>No log dir of this broker has a readable meta.properties.</source>
@@ -15930,14 +11724,6 @@
         <translation>接管不包含 {partition} 较早的记录。</translation>
     </message>
     <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, restore the flipped bit at position {flippedByte}, which explains the mismatch, or remove only the corrupt batches.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请恢复物理位置 {flippedByte} 处导致不匹配的翻转位，或仅移除损坏的批次。</translation>
-    </message>
-    <message>
-        <source>Disk corruption in the index, a shortened log, or an index from another replica.</source>
-        <translation>索引所在磁盘损坏、日志被缩短，或索引来自另一个副本。</translation>
-    </message>
-    <message>
         <source>Start the controller, and remove its old directory ID from the quorum.</source>
         <translation>启动该控制器，并从仲裁中移除其旧的目录 ID。</translation>
     </message>
@@ -15948,10 +11734,6 @@
     <message>
         <source>Confirm that it is listed under CurrentVoters.</source>
         <translation>确认它已列在 CurrentVoters 中。</translation>
-    </message>
-    <message>
-        <source>A producer that wrote the value with another schema than the one whose ID it gave.</source>
-        <translation>生产者写入值时所用的 Schema 与它给出的 ID 不符。</translation>
     </message>
     <message>
         <source>A value does not match its schema, or has another format than those around it. A deserializer fails on it, for example with &quot;Unknown magic byte&quot;, and the consumer retries the same offset.</source>
@@ -16299,10 +12081,6 @@
             <numerusform>找到 %n 个消费者组。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The largest lag is %1, of group %2 on %3.</source>
-        <translation>最大积压为 %1，是消费者组 %2 在 %3 上的积压。</translation>
-    </message>
     <message numerus="yes">
         <source>%n committed offsets are out of range.</source>
         <translation>
@@ -16357,16 +12135,6 @@
             <numerusform>保留策略会从 %n 个分区中删除 %1（共 %2）。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>For the segments of a partition and where its settings come from, pass its directory.</source>
-        <translation>要查看某个分区的日志段及其配置的来源，请传入该分区的目录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partitions load without a loss. For the actions in one, pass its directory.</source>
-        <translation>
-            <numerusform>%n 个分区可无损加载。要查看某个分区的操作，请传入其目录。</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>The broker reads %1 to reindex %n segments there.</source>
         <translation>
@@ -16387,7 +12155,7 @@
     </message>
     <message>
         <source>WRONG RESULTS</source>
-        <translation>结果错误</translation>
+        <translation>返回错误数据</translation>
     </message>
     <message>
         <source>DEGRADED</source>
@@ -16400,30 +12168,6 @@
     <message>
         <source>%1 (inferred)</source>
         <translation>%1（推断）</translation>
-    </message>
-    <message>
-        <source>%1 note</source>
-        <translation>%1 条提示</translation>
-    </message>
-    <message>
-        <source>%1 notes</source>
-        <translation>%1 条提示</translation>
-    </message>
-    <message>
-        <source>%1 normal state</source>
-        <translation>%1 项正常状态</translation>
-    </message>
-    <message>
-        <source>%1 normal states</source>
-        <translation>%1 项正常状态</translation>
-    </message>
-    <message>
-        <source>%1: --verbose lists it.</source>
-        <translation>%1：可用 --verbose 列出。</translation>
-    </message>
-    <message>
-        <source>%1: --verbose lists them.</source>
-        <translation>%1：可用 --verbose 列出。</translation>
     </message>
     <message>
         <source>%1 can load these files.</source>
@@ -16448,30 +12192,6 @@
     <message>
         <source>After these steps, %1</source>
         <translation>完成这些步骤后，%1</translation>
-    </message>
-    <message>
-        <source>no file</source>
-        <translation>无文件</translation>
-    </message>
-    <message>
-        <source>bytes %1, entries %2</source>
-        <translation>%1 字节，%2 项</translation>
-    </message>
-    <message>
-        <source>bytes %1</source>
-        <translation>%1 字节</translation>
-    </message>
-    <message>
-        <source>before: %1; after: %2</source>
-        <translation>之前：%1；之后：%2</translation>
-    </message>
-    <message>
-        <source>lost: offsets %1 to %2, bytes %3</source>
-        <translation>丢失：偏移量 %1 至 %2，%3 字节</translation>
-    </message>
-    <message>
-        <source>the partition</source>
-        <translation>该分区</translation>
     </message>
     <message>
         <source>skipped: %1. %2</source>
@@ -16726,14 +12446,6 @@
         <translation>复制到 %2 并在那里更改 %1？</translation>
     </message>
     <message>
-        <source>Written: %1, files %2. To revert: %3</source>
-        <translation>已写入：%1，%2 个文件。撤销：%3</translation>
-    </message>
-    <message>
-        <source>Written: %1, files %2.</source>
-        <translation>已写入：%1，%2 个文件。</translation>
-    </message>
-    <message>
         <source>To revert all of it: %1</source>
         <translation>全部撤销：%1</translation>
     </message>
@@ -16772,10 +12484,6 @@
     <message>
         <source>Broker %1 stops at offset %2: the leader&apos;s batch is corrupt.</source>
         <translation>broker %1 停在偏移量 %2：leader 的批次已损坏。</translation>
-    </message>
-    <message>
-        <source>lost: bytes %2 from offset %1 on, containing no complete batch</source>
-        <translation>丢失：从偏移量 %1 起的 %2 字节，其中没有完整的批次</translation>
     </message>
     <message>
         <source>A batch is larger than a whole segment</source>
@@ -16942,10 +12650,6 @@
         <translation>检查 log.cleaner.enable 和 log-cleaner.log，并对日志目录运行 seglens check。</translation>
     </message>
     <message>
-        <source>Something outside stops the broker again and again</source>
-        <translation>外部因素反复停止该 broker</translation>
-    </message>
-    <message>
         <source>It becomes ready each time and then gets a signal, from a failing liveness probe, an operator that rolls it, or a person.</source>
         <translation>它每次都能就绪，随后收到信号；信号来自失败的存活探针、执行滚动重启的 Operator 或人工操作。</translation>
     </message>
@@ -17020,10 +12724,6 @@
     <message>
         <source>Check that its dataDir is persistent and that it has joined the quorum. Restore lost data before you restart the brokers.</source>
         <translation>检查其 dataDir 是否持久化，以及它是否已加入仲裁。重启 broker 之前先恢复丢失的数据。</translation>
-    </message>
-    <message>
-        <source>%1 runs in a row got SIGTERM or SIGINT within %2 of their start.</source>
-        <translation>连续 %1 次运行都在启动后 %2 内收到了 SIGTERM 或 SIGINT。</translation>
     </message>
     <message>
         <source>The broker refuses further connections from one address</source>
@@ -17114,14 +12814,6 @@
         <translation>某项配置未生效</translation>
     </message>
     <message>
-        <source>A broker silently ignores a name that it does not know. Of two settings for one purpose only one counts, and a changed file takes effect only at the next startup.</source>
-        <translation>broker 会静默忽略它不认识的名称。用途相同的两项配置中只有一项生效，而修改后的文件要到下次启动才生效。</translation>
-    </message>
-    <message>
-        <source>{source} sets {name}, which a broker ignores. Its setting is called {other}.</source>
-        <translation>{source} 设置了 {name}，但 broker 会忽略它。对应的 broker 配置名为 {other}。</translation>
-    </message>
-    <message>
         <source>{source} sets {name} more than once, and only the last value counts.</source>
         <translation>{source} 多次设置了 {name}，只有最后一个值生效。</translation>
     </message>
@@ -17154,16 +12846,8 @@
         <translation>删除 {name}，然后重启 broker。</translation>
     </message>
     <message>
-        <source>Log compaction is switched off, so the disk fills.</source>
-        <translation>日志压实已关闭，磁盘将被占满。</translation>
-    </message>
-    <message>
         <source>A setting removes records or offsets early</source>
         <translation>某项配置会过早移除记录或偏移量</translation>
-    </message>
-    <message>
-        <source>Retention and log compaction do not wait for consumers. A broker&apos;s setting holds for every topic that has none of its own.</source>
-        <translation>保留策略和日志压实不会等待消费者。broker 的配置适用于所有没有自己配置的主题。</translation>
     </message>
     <message>
         <source>{name}={value} deletes records after {time}, even if nobody has read them.</source>
@@ -17274,10 +12958,6 @@
         <translation>公布一个这些客户端能够访问的地址。</translation>
     </message>
     <message>
-        <source>broker.id is not set, and this broker started empty with the ID {value}. If it replaces another, that one&apos;s partitions have no leader.</source>
-        <translation>未设置 broker.id，此 broker 以空数据和 ID {value} 启动。如果它替换了另一个 broker，那个 broker 的分区将没有 leader。</translation>
-    </message>
-    <message>
         <source>Set broker.id, and keep log.dirs on a persistent volume.</source>
         <translation>设置 broker.id，并将 log.dirs 放在持久卷上。</translation>
     </message>
@@ -17332,10 +13012,6 @@
     <message>
         <source>See --verbose.</source>
         <translation>详见 --verbose。</translation>
-    </message>
-    <message>
-        <source>Retention goes by the timestamps in the records, not by when they were written.</source>
-        <translation>保留策略以记录中的时间戳为准，而不是写入的时间。</translation>
     </message>
     <message>
         <source>After an unclean shutdown it reads every segment behind the recovery point, with one thread for each log dir before Kafka 4.0.</source>
@@ -17438,10 +13114,6 @@
         <translation>请让 broker 完成关闭过程。要缩短恢复时间，请调高 num.recovery.threads.per.data.dir。</translation>
     </message>
     <message>
-        <source>Remove it. If you set {other} instead, mind its unit, and that it affects the existing records.</source>
-        <translation>请删除它。如果改用 {other}，请注意其单位，并注意它会影响已有的记录。</translation>
-    </message>
-    <message>
         <source>Remove the earlier lines, which changes nothing.</source>
         <translation>请删除靠前的几行，这不会改变任何行为。</translation>
     </message>
@@ -17450,16 +13122,8 @@
         <translation>请删除 {name}，这不会改变任何行为。然后确认 {other} 是你想要的值。</translation>
     </message>
     <message>
-        <source>Only if the last record of a key may expire too, set cleanup.policy=compact,delete.</source>
-        <translation>只有当每个键的最后一条记录也可以过期时，才设置 cleanup.policy=compact,delete。</translation>
-    </message>
-    <message>
         <source>Give the topics more replicas. Lowering {name} also helps, but risks acknowledged records.</source>
         <translation>请为主题增加副本。降低 {name} 也可以，但已确认的记录会有丢失风险。</translation>
-    </message>
-    <message>
-        <source>Start no broker yet. Check again with the log dir of {others} too, which may have the records at {lost}. Only if that is gone, run seglens repair with --accept-loss.</source>
-        <translation>暂时不要启动任何 broker。请加上 {others} 的日志目录再检查一次，它可能保存着 {lost} 处的记录。只有当它已不存在时，才使用 --accept-loss 运行 seglens repair。</translation>
     </message>
     <message>
         <source>an empty replica needs a copy of the whole partition, and this one lacks the offsets before %1. If no replica has them, add --accept-loss</source>
@@ -17510,14 +13174,6 @@
         <translation>请重启 broker。容器则必须重新创建，例如使用 docker compose up -d。如果该值不变，说明环境变量或动态配置覆盖了该文件。</translation>
     </message>
     <message>
-        <source>The following may still explain what you see.</source>
-        <translation>以下内容仍可能解释你看到的现象。</translation>
-    </message>
-    <message>
-        <source>Verify that read_committed consumers get past offset {lastStableOffset}.</source>
-        <translation>请确认 read_committed 消费者能越过偏移量 {lastStableOffset}。</translation>
-    </message>
-    <message>
         <source>Once group {group} runs again, verify that its committed offsets advance.</source>
         <translation>消费者组 {group} 重新运行后，请确认其已提交的偏移量在前进。</translation>
     </message>
@@ -17536,10 +13192,6 @@
     <message>
         <source>Reading the log dir %1.</source>
         <translation>读取日志目录 %1。</translation>
-    </message>
-    <message>
-        <source>The heap or direct memory is exhausted. Usual reasons are too many partitions or producer IDs for the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener.</source>
-        <translation>堆内存或直接内存已耗尽。常见原因有：分区或生产者 ID 相对于堆过多，旧版消费者的拉取需要转换格式，或 TLS 客户端连到了明文监听器。</translation>
     </message>
     <message>
         <source>The leadership of a partition cannot move to another replica</source>
@@ -17866,10 +13518,6 @@
         <translation>请提高 KAFKA_HEAP_OPTS 中的 -Xmx，或降低 log.cleaner.dedupe.buffer.size。未设置 -Xmx 的容器只能得到其内存上限的四分之一。</translation>
     </message>
     <message>
-        <source>No in-sync replica is running, so the partition can be neither read nor written.</source>
-        <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。</translation>
-    </message>
-    <message>
         <source>A client is told that a partition has no leader</source>
         <translation>客户端被告知某个分区没有 leader</translation>
     </message>
@@ -18146,14 +13794,6 @@
         <translation>broker 不提供某个分区，因为其主题 ID 与集群的不同</translation>
     </message>
     <message>
-        <source>The broker calls a producer&apos;s batch corrupt</source>
-        <translation>broker 认为生产者的批次已损坏</translation>
-    </message>
-    <message>
-        <source>Before Kafka 2.4 it answers that way to a record without a key for a compacted topic. A wrong CRC is the rarer reason.</source>
-        <translation>在 Kafka 2.4 之前，向压实主题写入没有键的记录时它会这样应答。CRC 错误是较少见的原因。</translation>
-    </message>
-    <message>
         <source>An I/O error takes a log directory offline. The broker stops if it was the last one or holds the metadata log.</source>
         <translation>I/O 错误会使日志目录离线。如果它是最后一个日志目录或存有元数据日志，broker 就会停止。</translation>
     </message>
@@ -18176,10 +13816,6 @@
     <message>
         <source>Check the path in ExecStart, and set JAVA_HOME and a complete PATH with Environment= in the unit.</source>
         <translation>请检查 ExecStart 中的路径，并在 unit 中用 Environment= 设置 JAVA_HOME 和完整的 PATH。</translation>
-    </message>
-    <message>
-        <source>A variable that Kubernetes sets is taken for a setting</source>
-        <translation>Kubernetes 设置的变量被当成了配置项</translation>
     </message>
     <message>
         <source>A Service named kafka sets KAFKA_PORT=tcp://... in every pod, and the image turns that into the broker&apos;s port.</source>
@@ -18318,10 +13954,6 @@
         <translation>它已停机、挂起或过载，或者它在 advertised.listeners 中的地址从这里无法访问，例如容器中的 localhost。</translation>
     </message>
     <message>
-        <source>The log cleaner met a batch above max.message.bytes</source>
-        <translation>日志清理器遇到了超过 max.message.bytes 的批次</translation>
-    </message>
-    <message>
         <source>The limit was lowered after the batch was written, or the batch grew when it was compressed again.</source>
         <translation>该限制是在写入批次之后被调低的，或者批次在重新压缩时变大了。</translation>
     </message>
@@ -18408,10 +14040,6 @@
     <message>
         <source>A follower fell behind the leader&apos;s retention and copies the partition again</source>
         <translation>Follower 落后于 leader 的保留范围，正在重新复制该分区</translation>
-    </message>
-    <message>
-        <source>The leader has deleted the offsets that the follower needs. Once is normal for a new replica or after a long outage.</source>
-        <translation>Leader 已删除 follower 所需的偏移量。对于新副本或长时间停机之后，出现一次是正常的。</translation>
     </message>
     <message>
         <source>If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers or the topic&apos;s retention.</source>
@@ -18538,10 +14166,6 @@
         <translation>请带着原有数据启动 broker {needed}；其日志会说明它为何停机。unclean leader 选举是最后的手段：它会丢弃新 leader 缺少的记录。</translation>
     </message>
     <message>
-        <source>Start broker {needed} with its data, since no other has a replica. Reassign its partitions before you remove a broker.</source>
-        <translation>请带着原有数据启动 broker {needed}，因为其他 broker 都没有副本。移除 broker 之前，请先重新分配它的分区。</translation>
-    </message>
-    <message>
         <source>Some groups cannot join or commit, because {partition} has no leader.</source>
         <translation>由于 {partition} 没有 leader，部分消费者组无法加入或提交。</translation>
     </message>
@@ -18642,16 +14266,8 @@
         <translation>如需分担负载，请用 kafka-reassign-partitions 迁移一些分区。</translation>
     </message>
     <message>
-        <source>Verify that this is not logged again.</source>
-        <translation>确认日志中不再出现此消息。</translation>
-    </message>
-    <message>
         <source>Group makes no progress</source>
         <translation>消费者组没有进展</translation>
-    </message>
-    <message>
-        <source>Records wait for the group, and its consumers are active, but its committed offset stays the same. After each rebalance they start at that offset again.</source>
-        <translation>有记录等待该消费者组读取，其消费者也处于活动状态，但已提交的偏移量保持不变。每次再平衡后，它们都会从该偏移量重新开始。</translation>
     </message>
     <message>
         <source>Group {group} has committed offset {committedOffset} of {dir} again and again for {time}, with a lag of {lag}.</source>
@@ -18710,10 +14326,6 @@
         <translation>日志清理器不会等待消费者。落后的消费者只能得到每个键的最后一条记录。</translation>
     </message>
     <message>
-        <source>Group {group} probably missed records of {dir}: log compaction removed {removed} of those between its commit of offset {committedOffset} and offset {offset}.</source>
-        <translation>消费者组 {group} 可能漏掉了 {dir} 的记录：在它提交的偏移量 {committedOffset} 与偏移量 {offset} 之间，日志压实删除了 {removed} 条记录。</translation>
-    </message>
-    <message>
         <source>One partition gets most records</source>
         <translation>一个分区得到了大部分记录</translation>
     </message>
@@ -18766,20 +14378,8 @@
         <translation>只有 null 值才会删除键。日志清理器从不处理活动日志段，并且只会在删除该键的值之后的某一轮清理中才删除墓碑记录。</translation>
     </message>
     <message>
-        <source>The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is {limit}. It goes only after its segment has rolled and been cleaned twice.</source>
-        <translation>尽管 delete.retention.ms 为 {limit}，{dir} 偏移量 {offset} 处的墓碑记录已存在 {time}。只有在其日志段滚动并被清理两次之后，它才会被删除。</translation>
-    </message>
-    <message>
         <source>Lower segment.ms and keep writing: an idle partition does not roll, and before Kafka 3.1 is not cleaned again.</source>
         <translation>请调低 segment.ms 并持续写入：空闲的分区不会滚动，在 Kafka 3.1 之前也不会被再次清理。</translation>
-    </message>
-    <message>
-        <source>{dir} has no tombstones, but {records} values that are empty or the text null, first at offset {offset}. Log compaction keeps their keys.</source>
-        <translation>{dir} 中没有墓碑记录，却有 {records} 个值为空或为文本 null，第一个位于偏移量 {offset}。日志压实会保留它们的键。</translation>
-    </message>
-    <message>
-        <source>If they are meant to delete, make the producer or its serializer send a real null value.</source>
-        <translation>如果本意是删除，请让生产者或其序列化器发送真正的 null 值。</translation>
     </message>
     <message>
         <source>Correct the producer, or set message.timestamp.type=LogAppendTime on the topic. To free space, set retention.bytes temporarily, or run kafka-delete-records past the last such record.</source>
@@ -18800,10 +14400,6 @@
     <message>
         <source>The cluster metadata of %1</source>
         <translation>%1 的集群元数据</translation>
-    </message>
-    <message>
-        <source>Seglens recognizes no current problem in the logs and settings</source>
-        <translation>Seglens 在日志和设置中未识别出当前存在的问题</translation>
     </message>
     <message>
         <source>A setting names a Kafka version that these binaries do not know</source>
@@ -18890,14 +14486,6 @@
         <translation>日志中较早的记录：{problem}。</translation>
     </message>
     <message>
-        <source>Group {group} stands at offset {committedOffset} of {dir}, where a transaction has been open for {time}. read_committed consumers wait there, with a lag of {lag}.</source>
-        <translation>消费者组 {group} 停在 {dir} 的偏移量 {committedOffset}，那里有一个已开启 {time} 的事务。read_committed 消费者会在此等待，积压为 {lag}。</translation>
-    </message>
-    <message>
-        <source>Group {group} has stood at offset {committedOffset} of {dir} for {time}, with a lag of {lag}. Log compaction removed that offset, and some clients cannot step over such a gap.</source>
-        <translation>消费者组 {group} 已在 {dir} 的偏移量 {committedOffset} 停留 {time}，积压为 {lag}。该偏移量已被日志压实删除，而有些客户端无法跨过这样的空缺。</translation>
-    </message>
-    <message>
         <source>Update its client library, or stop the group and reset it to offset {offset}, which skips no record.</source>
         <translation>请更新其客户端库，或停止该消费者组并将其重置到偏移量 {offset}，这不会跳过任何记录。</translation>
     </message>
@@ -18922,16 +14510,8 @@
         <translation>消费者组的最大积压</translation>
     </message>
     <message>
-        <source>The largest lag is {lag}, of group {group} on {dir}. It reached offset {committedOffset} at {committedAt}.</source>
-        <translation>最大积压为 {lag}，属于 {dir} 上的消费者组 {group}。它于 {committedAt} 到达偏移量 {committedOffset}。</translation>
-    </message>
-    <message>
         <source>If it grows, read the consumer&apos;s log. seglens groups lists all offsets.</source>
         <translation>如果积压持续增长，请查看消费者的日志。seglens groups 会列出所有偏移量。</translation>
-    </message>
-    <message>
-        <source>The largest lag is {lag}, of group {group} on {dir}. It has no running consumer, and reached offset {committedOffset} at {committedAt}.</source>
-        <translation>最大积压为 {lag}，属于 {dir} 上的消费者组 {group}。该组没有正在运行的消费者，于 {committedAt} 到达偏移量 {committedOffset}。</translation>
     </message>
     <message>
         <source>{dir} holds {bytes} although retention.bytes is {limit}. Retention stops at the high watermark, which is still at offset {offset}.</source>
@@ -18940,10 +14520,6 @@
     <message>
         <source>Find the follower that does not fetch. Producers with acks=1 do not wait for it.</source>
         <translation>请找出不再拉取的 follower。acks=1 的生产者不会等待它。</translation>
-    </message>
-    <message>
-        <source>See where the group stands now.</source>
-        <translation>查看该消费者组目前所在的位置。</translation>
     </message>
     <message>
         <source>A partition has a leader again</source>
@@ -18990,24 +14566,8 @@
         <translation>如果堆快满了，请加大堆，并检查是否发生交换以及是否有 CPU 限制。</translation>
     </message>
     <message>
-        <source>The cluster metadata shows that {topic} was deleted. The broker had not removed this directory yet.</source>
-        <translation>集群元数据显示 {topic} 已被删除。broker 尚未移除此目录。</translation>
-    </message>
-    <message>
-        <source>If the deletion was a mistake, copy the directory before the broker starts. Otherwise nothing needs to be done.</source>
-        <translation>如果是误删，请在 broker 启动前复制该目录；否则无需任何操作。</translation>
-    </message>
-    <message>
-        <source>{dir} is left over from a deleted topic, and the broker will not serve it.</source>
-        <translation>{dir} 是已删除主题的残留，broker 不会再提供它的数据。</translation>
-    </message>
-    <message>
         <source>Raise max.partition.fetch.bytes or fetch.message.max.bytes in the consumer above that size.</source>
         <translation>请将消费者的 max.partition.fetch.bytes 或 fetch.message.max.bytes 调到大于该大小。</translation>
-    </message>
-    <message>
-        <source>The log dirs show no damage that causes this.</source>
-        <translation>日志目录中没有会导致此问题的损坏。</translation>
     </message>
     <message>
         <source>The broker will not start because of the directory %1.</source>
@@ -19048,10 +14608,6 @@
     <message>
         <source>If that is too long, find its producer with seglens txns and let it commit sooner.</source>
         <translation>如果时间过长，请用 seglens txns 找到其生产者，让它更早提交。</translation>
-    </message>
-    <message>
-        <source>Group {group} stands at offset {committedOffset} of {dir}, with a lag of {lag}. The batch there has {bytes}, far more than the others, and old clients cannot fetch more than their limit.</source>
-        <translation>消费者组 {group} 停在 {dir} 的偏移量 {committedOffset}，积压为 {lag}。该处的批次大小为 {bytes}，远大于其他批次，而旧版客户端无法拉取超过其上限的数据。</translation>
     </message>
     <message>
         <source>Group {group} went back from offset {offset} to {committedOffset} of {dir} at {committedAt}, so it reads those records again.</source>
@@ -19118,14 +14674,6 @@
         <translation>该更改尚未在全部 %1 个日志目录中准备就绪，因此无法完成。请撤销它，然后重新运行其命令。</translation>
     </message>
     <message>
-        <source>Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are lost, and neither copy can restore them.</source>
-        <translation>两者都缺少偏移量 %1 至 %2。除非该主题曾经压实过，否则这些记录已丢失，任何一份拷贝都无法恢复它们。</translation>
-    </message>
-    <message>
-        <source>Neither has offsets %1 to %2 intact.</source>
-        <translation>两者的偏移量 %1 至 %2 都不完好。</translation>
-    </message>
-    <message>
         <source>%1 has its newest line first, so only its first %2 were read</source>
         <translation>%1 的最新一行在最前面，因此只读取了它的前 %2</translation>
     </message>
@@ -19144,10 +14692,6 @@
     <message>
         <source>- is not a supported archive, a log or settings</source>
         <translation>- 不是受支持的归档、日志或配置</translation>
-    </message>
-    <message>
-        <source>Look up what ended it in the records of its host or container, such as an out-of-memory kill or a reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in Kubernetes, TimeoutStopSec with systemd.</source>
-        <translation>在主机或容器的记录中查找终止原因，例如因内存不足被终止或主机重启。如果当时正在停止，请给它更多时间：Kubernetes 中为 terminationGracePeriodSeconds，systemd 中为 TimeoutStopSec。</translation>
     </message>
     <message>
         <source>The shutdown hung because ZooKeeper could not be reached</source>
@@ -19230,10 +14774,6 @@
         <translation>Seglens 的一次更改被中断</translation>
     </message>
     <message>
-        <source>Until it is resumed or undone, some files or brokers have the change and others do not. No other repair runs there.</source>
-        <translation>在继续或撤销之前，只有部分文件或 broker 已被更改。此处无法运行其他修复。</translation>
-    </message>
-    <message>
         <source>Journal</source>
         <translation>操作日志</translation>
     </message>
@@ -19270,86 +14810,12 @@
         <translation>seglens {verb} 于 {started} 开始，但未完成。此后文件已发生变化，因此既无法继续，也无法撤销。</translation>
     </message>
     <message>
-        <source>Its backups are beside {journal}.</source>
-        <translation>其备份与 {journal} 位于同一目录。</translation>
-    </message>
-    <message>
-        <source>Log recovery or something else truncated the log, or the index is from another replica.</source>
-        <translation>日志被日志恢复或其他原因截断，或者索引来自另一个副本。</translation>
-    </message>
-    <message>
-        <source>A batch or segment was lost. This is inferred: the topic sets no cleanup.policy of its own, and the log cleaner has no checkpoint for it.</source>
-        <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理器也没有它的检查点。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, keep the first batch with each offset, and remove those that repeat it.</source>
-        <translation>从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，则为每个偏移量保留第一个批次，并移除重复该偏移量的批次。</translation>
-    </message>
-    <message>
-        <source>The records of the batches that repeat earlier offsets. They can differ from the records that are kept.</source>
-        <translation>重复了先前偏移量的批次中的记录。它们可能与保留的记录不同。</translation>
-    </message>
-    <message>
-        <source>Lost transaction marker</source>
-        <translation>事务标记丢失</translation>
-    </message>
-    <message>
-        <source>A COMMIT or ABORT marker was in corrupt or missing bytes. Without it, a transaction takes the outcome of its producer&apos;s next one, so read_committed consumers can get aborted records or skip committed ones.</source>
-        <translation>某个 COMMIT 或 ABORT 标记位于损坏或缺失的字节中。缺少它时，事务会沿用其生产者下一个事务的结果，因此 read_committed 消费者可能读到已中止的记录，或跳过已提交的记录。</translation>
-    </message>
-    <message>
-        <source>Offset of the marker</source>
-        <translation>标记的偏移量</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>结果</translation>
-    </message>
-    <message numerus="yes">
-        <source>{lost} %n transactions are affected.</source>
-        <translation>
-            <numerusform>{lost}共有 %n 个事务受到影响。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has the marker. If there is none, write the marker again. {proof}</source>
-        <translation>从拥有该标记的副本复制该分区。如果没有这样的副本，则重新写入该标记。{proof}</translation>
-    </message>
-    <message>
-        <source>Any records in the same corrupt or missing bytes.</source>
-        <translation>同一段损坏或缺失的字节中的记录（如果有）。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets. If there is none, find out from the producing application how the transaction ended.</source>
-        <translation>从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请从生产者应用程序查明该事务的结果。</translation>
-    </message>
-    <message>
-        <source>The outcome of the transaction, and any records in the same corrupt or missing bytes.</source>
-        <translation>该事务的结果，以及同一段损坏或缺失的字节中的记录（如果有）。</translation>
-    </message>
-    <message>
         <source>{copy} was scrubbed, so its records are filler. It is not compared with the other replicas, and no repair copies from it.</source>
         <translation>{copy} 已脱敏，其中的记录是填充数据。它不参与副本比较，任何修复也不会从中复制数据。</translation>
     </message>
     <message>
         <source>Check with the original log dir of that broker instead.</source>
         <translation>请改用该 broker 的原始日志目录进行检查。</translation>
-    </message>
-    <message>
-        <source>Give Kafka a directory of its own. {file} is not Kafka&apos;s, and stays where it is.</source>
-        <translation>为 Kafka 建立专用目录。{file} 不属于 Kafka，保留在原处。</translation>
-    </message>
-    <message>
-        <source>Point log.dirs to the new directory. Check it, then start the broker.</source>
-        <translation>将 log.dirs 指向新目录。检查该目录，然后启动 broker。</translation>
-    </message>
-    <message>
-        <source>It holds files that are not Kafka&apos;s, so another program may use this volume.</source>
-        <translation>其中有不属于 Kafka 的文件，可能有其他程序在使用该卷。</translation>
-    </message>
-    <message>
-        <source>Move Kafka&apos;s data into a subdirectory and point log.dirs to it. Leave {file} in place, since its files are not Kafka&apos;s.</source>
-        <translation>将 Kafka 的数据移入子目录，并将 log.dirs 指向它。{file} 中的文件不属于 Kafka，请保留在原处。</translation>
     </message>
     <message>
         <source>{files}, although other files show that offsets {firstMissing} to {lastMissing} were written.</source>
@@ -19408,20 +14874,12 @@
         <translation>停止所有节点，并把某个 broker 的元数据日志交给控制器。</translation>
     </message>
     <message>
-        <source>All topics will be gone: a broker that joins these controllers can lose the last copy of the metadata, and sets its partitions aside.</source>
-        <translation>所有主题都将消失：加入这些控制器的 broker 可能丢失最后一份元数据，并会弃用其分区。</translation>
-    </message>
-    <message>
         <source>Stop all brokers and controllers, or keep them stopped.</source>
         <translation>停止所有 broker 和控制器，或使其保持停止。</translation>
     </message>
     <message>
         <source>On every controller, move the new metadata log aside and put this copy in its place.</source>
         <translation>在每个控制器上移走新的元数据日志，并用这份拷贝代替。</translation>
-    </message>
-    <message>
-        <source>What was created since {created}, and any last changes that this broker had not fetched.</source>
-        <translation>{created} 之后创建的内容，以及该 broker 尚未拉取的最后几项变更。</translation>
     </message>
     <message>
         <source>Check again. Then start the controllers, and after them the brokers.</source>
@@ -19436,22 +14894,12 @@
         <translation>停止所有节点，并保留每个分区目录，包括 -stray 目录。连同控制器的备份或一直未启动的 broker 再次检查。如果都没有，可由新集群接管这些记录：参见 seglens explain adoption。</translation>
     </message>
     <message>
-        <source>All topics are gone from the metadata, and the brokers set their partitions aside.</source>
-        <translation>所有主题都已从元数据中消失，broker 会弃用其分区。</translation>
-    </message>
-    <message>
         <source>Log dir from ZooKeeper mode, settings for KRaft</source>
         <translation>日志目录来自 ZooKeeper 模式，配置却是 KRaft</translation>
     </message>
     <message>
         <source>{source} sets process.roles, but broker {node} wrote this log dir in ZooKeeper mode, and no KRaft metadata knows its topics.</source>
         <translation>{source} 设置了 process.roles，但该日志目录是 broker {node} 在 ZooKeeper 模式下写入的，没有任何 KRaft 元数据包含其主题。</translation>
-    </message>
-    <message numerus="yes">
-        <source>A start in KRaft mode loses all topics: it sets aside or deletes %n partitions and their records.</source>
-        <translation>
-            <numerusform>以 KRaft 模式启动会丢失所有主题：%n 个分区及其记录会被弃用或删除。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Do not start it in KRaft mode, not even with node.id={node}.</source>
@@ -19482,26 +14930,6 @@
     <message>
         <source>Move aside what KRaft has created, and rename the -stray directories back. Do the same on every broker. Records that kafka-delete-records had hidden can return.</source>
         <translation>移走 KRaft 创建的内容，并把 -stray 目录改回原名。在每个 broker 上执行同样的操作。曾被 kafka-delete-records 隐藏的记录可能重新出现。</translation>
-    </message>
-    <message>
-        <source>Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. Each of its {partitions} partitions may hold that limit plus a segment of {segmentBytes}, which makes {most}. The largest is {dir}.</source>
-        <translation>尽管 retention.bytes 为 {limit}，主题 {topic} 在这里仍占用 {topicBytes}。它的 {partitions} 个分区各自都可以保留该上限再加一个 {segmentBytes} 的日志段，合计 {most}。最大的分区是 {dir}。</translation>
-    </message>
-    <message>
-        <source>Divide the size that the topic may have by its number of partitions, and set segment.bytes well below that.</source>
-        <translation>将主题允许的大小除以其分区数，并将 segment.bytes 设得远小于该值。</translation>
-    </message>
-    <message>
-        <source>What was removed is no longer in this replica. A follower fetches it from its leader again. Otherwise only another replica or a backup has it.</source>
-        <translation>被删除的内容已不在此副本中。Follower 会从 Leader 重新拉取；否则只有其他副本或备份中才有。</translation>
-    </message>
-    <message>
-        <source>A repair gave up these offsets. seglens history lists it.</source>
-        <translation>某次修复放弃了这些偏移量。seglens history 会列出该修复。</translation>
-    </message>
-    <message>
-        <source>Known since the repair: %1</source>
-        <translation>修复时已知：%1</translation>
     </message>
     <message numerus="yes">
         <source>The .log files of %n segments, from segment %1 on, are empty</source>
@@ -19600,10 +15028,6 @@
         <translation>未检查：%1。</translation>
     </message>
     <message>
-        <source>the arguments are swapped: --adopt names the newer cluster, whose topics are empty. Name the new cluster first: %1</source>
-        <translation>参数顺序颠倒：--adopt 指定的是较新的集群，其主题为空。请先写新集群：%1</translation>
-    </message>
-    <message>
         <source>%1 A follower fetches the marker again if its leader has it.</source>
         <translation>%1如果 Leader 拥有该标记，Follower 会重新拉取它。</translation>
     </message>
@@ -19640,12 +15064,6 @@
     <message>
         <source>The first batch with each offset is kept, and those that repeat it are left out.</source>
         <translation>为每个偏移量保留第一个批次，并略去重复该偏移量的批次。</translation>
-    </message>
-    <message numerus="yes">
-        <source>lost: %n records of batches that repeat offsets before %1, bytes %2</source>
-        <translation>
-            <numerusform>丢失：重复了 %1 之前偏移量的批次中的 %n 条记录，字节数 %2</numerusform>
-        </translation>
     </message>
     <message>
         <source>transaction: %1</source>
@@ -19924,14 +15342,6 @@
         <translation>没有索引</translation>
     </message>
     <message>
-        <source>Binary search, comparison %1: entry %2 has %3, below the target, so the entries before it are ruled out.</source>
-        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，小于目标，排除它之前的索引项。</translation>
-    </message>
-    <message>
-        <source>Binary search, comparison %1: entry %2 has %3, not below the target, so the entries after it are ruled out.</source>
-        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，不小于目标，排除它之后的索引项。</translation>
-    </message>
-    <message>
         <source>Its transaction was aborted, so read_committed consumers skip it.</source>
         <translation>它所在的事务已中止，read_committed 消费者会跳过它。</translation>
     </message>
@@ -19964,28 +15374,12 @@
         <translation>这是批次头，其中的记录未显示。</translation>
     </message>
     <message>
-        <source>Copy %1 from another replica (%2) into a folder outside the log dir, and restore from that COPY. The plan says what to do if it cannot help.</source>
-        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，再从该拷贝（COPY）还原。如果它帮不上忙，计划会说明该怎么做。</translation>
-    </message>
-    <message>
         <source>If the partition has a replica on another broker, copy that here and run %1 instead.</source>
         <translation>如果该分区在其他 broker 上有副本，请把它复制过来，改为运行 %1。</translation>
     </message>
     <message>
         <source>Seglens has no safe repair for this: %1. Back up the files, and start no broker until you have decided what to keep.</source>
         <translation>Seglens 没有安全的修复方法：%1。请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>No repair resolved this in a rehearsal. By hand: %1</source>
-        <translation>演练中没有任何修复能解决此问题。手动处理：%1</translation>
-    </message>
-    <message>
-        <source>Seglens repairs nothing while it cannot read all replicas. Give this user access to what was not read.</source>
-        <translation>只要还有副本无法读取，Seglens 就不会进行修复。请授予当前用户读取这些内容的权限。</translation>
-    </message>
-    <message>
-        <source>The next check lists the repair, once the first problem is resolved.</source>
-        <translation>第一个问题解决后，下一次检查会列出修复步骤。</translation>
     </message>
     <message>
         <source>the records at %2 of %1</source>
@@ -20062,10 +15456,6 @@
         <translation>%1因为%2，此步骤未经演练，请先阅读计划。</translation>
     </message>
     <message>
-        <source>Start %1, and wait until this lists no partition.</source>
-        <translation>启动 %1，并等到下面的命令不再列出任何分区。</translation>
-    </message>
-    <message>
         <source>the broker</source>
         <translation>broker</translation>
     </message>
@@ -20102,28 +15492,12 @@
         <translation>还原任一副本上仍有的数据，并删除其余损坏的字节。</translation>
     </message>
     <message>
-        <source>Export the records from offset {offset} on that only {broker} has.</source>
-        <translation>导出从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
-    </message>
-    <message>
         <source>The disk wrote a page to the wrong file, or a file was copied to the wrong place.</source>
         <translation>磁盘把某一页写进了错误的文件，或者有文件被复制到了错误的位置。</translation>
     </message>
     <message>
-        <source>Valid batches of another log stand there, and the brokers do not notice it.</source>
-        <translation>该位置是另一个日志的有效批次，而 broker 不会察觉。</translation>
-    </message>
-    <message>
-        <source>Replace the foreign batches with those of the other replicas.</source>
-        <translation>用其他副本的批次替换这些外来批次。</translation>
-    </message>
-    <message>
         <source>Consumers of {dir} get errors or records of another log from offset {offset} on while {broker} is the leader.</source>
         <translation>当 {broker} 是 Leader 时，{dir} 的消费者从偏移量 {offset} 起会遇到错误，或读到另一个日志的记录。</translation>
-    </message>
-    <message>
-        <source>The directory on {broker} has the ID of an earlier topic ({topicId}), so the broker sets it aside and starts without the records at {offsets}. {intact}</source>
-        <translation>{broker} 上的目录带有旧主题的 ID（{topicId}），因此 broker 会把它搁置，启动后没有{offsets} 的记录。{intact}</translation>
     </message>
     <message>
         <source>The directory is from before the topic was deleted and created again.</source>
@@ -20138,20 +15512,12 @@
         <translation>它在未同步时被选为 Leader，此后没有任何写入。</translation>
     </message>
     <message>
-        <source>Confirm that the brokers are to start from these files. The warning does not apply to copies of brokers that kept running, or if only the processes were killed and all producers use acks=all.</source>
-        <translation>请确认 broker 将从这些文件启动。如果这些只是仍在运行的 broker 的拷贝，或者只是进程被杀死且所有生产者都使用 acks=all，则此警告不适用。</translation>
-    </message>
-    <message>
         <source>This replica missed an election, or was restored from an old copy.</source>
         <translation>此副本错过了一次选举，或者是从旧拷贝还原的。</translation>
     </message>
     <message>
         <source>Replace the end of this replica with the records of the newer leader epoch.</source>
         <translation>用较新 Leader Epoch 的记录替换此副本的末尾。</translation>
-    </message>
-    <message>
-        <source>The records from offset {offset} on that only {broker} has.</source>
-        <translation>从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
     </message>
     <message>
         <source>This replica has {keys} that the other replicas have deleted.</source>
@@ -20168,10 +15534,6 @@
     <message>
         <source>Replace the whole replica with a copy of those that agree.</source>
         <translation>用彼此一致的副本整体替换此副本。</translation>
-    </message>
-    <message>
-        <source>Deleted keys of {dir} return while {broker} is the leader.</source>
-        <translation>当 {broker} 是 Leader 时，{dir} 中已删除的键会重新出现。</translation>
     </message>
     <message>
         <source>This replica has {keys} that {other} lacks.</source>
@@ -20202,10 +15564,6 @@
         </translation>
     </message>
     <message>
-        <source>These are transaction markers, whose outcome other files prove.</source>
-        <translation>这些是事务标记，其结果可由其他文件证明。</translation>
-    </message>
-    <message>
         <source>%1 This replica also has %2 that the others have deleted.</source>
         <translation>%1此副本还保留着其他副本已删除的 %2。</translation>
     </message>
@@ -20234,16 +15592,8 @@
         <translation>%1 的偏移量 %2 至 %3 同样不完好。如果其他副本也没有，请加上 --accept-loss</translation>
     </message>
     <message>
-        <source>in a rehearsal, the plan lost the records at %2 of %1, which it does not announce</source>
-        <translation>演练中，计划丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
-    </message>
-    <message>
         <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Repair that partition first.</source>
         <translation>此计划会强制进行日志恢复，从而截断 %1。启动时丢弃的完好记录将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
-    </message>
-    <message>
-        <source>%1 has nothing to give up</source>
-        <translation>%1 没有需要放弃的数据</translation>
     </message>
     <message>
         <source>Removing corrupt bytes from a log loses their records. Restore them with --replica, or add --accept-loss.</source>
@@ -20266,24 +15616,12 @@
         <translation>从偏移量 %1 起的记录只有此副本才有。请先导出，再加上 --accept-loss。</translation>
     </message>
     <message>
-        <source>The replica must be replaced whole, but nothing proves that %1 has every key from offset %2 on. Add a third replica. If there is none, add --accept-loss.</source>
-        <translation>此副本必须整体替换，但无法证明 %1 拥有从偏移量 %2 起的所有键。请加入第三个副本；如果没有，请加上 --accept-loss。</translation>
-    </message>
-    <message>
         <source>%1 If no backup has the marker, add --accept-loss.</source>
         <translation>%1如果备份中也没有该标记，请加上 --accept-loss。</translation>
     </message>
     <message>
-        <source>The other replicas were compacted differently, and none of them is whole. Their batches could bring back deleted keys.</source>
-        <translation>其他副本的压实进度不同，且没有一个是完整的。它们的批次可能让已删除的键重新出现。</translation>
-    </message>
-    <message>
         <source>The replica keeps these batches of its own.</source>
         <translation>此副本保留自己的这些批次。</translation>
-    </message>
-    <message>
-        <source>%2 has the topic ID that the cluster metadata names, %1.</source>
-        <translation>%2 的主题 ID 与集群元数据一致，即 %1。</translation>
     </message>
     <message>
         <source>Also in %1.</source>
@@ -20322,14 +15660,6 @@
         <translation>已完整检查的主机：%1/%2。分区：%3，副本：%4。</translation>
     </message>
     <message>
-        <source>The next merge lists further steps.</source>
-        <translation>下一次合并会列出后续步骤。</translation>
-    </message>
-    <message>
-        <source>All saved, unless the repair on the host refuses.</source>
-        <translation>全部可以保住，除非主机上的修复被拒绝。</translation>
-    </message>
-    <message>
         <source>%1 Seglens 0.2 did not rehearse this, so read the plan first.</source>
         <translation>%1Seglens 0.2 未演练此修复，因此请先阅读计划。</translation>
     </message>
@@ -20350,24 +15680,8 @@
         <translation>删除 %1 中已丢失记录的残留数据。</translation>
     </message>
     <message>
-        <source>%1 It is rehearsed there, and --lossless refuses any loss.</source>
-        <translation>%1修复会先在该主机上演练，--lossless 会拒绝任何丢失。</translation>
-    </message>
-    <message>
-        <source>%1 It is rehearsed there, so read the plan first. This can be undone.</source>
-        <translation>%1修复要到该主机上才会演练，因此请先阅读计划。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>Fetch %1 from %2 into a new folder outside the log dir.</source>
         <translation>从 %2 获取 %1，放入日志目录之外的新文件夹。</translation>
-    </message>
-    <message>
-        <source>%1 The results do not show whether a transaction changes its outcome; the plan does.</source>
-        <translation>%1检查结果无法表明是否有事务的结果会改变；计划会说明这一点。</translation>
-    </message>
-    <message>
-        <source>%1 To check, delete any fetched copies, then collect and merge the results again.</source>
-        <translation>%1检查方法：删除已获取的文件，然后重新收集并合并结果。</translation>
     </message>
     <message>
         <source>The results do not show whether another replica has the missing records. Start no broker yet, and merge complete results of all hosts.</source>
@@ -20386,16 +15700,8 @@
         <translation>移除损坏的数据，并保留其后的批次。</translation>
     </message>
     <message>
-        <source>The offsets of the exported records now belong to other records. Start the brokers, and produce the records again if they are still needed. Until then, a check reports them.</source>
-        <translation>已导出记录的偏移量现在属于其他记录。请启动各 broker；如果仍需要这些记录，请重新生产。在此之前，检查仍会报告它们。</translation>
-    </message>
-    <message>
         <source>%1 has batches with a valid CRC and a wrong header, which may hold the missing records</source>
         <translation>%1 中有 CRC 有效但批次头错误的批次，其中可能含有缺失的记录</translation>
-    </message>
-    <message>
-        <source>%1 and another replica have different records at offset %2, and no third one decides. Run seglens compare on them, and repair without the wrong one first.</source>
-        <translation>%1 与另一个副本在偏移量 %2 处的记录不同，且没有第三个副本可以判定。请用 seglens compare 比较它们，先在不含错误副本的情况下修复。</translation>
     </message>
     <message>
         <source>%1 has keys from offset %3 on that %2 lacks, and nothing shows whether they were deleted or lost.</source>
@@ -20405,20 +15711,6 @@
         <source>%n records of %1 in batches that repeat earlier offsets</source>
         <translation>
             <numerusform>%1 中与之前偏移量重复的批次里的 %n 条记录</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 problem is not described here: --limit %2 lists all.</source>
-        <translation>另有 %1 个问题未在此详述：可用 --limit %2 全部列出。</translation>
-    </message>
-    <message>
-        <source>%1 problems are not described here: --limit %2 lists all.</source>
-        <translation>另有 %1 个问题未在此详述：可用 --limit %2 全部列出。</translation>
-    </message>
-    <message numerus="yes">
-        <source>lost: %n records from offset %1 on that only this replica has</source>
-        <translation>
-            <numerusform>丢失：从偏移量 %1 起仅此副本才有的 %n 条记录</numerusform>
         </translation>
     </message>
     <message>
@@ -20438,8 +15730,6628 @@
         <translation>未检查：%1</translation>
     </message>
     <message>
-        <source>%1 would keep misplaced batches, and give up the intact records at %2</source>
+        <source>Copy %1 from another replica (%2) to a folder outside the log dir, and pass that folder as COPY. If it cannot help, the plan says what to do next.</source>
+        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并用该文件夹替换 COPY。如果它无济于事，修复计划会说明下一步。</translation>
+    </message>
+    <message>
+        <source>Run a full check before a repair that loses records, because another replica may be intact.</source>
+        <translation>在进行会丢失记录的修复之前，请先完整检查，因为另一个副本可能是完好的。</translation>
+    </message>
+    <message>
+        <source>Seglens tried its repairs in memory, and none fixed this. To fix it by hand: %1</source>
+        <translation>演练中没有任何修复能解决此问题。手动处理：%1</translation>
+    </message>
+    <message>
+        <source>To get the repair commands, extract or copy the whole partition into a directory and check that.</source>
+        <translation>要获得命令，请将整个分区解压或复制到一个目录中，再检查该目录。</translation>
+    </message>
+    <message>
+        <source>Seglens repairs nothing until it can read all replicas. Give this user access to the files that were not read.</source>
+        <translation>只要还有副本无法读取，Seglens 就不会进行修复。请授予当前用户读取这些内容的权限。</translation>
+    </message>
+    <message>
+        <source>Fix the first problem and check again to get the repair for this one.</source>
+        <translation>第一个问题解决后，下一次检查会列出修复步骤。</translation>
+    </message>
+    <message>
+        <source>Start %1, and wait until this command lists no partition.</source>
+        <translation>启动 %1，并等到下面的命令不再列出任何分区。</translation>
+    </message>
+    <message>
+        <source>%1 contains no Kafka data</source>
+        <translation>%1 中没有 Kafka 数据</translation>
+    </message>
+    <message>
+        <source>Merge the results again afterwards to get the remaining steps.</source>
+        <translation>下一次合并会列出后续步骤。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cluster IDs found: replicas were compared only within a cluster.</source>
+        <translation>
+            <numerusform>发现 %n 个集群 ID：只在同一集群内比较了副本。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions found on one node only: nothing to compare.</source>
+        <translation>
+            <numerusform>%n 个分区只出现在一个节点上：没有可比较的副本。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions with a replica that was left out: its log end or leader epochs are corrupt or unreadable.</source>
+        <translation>
+            <numerusform>%n 个分区有副本未参与比较：其日志末端或 Leader Epoch 已损坏或无法读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions without leader epochs for the common offsets: divergence would not show.</source>
+        <translation>
+            <numerusform>%n 个分区的共同偏移量没有 Leader Epoch：即使分叉也无法发现。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replicas on running brokers: compared up to the high watermark. Their log end offsets were read at different times and are not judged.</source>
+        <translation>
+            <numerusform>%n 个副本位于运行中的 broker 上：只比较到高水位。它们的日志末端偏移量读取于不同时刻，因此不作判断。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Furthest behind is %1 on %2, by %n offsets. Confirm with kafka-topics.sh --describe --under-replicated-partitions.</source>
+        <translation>
+            <numerusform>落后最多的是 %2 上的 %1，落后 %n 个偏移量。请用 kafka-topics.sh --describe --under-replicated-partitions 确认。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replicas were compared by topic ID, leader epochs and offsets, not by content.</source>
+        <translation>副本是按主题 ID、Leader Epoch 和偏移量比较的，没有比较内容。</translation>
+    </message>
+    <message>
+        <source>NOTE  %1: %2</source>
+        <translation>提示  %1：%2</translation>
+    </message>
+    <message>
+        <source>The repair fixes this, if its own check on the host passes.</source>
+        <translation>只要修复在该主机上的自检通过，即可解决此问题。</translation>
+    </message>
+    <message>
+        <source>%1 The command tests the repair first, and --lossless refuses any loss.</source>
+        <translation>%1修复会先在该主机上演练，--lossless 会拒绝任何丢失。</translation>
+    </message>
+    <message>
+        <source>%1 Read the plan that the command shows before you confirm. This can be undone.</source>
+        <translation>%1修复要到该主机上才会演练，因此请先阅读计划。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>%1 The plan will say whether this changes the outcome of a transaction.</source>
+        <translation>%1检查结果无法表明是否有事务的结果会改变；计划会说明这一点。</translation>
+    </message>
+    <message>
+        <source>%1 Afterwards, delete any fetched copies, then collect and merge the results again.</source>
+        <translation>%1检查方法：删除已获取的文件，然后重新收集并合并结果。</translation>
+    </message>
+    <message>
+        <source>A file on network storage is busy or has disappeared</source>
+        <translation>网络存储上的文件被占用或已消失</translation>
+    </message>
+    <message>
+        <source>The heap or direct memory is exhausted. The usual reasons are too many partitions or producer IDs for the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener.</source>
+        <translation>堆内存或直接内存已耗尽。常见原因有：分区或生产者 ID 相对于堆过多，旧版消费者的拉取需要转换格式，或 TLS 客户端连到了明文监听器。</translation>
+    </message>
+    <message>
+        <source>No in-sync replica is running, so nobody can read from or write to the partition.</source>
+        <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。</translation>
+    </message>
+    <message>
+        <source>It is killed or stopped during log recovery</source>
+        <translation>日志恢复期间被外部终止</translation>
+    </message>
+    <message>
+        <source>It is killed or stopped before it is ready</source>
+        <translation>在就绪之前被外部终止</translation>
+    </message>
+    <message>
+        <source>The process was ended by a memory limit, a power failure or a shutdown timeout that is too short. Each time, the next startup runs log recovery.</source>
+        <translation>内存上限、断电或过短的停止时限终止了进程。每次之后的启动都要执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Look in the logs of its host or container for the reason, such as an out-of-memory kill or a reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in Kubernetes, TimeoutStopSec with systemd.</source>
+        <translation>在主机或容器的记录中查找终止原因，例如因内存不足被终止或主机重启。如果当时正在停止，请给它更多时间：Kubernetes 中为 terminationGracePeriodSeconds，systemd 中为 TimeoutStopSec。</translation>
+    </message>
+    <message>
+        <source>The broker is repeatedly stopped from outside</source>
+        <translation>外部因素反复停止该 broker</translation>
+    </message>
+    <message>
+        <source>The broker rejects a producer&apos;s batch as corrupt</source>
+        <translation>broker 认为生产者的批次已损坏</translation>
+    </message>
+    <message>
+        <source>Before Kafka 2.4, this is also the error for a record without a key in a compacted topic. That is more common than a wrong CRC.</source>
+        <translation>在 Kafka 2.4 之前，向压实主题写入没有键的记录时它会这样应答。CRC 错误是较少见的原因。</translation>
+    </message>
+    <message>
+        <source>The image mistakes a Kubernetes variable for a Kafka setting</source>
+        <translation>Kubernetes 设置的变量被当成了配置项</translation>
+    </message>
+    <message>
+        <source>The broker was stopped from outside during %1 startups in a row. The last one got SIGTERM or SIGINT after %2, without an error.</source>
+        <translation>连续 %1 次启动都被外部终止。最后一次在 %2 后收到 SIGTERM 或 SIGINT，没有任何错误。</translation>
+    </message>
+    <message>
+        <source>The broker got SIGTERM or SIGINT %2 into its startup, without an error.</source>
+        <translation>这次启动在 %2 后收到 SIGTERM 或 SIGINT，没有任何错误。</translation>
+    </message>
+    <message>
+        <source>The broker starts again here, but logged no error or signal before that. It was probably killed with SIGKILL, for example by a memory limit.</source>
+        <translation>broker 在此处再次启动，而上一次启动既没有记录错误也没有记录信号。这表明是 SIGKILL，例如由内存上限触发。</translation>
+    </message>
+    <message>
+        <source>The broker got SIGTERM or SIGINT within %2 of starting, %1 times in a row.</source>
+        <translation>连续 %1 次运行都在启动后 %2 内收到了 SIGTERM 或 SIGINT。</translation>
+    </message>
+    <message>
+        <source>The cleaner&apos;s buffer is too small for the keys of one segment</source>
+        <translation>一个日志段的键超出了清理线程的缓冲区</translation>
+    </message>
+    <message>
+        <source>The cleaner thread exits, and no topic is compacted until the broker restarts. __consumer_offsets keeps growing, and groups take longer and longer to load.</source>
+        <translation>清理线程退出，在 broker 重启之前不再压实任何主题。__consumer_offsets 持续增长，消费者组的加载时间越来越长。</translation>
+    </message>
+    <message>
+        <source>The log cleaner failed on a batch larger than max.message.bytes</source>
+        <translation>日志清理线程遇到了超过 max.message.bytes 的批次</translation>
+    </message>
+    <message>
+        <source>Retention uses the timestamps in the records, not the time when they were written.</source>
+        <translation>保留策略以记录中的时间戳为准，而不是写入的时间。</translation>
+    </message>
+    <message>
+        <source>Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes those for an entry at the base offset. The message says nothing about the records, and Kafka 2.3 and later no longer make this check.</source>
+        <translation>通常是 broker 被强制终止。此时其预分配的索引仍以零结尾，这些零被读作位于基准偏移量的最后一个索引项。该消息与记录本身无关，Kafka 2.3 及更高版本不再做此检查。</translation>
+    </message>
+    <message>
+        <source>The leader has deleted the offsets that the follower needs. For a new replica or after a long outage, it is normal for this to happen once.</source>
+        <translation>Leader 已删除 follower 所需的偏移量。对于新副本或长时间停机之后，出现一次是正常的。</translation>
+    </message>
+    <message>
+        <source>Run seglens check, which reads past corrupt bytes and finds any valid batches after them.</source>
+        <translation>运行 seglens check，它会越过损坏的字节继续读取，并找出其后的有效批次。</translation>
+    </message>
+    <message>
+        <source>The file contains only zeros.</source>
+        <translation>文件内容全是零。</translation>
+    </message>
+    <message>
+        <source>The line contains only zeros.</source>
+        <translation>该行全是零。</translation>
+    </message>
+    <message>
+        <source>Check again to get the next steps.</source>
+        <translation>再次检查，以获得后续步骤。</translation>
+    </message>
+    <message>
+        <source>The broker renames the directory to -stray, and the topic is empty.</source>
+        <translation>broker 会把该目录重命名为 -stray，主题将是空的。</translation>
+    </message>
+    <message>
+        <source>Old producer IDs will be reused</source>
+        <translation>旧的生产者 ID 将被再次分配</translation>
+    </message>
+    <message>
+        <source>A new cluster assigns producer IDs from 0 again. The broker then mistakes a new producer&apos;s batches for duplicates from the old producer with that ID.</source>
+        <translation>新集群从 0 开始分配生产者 ID。broker 会把新生产者的批次当作同一 ID 的旧生产者的重复批次。</translation>
+    </message>
+    <message>
+        <source>The old records of {partition} have producer IDs up to {producerId}, but the new cluster will assign ID {nextProducerId} next.</source>
+        <translation>{partition} 的旧记录中生产者 ID 最高为 {producerId}，而新集群下一个分配的是 {nextProducerId}。</translation>
+    </message>
+    <message>
+        <source>First run seglens check on the old files, and repair them.</source>
+        <translation>先按照对旧文件本身的检查结果修复它们。</translation>
+    </message>
+    <message>
+        <source>Do not let clients connect. Save the new records if you need them, then delete the new topic and check again. Or adopt the old files into an unused cluster.</source>
+        <translation>不要让客户端连接。如果需要新记录，请先保存，然后删除新主题并再次检查。或者让一个未使用的集群接管旧文件。</translation>
+    </message>
+    <message>
+        <source>Adopt the old __transaction_state too, so that the transaction times out. If you do not have it, check again after the cluster has started to get the command that aborts the transaction.</source>
+        <translation>同时接管旧的 __transaction_state，该事务就会超时。如果没有它，请在启动后再次检查，以获得中止该事务的命令。</translation>
+    </message>
+    <message>
+        <source>{partition} began at offset {logStart} in the old cluster, but log-start-offset-checkpoint here lacks that offset.</source>
+        <translation>{partition} 在旧集群中从偏移量 {logStart} 开始，而这里的 log-start-offset-checkpoint 没有记录这一点。</translation>
+    </message>
+    <message>
+        <source>The leader epochs of {partition} begin at offset {logStart}, so the records before that may have been deleted. No log start offset hides them here.</source>
+        <translation>{partition} 的 Leader Epoch 从偏移量 {logStart} 开始，因此之前的记录可能已被删除，但这里没有日志起始偏移量将其隐藏。</translation>
+    </message>
+    <message>
+        <source>If you no longer have the old log dir and these records had been deleted, delete them again with kafka-delete-records.sh after the start.</source>
+        <translation>如果没有旧的日志目录：若这些记录曾被删除，请在启动后用 kafka-delete-records.sh 再次删除。</translation>
+    </message>
+    <message>
+        <source>Start the new cluster. Do not let clients connect until the old records are in it.</source>
+        <translation>启动新集群，在旧记录进入之前不要让任何客户端连接。</translation>
+    </message>
+    <message>
+        <source>Create the old topics again. Their partition counts come from the files that you gave.</source>
+        <translation>创建旧主题。分区数取自给定的文件。</translation>
+    </message>
+    <message>
+        <source>Raise the leader epochs above the old ones by running repeated elections.</source>
+        <translation>通过一次次选举，把 Leader Epoch 提高到旧值之上。</translation>
+    </message>
+    <message>
+        <source>Clients cannot read from or write to {partition}, because it has no leader.</source>
+        <translation>{partition} 没有 leader，因此既不能读也不能写。</translation>
+    </message>
+    <message>
+        <source>Start broker {needed} with its data, because no other broker has a replica. Before you remove a broker, reassign its partitions.</source>
+        <translation>请带着原有数据启动 broker {needed}，因为其他 broker 都没有副本。移除 broker 之前，请先重新分配它的分区。</translation>
+    </message>
+    <message>
+        <source>If you have repaired the files since this was logged, start the broker and check again with its new log. Follow the next steps only if the error returns.</source>
+        <translation>如果文件是在记录这条日志之后修复的，请启动 broker，并连同新的日志再次检查。仅当错误再次出现时，才需要执行后续步骤。</translation>
+    </message>
+    <message>
+        <source>Restart the broker to bring the log dir back online. Then check again with its new log.</source>
+        <translation>重启 broker，只有这样才能让日志目录恢复在线。用其新的运行日志再次检查。</translation>
+    </message>
+    <message>
+        <source>Verify that the broker does not log this error again.</source>
+        <translation>确认日志中不再出现此消息。</translation>
+    </message>
+    <message>
+        <source>Replication of {where} is impaired. {problem}.</source>
+        <translation>{where} 的副本复制受到干扰。{problem}。</translation>
+    </message>
+    <message>
+        <source>Log compaction has stopped, so the disk will fill up. {problem}.</source>
+        <translation>日志压实已停止，磁盘将被占满。{problem}。</translation>
+    </message>
+    <message>
+        <source>Kafka 2.2 and older log &quot;Corrupt index found&quot; for {dir}, but that is harmless: the broker was killed, so the index of segment {segment} still ends in preallocated zeros.</source>
+        <translation>Kafka 2.2 及更早版本会对 {dir} 报告“Corrupt index found”，但这无害：broker 被强制终止，因此日志段 {segment} 的索引末尾仍是预分配的零。</translation>
+    </message>
+    <message>
+        <source>{source} does not set controller.quorum.voters, which this cluster&apos;s static quorum needs. Any empty checkpoint files are a result of the failed start, not its cause.</source>
+        <translation>该元数据日志属于静态仲裁组，但 {source} 中没有 controller.quorum.voters。空的检查点只是启动失败留下的痕迹。</translation>
+    </message>
+    <message>
+        <source>A broker silently ignores a setting that it does not know. If two settings have the same purpose, only one counts. A changed file takes effect only at the next startup.</source>
+        <translation>broker 会静默忽略它不认识的名称。用途相同的两项配置中只有一项生效，而修改后的文件要到下次启动才生效。</translation>
+    </message>
+    <message>
+        <source>{source} sets {name}, which a broker ignores. The broker setting is called {other}.</source>
+        <translation>{source} 设置了 {name}，但 broker 会忽略它。对应的 broker 配置名为 {other}。</translation>
+    </message>
+    <message>
+        <source>Remove it. If you set {other} instead, check its unit, and note that it also affects existing records.</source>
+        <translation>请删除它。如果改用 {other}，请注意其单位，并注意它会影响已有的记录。</translation>
+    </message>
+    <message>
+        <source>If the latest record of a key may expire too, set cleanup.policy=compact,delete.</source>
+        <translation>只有当每个键的最后一条记录也可以过期时，才设置 cleanup.policy=compact,delete。</translation>
+    </message>
+    <message>
+        <source>Log compaction is switched off, so the disk will fill up.</source>
+        <translation>日志压实已关闭，磁盘将被占满。</translation>
+    </message>
+    <message>
+        <source>Retention and log compaction do not wait for consumers. A broker setting applies to every topic that does not override it.</source>
+        <translation>保留策略和日志压实不会等待消费者。broker 的配置适用于所有没有自己配置的主题。</translation>
+    </message>
+    <message>
+        <source>broker.id is not set, so this broker started empty with the generated ID {value}. If it replaces another broker, the partitions of that broker have no leader.</source>
+        <translation>未设置 broker.id，此 broker 以空数据和 ID {value} 启动。如果它替换了另一个 broker，那个 broker 的分区将没有 leader。</translation>
+    </message>
+    <message>
+        <source>Until you resume or undo the change, some files or brokers have it and others do not. Other repairs are refused there.</source>
+        <translation>在继续或撤销之前，只有部分文件或 broker 已被更改。此处无法运行其他修复。</translation>
+    </message>
+    <message>
+        <source>Its backups are in the same folder as {journal}.</source>
+        <translation>其备份与 {journal} 位于同一目录。</translation>
+    </message>
+    <message>
+        <source>As root, make the broker&apos;s user the owner of the log dir.</source>
+        <translation>以 root 身份将日志目录交给 broker 的用户。</translation>
+    </message>
+    <message>
+        <source>According to the metadata of {metadataTime}, {broker} can be elected. The others would then truncate their logs to match.</source>
+        <translation>根据 {metadataTime} 的元数据，{broker} 可能当选 leader，其他副本随后会截断到它的日志末尾。</translation>
+    </message>
+    <message>
+        <source>A majority of the voters is intact, so this node also recovers by itself if you start it after them.</source>
+        <translation>多数投票者完好，因此该节点在它们之后启动也能自行恢复。</translation>
+    </message>
+    <message>
+        <source>Do not start any broker yet. The records at {lost} may be on {others}, so add that log dir and check again. Only if it is gone, run seglens repair with --accept-loss.</source>
+        <translation>暂时不要启动任何 broker。请加上 {others} 的日志目录再检查一次，它可能保存着 {lost} 处的记录。只有当它已不存在时，才使用 --accept-loss 运行 seglens repair。</translation>
+    </message>
+    <message>
+        <source>Export the records that only {broker} has, from offset {offset} on.</source>
+        <translation>导出从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
+    </message>
+    <message>
+        <source>Start the brokers, and produce the exported records again if you still need them. They will get new offsets. Until the brokers have run, check keeps reporting them.</source>
+        <translation>已导出记录的偏移量现在属于其他记录。请启动各 broker；如果仍需要这些记录，请重新生产。在此之前，检查仍会报告它们。</translation>
+    </message>
+    <message>
+        <source>A node fetches only the end of its log, so it never fills this gap.</source>
+        <translation>节点不会拉取其日志内部缺失的内容。</translation>
+    </message>
+    <message>
+        <source>Valid batches from another log are in their place, and the brokers do not notice it.</source>
+        <translation>该位置是另一个日志的有效批次，而 broker 不会察觉。</translation>
+    </message>
+    <message>
+        <source>Replace the wrong batches with those of the other replicas.</source>
+        <translation>用其他副本的批次替换这些外来批次。</translation>
+    </message>
+    <message>
+        <source>This replica cannot be elected, so it will also fetch the records by itself as a follower.</source>
+        <translation>它不会当选 leader，因此成为 follower 后也会自行拉取这些记录。</translation>
+    </message>
+    <message>
+        <source>The coordinator logs the error and continues with what it has read.</source>
+        <translation>协调器会记录该错误，并使用已读取的内容继续运行。</translation>
+    </message>
+    <message>
+        <source>A replica that you did not include may still have them.</source>
+        <translation>文件不在此处的副本可能仍有这些记录。</translation>
+    </message>
+    <message>
+        <source>{dir} has one replica fewer until {broker} has fetched it again.</source>
+        <translation>在 {broker} 重新拉取完成之前，{dir} 少一个副本。</translation>
+    </message>
+    <message>
+        <source>The directory on {broker} has the ID of an earlier topic ({topicId}). The broker will not use it, and starts without the records at {offsets}. {intact}</source>
+        <translation>{broker} 上的目录带有旧主题的 ID（{topicId}），因此 broker 会把它搁置，启动后没有{offsets} 的记录。{intact}</translation>
+    </message>
+    <message>
+        <source>If the leader of {dir} is running on {others}, start this broker and it will fetch the partition. Otherwise check the log dirs of all these brokers together before you start any of them.</source>
+        <translation>如果 {dir} 的 leader 正在 {others} 上运行，请启动此 broker，它随后会拉取该分区。否则，请在任何一个启动之前一起检查所有这些 broker 的日志目录。</translation>
+    </message>
+    <message>
+        <source>The metadata assigns replicas to a broker whose log dir you did not give. If one of them is corrupt and becomes the leader, the others can lose records too.</source>
+        <translation>元数据将副本分配给了一个日志目录不在此处的 broker。如果其中某个副本已损坏并当选 leader，它可能使其他副本被截断。</translation>
+    </message>
+    <message>
+        <source>The metadata assigns replicas to a broker, but the folder that should be its log dir is empty. Its volume is not mounted, or its disk was replaced.</source>
+        <translation>根据元数据，某个 broker 拥有副本，但本应是其日志目录的文件夹为空。它的卷没有挂载，或磁盘已被更换。</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n replicas of {broker} are missing, and the broker cannot start.</source>
+        <translation>
+            <numerusform>{broker} 的全部 %n 个副本都不存在，它无法启动。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start it while the other brokers are running, so that it fetches from them. If they are stopped, check again first, because the empty broker could be elected.</source>
+        <translation>请在其他 broker 运行时启动它，使它从其他 broker 拉取数据。如果它们已停止，请先再次检查，因为它可能当选 leader。</translation>
+    </message>
+    <message>
+        <source>This is safe if the replica is not in the ISR. To find out, add the output of kafka-topics.sh --describe to the check.</source>
+        <translation>不在 ISR 中的副本不会当选 leader。要确认这一点，请在检查时加上 kafka-topics.sh --describe 的输出。</translation>
+    </message>
+    <message>
+        <source>The files do not show that the missing records were acknowledged, because they are above every checkpointed high watermark.</source>
+        <translation>缺少的记录高于所有检查点中的高水位，因此文件无法表明它们已被确认。</translation>
+    </message>
+    <message>
+        <source>Nothing to do, unless the hosts lost power. In that case, run seglens repair on all log dirs to keep these records.</source>
+        <translation>无需处理，除非主机曾断电。在那种情况下，对所有日志目录运行 seglens repair 可以保留这些记录。</translation>
+    </message>
+    <message>
+        <source>Confirm that the brokers will start from these files. Ignore this warning if you copied them from brokers that are still running, or if only the processes were killed and all producers use acks=all.</source>
+        <translation>请确认 broker 将从这些文件启动。如果这些只是仍在运行的 broker 的拷贝，或者只是进程被杀死且所有生产者都使用 acks=all，则此警告不适用。</translation>
+    </message>
+    <message>
+        <source>The other replica has a newer leader epoch, so this one will truncate to offset {offset} as its follower.</source>
+        <translation>另一个副本的 Leader Epoch 更新，因此此副本成为 follower 时会截断到偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>The records that only {broker} has, from offset {offset} on.</source>
+        <translation>从偏移量 {offset} 起、只有 {broker} 才有的记录。</translation>
+    </message>
+    <message>
+        <source>Deleted keys of {dir} reappear while {broker} is the leader.</source>
+        <translation>当 {broker} 是 Leader 时，{dir} 中已删除的键会重新出现。</translation>
+    </message>
+    <message>
+        <source>This replica will truncate to offset {offset} as a follower.</source>
+        <translation>它成为 follower 时会截断到偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>These records are above its high watermark, so at most producers with acks=1 had them acknowledged. To keep them, export them with seglens records --from {offset}.</source>
+        <translation>这些记录高于其高水位，因此只有使用 acks=1 的生产者可能受影响。seglens records --from {offset} 可以导出它们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The metadata log was created at {created} ({age} ago), and does not know %n older partitions here. Topics in the metadata: {topics}.</source>
+        <translation>
+            <numerusform>元数据日志创建于 {created}（{age}前），不包含这里 %n 个更早的分区（其中的主题数：{topics}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker renames these partitions to -stray. Kafka 3.6 and older delete them.</source>
+        <translation>broker 会将这些分区标记为 -stray；Kafka 3.6 及更早版本会删除它们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>If the broker starts with this metadata log, it stops serving %n partitions and can delete them.</source>
+        <translation>
+            <numerusform>使用此元数据日志时，broker 会搁置或删除 %n 个分区及其记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All topics will be lost. A broker that joins these controllers stops serving its partitions, and can overwrite the last copy of the metadata.</source>
+        <translation>所有主题都将消失：加入这些控制器的 broker 可能丢失最后一份元数据，并会弃用其分区。</translation>
+    </message>
+    <message>
+        <source>Everything that was created since {created}, and any recent changes that this broker had not fetched.</source>
+        <translation>{created} 之后创建的内容，以及该 broker 尚未拉取的最后几项变更。</translation>
+    </message>
+    <message>
+        <source>All topics are gone from the metadata, so the brokers stop serving their partitions.</source>
+        <translation>所有主题都已从元数据中消失，broker 会弃用其分区。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting in KRaft mode loses all topics: the broker stops serving %n partitions and can delete them.</source>
+        <translation>
+            <numerusform>以 KRaft 模式启动会丢失所有主题：%n 个分区及其记录会被弃用或删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The controller runs as an observer, so the quorum has one vote fewer.</source>
+        <translation>控制器以观察者身份运行，仲裁组因此少一票。</translation>
+    </message>
+    <message>
+        <source>The group&apos;s consumers are active and have records to read, but its committed offset stays the same. After each rebalance they start at that offset again.</source>
+        <translation>有记录等待该消费者组读取，其消费者也处于活动状态，但已提交的偏移量保持不变。每次再平衡后，它们都会从该偏移量重新开始。</translation>
+    </message>
+    <message>
+        <source>Group {group} is at offset {committedOffset} of {dir}, where a transaction has been open for {time}. read_committed consumers wait there, with a lag of {lag}.</source>
+        <translation>消费者组 {group} 停在 {dir} 的偏移量 {committedOffset}，那里有一个已开启 {time} 的事务。read_committed 消费者会在此等待，积压为 {lag}。</translation>
+    </message>
+    <message>
+        <source>Group {group} is at offset {committedOffset} of {dir}, with a lag of {lag}. The batch there has {bytes}, far more than the others, which may exceed the fetch size of an old client.</source>
+        <translation>消费者组 {group} 停在 {dir} 的偏移量 {committedOffset}，积压为 {lag}。该处的批次大小为 {bytes}，远大于其他批次，而旧版客户端无法拉取超过其上限的数据。</translation>
+    </message>
+    <message>
+        <source>Group {group} has been at offset {committedOffset} of {dir} for {time}, with a lag of {lag}. Log compaction removed that offset, and some clients get stuck at such a gap.</source>
+        <translation>消费者组 {group} 已在 {dir} 的偏移量 {committedOffset} 停留 {time}，积压为 {lag}。该偏移量已被日志压实删除，而有些客户端无法跨过这样的空缺。</translation>
+    </message>
+    <message>
+        <source>Group {group} has the largest lag: {lag} on {dir}. It reached offset {committedOffset} at {committedAt}.</source>
+        <translation>最大积压为 {lag}，属于 {dir} 上的消费者组 {group}。它于 {committedAt} 到达偏移量 {committedOffset}。</translation>
+    </message>
+    <message>
+        <source>Group {group} has the largest lag: {lag} on {dir}. It has no running consumer, and reached offset {committedOffset} at {committedAt}.</source>
+        <translation>最大积压为 {lag}，属于 {dir} 上的消费者组 {group}。该组没有正在运行的消费者，于 {committedAt} 到达偏移量 {committedOffset}。</translation>
+    </message>
+    <message>
+        <source>Group {group} probably missed records of {dir}. Log compaction removed {removed} records between its committed offset {committedOffset} and offset {offset}.</source>
+        <translation>消费者组 {group} 可能漏掉了 {dir} 的记录：在它提交的偏移量 {committedOffset} 与偏移量 {offset} 之间，日志压实删除了 {removed} 条记录。</translation>
+    </message>
+    <message>
+        <source>Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. That limit applies to each of its {partitions} partitions, plus a segment of {segmentBytes}, so the topic can reach {most}. The largest partition is {dir}.</source>
+        <translation>尽管 retention.bytes 为 {limit}，主题 {topic} 在这里仍占用 {topicBytes}。它的 {partitions} 个分区各自都可以保留该上限再加一个 {segmentBytes} 的日志段，合计 {most}。最大的分区是 {dir}。</translation>
+    </message>
+    <message>
+        <source>Set retention.bytes to the size that you want for the topic, divided by its number of partitions. Set segment.bytes well below that.</source>
+        <translation>将 retention.bytes 设为主题的目标大小除以分区数，并将 segment.bytes 设得远小于该值。</translation>
+    </message>
+    <message>
+        <source>The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is {limit}. It is removed only after its segment has rolled and been compacted twice.</source>
+        <translation>尽管 delete.retention.ms 为 {limit}，{dir} 偏移量 {offset} 处的墓碑记录已存在 {time}。只有在其日志段滚动并被清理两次之后，它才会被删除。</translation>
+    </message>
+    <message>
+        <source>{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} values that are empty or the text &quot;null&quot;, the first at offset {offset}.</source>
+        <translation>{dir} 中没有墓碑记录，却有 {records} 个值为空或为文本 null，第一个位于偏移量 {offset}。日志压实会保留它们的键。</translation>
+    </message>
+    <message>
+        <source>If those are meant to delete their keys, make the producer or its serializer send a real null value.</source>
+        <translation>如果本意是删除，请让生产者或其序列化器发送真正的 null 值。</translation>
+    </message>
+    <message>
+        <source>The producer wrote the value with one schema, but gave the ID of another.</source>
+        <translation>生产者写入值时所用的 Schema 与它给出的 ID 不符。</translation>
+    </message>
+    <message>
+        <source>The topic sets no retention.ms, so the broker&apos;s setting applies. Seglens assumes Kafka&apos;s default, but server.properties may set another value.</source>
+        <translation>该主题未设置 retention.ms，因此使用 broker 的配置。此处假定为 Kafka 默认值；server.properties 可能另有设置。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. The log was probably truncated after the commit.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。日志很可能在提交后被截断。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. The log was probably lost, or the topic was recreated.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。很可能日志曾丢失或主题被重新创建。</translation>
+    </message>
+    <message>
+        <source>The commit was made at {committedAt}, for an earlier log with this name.</source>
+        <translation>{committedAt} 的提交属于之前的同名日志。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets {committedOffset} to {lastMissed} were probably deleted before it read them.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 始于 {logStart}。偏移量 {committedOffset} 至 {lastMissed} 很可能未被读取就已删除。</translation>
+    </message>
+    <message>
+        <source>Retention or a DeleteRecords request deleted records while the group was slow or stopped.</source>
+        <translation>消费者组过慢或已停止，记录在被消费前就被保留策略或 DeleteRecords 删除。</translation>
+    </message>
+    <message>
+        <source>The offsets of group {group} probably expired: offset {committedOffset} of {partition} was removed at {removedAt}, {idle} after its commit.</source>
+        <translation>消费者组 {group} 的偏移量很可能已过期：{partition} 的偏移量 {committedOffset} 在提交 {idle} 后于 {removedAt} 被删除。</translation>
+    </message>
+    <message>
+        <source>Look up the group&apos;s current offsets.</source>
+        <translation>查看该消费者组目前所在的位置。</translation>
+    </message>
+    <message>
+        <source>If the group should continue at offset {committedOffset} instead, stop it and reset it. Do the same for its other partitions.</source>
+        <translation>仅当它应从偏移量 {committedOffset} 继续时，才停止该消费者组并重置。对它的其他分区执行同样的操作。</translation>
+    </message>
+    <message>
+        <source>Group {group} ran {stops} times and never committed an offset. Each time, it probably starts at the log end and skips what was sent in between.</source>
+        <translation>消费者组 {group} 运行了 {stops} 次，从未提交偏移量。很可能每次启动都从日志末端开始，跳过其间发送的记录。</translation>
+    </message>
+    <message>
+        <source>Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} ({partition} at {committedOffset}). The partition count has probably changed.</source>
+        <translation>消费者组 {group} 现在使用 {coordinatorPartition}，但其之前的偏移量位于 {dir}（{partition} 为 {committedOffset}）。分区数很可能已改变。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner} and needs {required}, which is not set for the topic.</source>
+        <translation>{dir} 很可能属于 {owner}，需要 {required}，但该主题未如此设置。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner} and needs {required}. Retention now deletes its records after {retention}, the last of them at {expiresAt}.</source>
+        <translation>{dir} 很可能属于 {owner}，需要 {required}。目前保留策略会在 {retention} 后删除其记录，最后一条于 {expiresAt} 删除。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner} and needs a single partition, but the topic has at least {partitions}.</source>
+        <translation>{dir} 很可能属于 {owner}，只能有一个分区，但该主题至少有 {partitions} 个。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted.</source>
+        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are deleted, and a retention of {retention} deletes the rest by {expiresAt}.</source>
+        <translation>{dir} 很可能属于 {owner}，该应用需要其中的旧记录。偏移量 0 至 {lastDeleted} 已被删除，{retention} 的保留时间将使其余记录在 {expiresAt} 前过期。</translation>
+    </message>
+    <message>
+        <source>Set {required} on the topic, or retention keeps deleting state that has not changed recently. Then restore what the application is missing.</source>
+        <translation>为该主题设置 {required}：使用 delete 时，未及时重写的状态会丢失。然后恢复应用缺失的内容。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. Consumers probably fail on it.</source>
+        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。消费者很可能因此失败。</translation>
+    </message>
+    <message>
+        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. Consumers probably fail on it.</source>
+        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。消费者很可能因此失败。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is plain JSON among records with schema ID {schemaId}. It probably blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 是纯 JSON，而其他记录带有 Schema ID {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. It probably blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 没有 Schema ID，而相邻记录的 ID 为 {schemaId}。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>Record {offset} is not a JSON object or array, unlike the records next to it. It probably blocks group {group}, which is at offset {committedOffset}.</source>
+        <translation>记录 {offset} 与相邻记录不同，不是 JSON 对象或数组。它很可能阻塞了位于偏移量 {committedOffset} 的消费者组 {group}。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. The uncompacted ones are in the active segment, which is never compacted.</source>
+        <translation>{keys} 个键共有 {records} 条记录：未压实的记录位于活跃段，而活跃段从不压实。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys, because the active segment is never compacted. It rolls with the first write after {rollsAt}, or at {segmentBytes}.</source>
+        <translation>{keys} 个键共有 {records} 条记录：活跃段从不压实。它将在 {rollsAt} 之后首次写入时或达到 {segmentBytes} 时滚动。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. Its dirty ratio is {dirtyPercent}%, and compaction starts only above {minPercent}%.</source>
+        <translation>{keys} 个键共有 {records} 条记录：脏数据比例为 {dirtyPercent}%，超过 {minPercent}% 才会压实。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys, because min.compaction.lag.ms ({minLag}) protects them until {cleanableAt}.</source>
+        <translation>{keys} 个键共有 {records} 条记录：min.compaction.lag.ms（{minLag}）使其在 {cleanableAt} 前不被压实。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys, because the log cleaner is disabled.</source>
+        <translation>{keys} 个键共有 {records} 条记录：日志清理线程已禁用。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. The log cleaner probably fails on segment {segment}, which is corrupt or unreadable.</source>
+        <translation>{keys} 个键共有 {records} 条记录。日志清理线程很可能在损坏或不可读的日志段 {segment} 上失败。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. Compaction stops at offset {offset}, where producer {producerId} has an open transaction.</source>
+        <translation>{keys} 个键共有 {records} 条记录：压实止于偏移量 {offset}，生产者 {producerId} 在此有未结束的事务。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. The log cleaner has probably stopped: it is at offset {offset}, although compaction has been due since {cleanableAt}.</source>
+        <translation>{keys} 个键共有 {records} 条记录。日志清理线程很可能已停止：自 {cleanableAt} 起就应压实，但它仍在偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys. The log cleaner is still at offset {offset}, although {segments} segments have rolled since compaction was due.</source>
+        <translation>发现 {keys} 个键共有 {records} 条记录。自应当压实以来已滚动了 {segments} 个日志段，但日志清理线程仍停在偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>Groups take longer and longer to load, because {dir} is no longer compacted.</source>
+        <translation>{dir} 不再被压实，因此消费者组的加载越来越慢。</translation>
+    </message>
+    <message>
+        <source>{dir} has {bytes} on disk, but all its records are below the log start offset, {logStart}.</source>
+        <translation>{dir} 的日志起始偏移量等于其日志末端偏移量 {logStart}。文件中的全部 {bytes} 都在它之前。</translation>
+    </message>
+    <message>
+        <source>Consumers get no records from {dir}, although its start and end offsets differ.</source>
+        <translation>虽然 {dir} 的起止偏移量不同，消费者看到它却是空的。</translation>
+    </message>
+    <message>
+        <source>The topic probably grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of the {keys} keys in {dir} up to offset {offset} now go to another partition.</source>
+        <translation>该主题很可能从 {earlierPartitions} 个分区增加到了 {partitions} 个：{dir} 中截至偏移量 {offset} 的 {keys} 个键里，有 {movedKeys} 个现在写入其他分区。</translation>
+    </message>
+    <message>
+        <source>The files confirm this (%1).</source>
+        <translation>文件与此一致（%1）。</translation>
+    </message>
+    <message>
+        <source>The log dirs have no damage that would cause this.</source>
+        <translation>日志目录中没有会导致此问题的损坏。</translation>
+    </message>
+    <message>
+        <source>The files are not corrupt.</source>
+        <translation>文件没有损坏。</translation>
+    </message>
+    <message>
+        <source>The removed records are no longer in this replica. If it is a follower, it fetches them from the leader again. Otherwise only another replica or a backup has them.</source>
+        <translation>被删除的内容已不在此副本中。Follower 会从 Leader 重新拉取；否则只有其他副本或备份中才有。</translation>
+    </message>
+    <message>
+        <source>To check the data files too, run this on each broker and merge the results with seglens report --from:</source>
+        <translation>如需同时检查数据文件，请在每个 broker 上运行以下命令，并用 seglens report --from 读取结果：</translation>
+    </message>
+    <message>
+        <source>%2 is malformed at line %1.</source>
+        <translation>%2 第 %1 行格式有误。</translation>
+    </message>
+    <message>
+        <source>A repair removed these offsets. seglens history lists it.</source>
+        <translation>某次修复放弃了这些偏移量。seglens history 会列出该修复。</translation>
+    </message>
+    <message>
+        <source>Expected after the repair. %1</source>
+        <translation>这是修复后的预期结果。%1</translation>
+    </message>
+    <message>
+        <source>These are transaction markers, and other files show their outcome.</source>
+        <translation>这些是事务标记，其结果可由其他文件证明。</translation>
+    </message>
+    <message>
+        <source>Every record is intact on at least one replica.</source>
+        <translation>每条记录都至少在一个副本上完好。</translation>
+    </message>
+    <message>
+        <source>Only the selected checks or files were included.</source>
+        <translation>仅涵盖所选的检查项或文件。</translation>
+    </message>
+    <message>
+        <source>Only file names, sizes and the ends of files were read, not the batches.</source>
+        <translation>未读取批次，仅读取了文件名、大小和文件首尾。</translation>
+    </message>
+    <message>
+        <source>Only batch headers and checksums were read. Records were not decoded.</source>
+        <translation>未解码记录，仅读取了批次头和校验和。</translation>
+    </message>
+    <message>
+        <source>Seglens found no current problem in the logs and settings</source>
+        <translation>Seglens 在日志和设置中未识别出当前存在的问题</translation>
+    </message>
+    <message>
+        <source>Starts, but treats a partition as stray</source>
+        <translation>可以启动，但会将数据作为游离分区搁置</translation>
+    </message>
+    <message>
+        <source>The logs can be loaded, but the broker may still not become ready.</source>
+        <translation>日志可以加载，但这并不能使 broker 就绪。</translation>
+    </message>
+    <message>
+        <source>Its cleanup.policy does not include delete, so retention does not limit it.</source>
+        <translation>其 cleanup.policy 不含 delete，因此不受时间和大小的限制。</translation>
+    </message>
+    <message>
+        <source>The largest topic is %1, with %2 (%3% of the data). %4</source>
+        <translation>最大的主题是 %1，有 %2，占日志的 %3%。%4</translation>
+    </message>
+    <message>
+        <source>The files have related findings, but no problem.</source>
+        <translation>文件中有相关的检查结果，但都只是提示。</translation>
+    </message>
+    <message>
+        <source>The files explain this message, and it does not mean corruption.</source>
+        <translation>这些文件可以解释该日志消息，它并不表示损坏。</translation>
+    </message>
+    <message>
+        <source>The key is too short to hold a type.</source>
+        <translation>键太短，无法得知类型。</translation>
+    </message>
+    <message>
+        <source>The value is too short to hold a version.</source>
+        <translation>值太短，无法得知版本。</translation>
+    </message>
+    <message>
+        <source>The value is not a metadata record: its frame cannot be read.</source>
+        <translation>该值不是元数据记录：无法读取其类型和版本。</translation>
+    </message>
+    <message>
+        <source>%1 would keep misplaced batches, and lose the intact records at %2</source>
         <translation>%1 将保留错位的批次，却放弃%2 处完好的记录</translation>
+    </message>
+    <message>
+        <source>%1 is a link, not a copy, so place would remove the directory %2</source>
+        <translation>%1 是链接而不是拷贝：place 会移走目录 %2</translation>
+    </message>
+    <message>
+        <source>you swapped the old and the new cluster: --adopt names the new one, whose topics are empty. Name the new cluster first: %1</source>
+        <translation>参数顺序颠倒：--adopt 指定的是较新的集群，其主题为空。请先写新集群：%1</translation>
+    </message>
+    <message>
+        <source>you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first</source>
+        <translation>COPY 和 ORIGINAL 写反了：%2 才是 %1 的拷贝。请先写拷贝</translation>
+    </message>
+    <message>
+        <source>%1 is inside a log dir, and place would remove it from there. To replace %2 with it, copy it out of its log dir first</source>
+        <translation>%1 是某个日志目录中的分区，place 会把它从那里移走。如果要用它替换 %2，请先把它复制到该日志目录之外</translation>
+    </message>
+    <message>
+        <source>in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them</source>
+        <translation>演练中，计划丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
+    </message>
+    <message>
+        <source>%1 has no corrupt data to remove</source>
+        <translation>%1 没有需要放弃的数据</translation>
+    </message>
+    <message>
+        <source>The broker cannot read it, and treats an empty checkpoint like a missing one.</source>
+        <translation>broker 无法读取它，而空的检查点等同于没有。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint is malformed at line %1.</source>
+        <translation>leader-epoch-checkpoint 第 %1 行格式有误。</translation>
+    </message>
+    <message>
+        <source>No replica has an intact copy of these bytes.</source>
+        <translation>没有任何副本保存着这些字节的完好内容。</translation>
+    </message>
+    <message>
+        <source>The whole replica must be replaced, but %1 may lack some keys from offset %2 on. Add a third replica. If there is none, add --accept-loss.</source>
+        <translation>此副本必须整体替换，但无法证明 %1 拥有从偏移量 %2 起的所有键。请加入第三个副本；如果没有，请加上 --accept-loss。</translation>
+    </message>
+    <message>
+        <source>The other replicas were compacted differently, and none of them is complete. Copying their batches could bring back deleted keys.</source>
+        <translation>其他副本的压实进度不同，且没有一个是完整的。它们的批次可能让已删除的键重新出现。</translation>
+    </message>
+    <message>
+        <source>%1 and another replica have different records at offset %2, and there is no third replica to decide. Run seglens compare on them, then repair without the wrong one.</source>
+        <translation>%1 与另一个副本在偏移量 %2 处的记录不同，且没有第三个副本可以判定。请用 seglens compare 比较它们，先在不含错误副本的情况下修复。</translation>
+    </message>
+    <message>
+        <source>%2 has the current topic ID from the cluster metadata, %1.</source>
+        <translation>%2 的主题 ID 与集群元数据一致，即 %1。</translation>
+    </message>
+    <message>
+        <source>%4 is the same log: it has the same topic ID and the same batch at offset %2 (leader epoch %1, CRC %3).</source>
+        <translation>%4 的主题 ID 相同，并且在偏移量 %2 处有相同的批次（Leader Epoch %1，CRC %3）。</translation>
+    </message>
+    <message>
+        <source>%4 is the same log: it has the same batch at offset %2 (leader epoch %1, CRC %3).</source>
+        <translation>%4 在偏移量 %2 处有相同的批次（Leader Epoch %1，CRC %3）。</translation>
+    </message>
+    <message>
+        <source>It does not match the log.</source>
+        <translation>它与日志不一致。</translation>
+    </message>
+    <message>
+        <source>Group %2 has the largest lag: %1 on %3.</source>
+        <translation>最大积压为 %1，是消费者组 %2 在 %3 上的积压。</translation>
+    </message>
+    <message>
+        <source>Reading the log without its indexes gives the same result.</source>
+        <translation>不使用索引的扫描得到相同结果。</translation>
+    </message>
+    <message>
+        <source>Binary search, step %1: entry %2 has %3, which is below the target. That rules out all earlier entries.</source>
+        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，小于目标，排除它之前的索引项。</translation>
+    </message>
+    <message>
+        <source>Binary search, step %1: entry %2 has %3, which is at or above the target. That rules out all later entries.</source>
+        <translation>二分查找第 %1 次比较：索引项 %2 为 %3，不小于目标，排除它之后的索引项。</translation>
+    </message>
+    <message>
+        <source>To see the segments and settings of one partition, pass its directory.</source>
+        <translation>要查看某个分区的日志段及其配置的来源，请传入该分区的目录。</translation>
+    </message>
+    <message>
+        <source>and %1 more; %2</source>
+        <translation>还有 %1 个；%2</translation>
+    </message>
+    <message>
+        <source>Afterwards: log start offset %1, log end offset %2, recovery point %3. Segments: %4.</source>
+        <translation>之后：日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3，日志段数 %4。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions load without loss. To see the actions for one of them, pass its directory.</source>
+        <translation>
+            <numerusform>%n 个分区可无损加载。要查看某个分区的操作，请传入其目录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Add --verbose for %n minor details.</source>
+        <translation>
+            <numerusform>加上 --verbose 可查看 %n 项次要信息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>But the following may explain what you see.</source>
+        <translation>以下内容仍可能解释你看到的现象。</translation>
+    </message>
+    <message>
+        <source>Add --limit %2 to see the details of %1 more problem.</source>
+        <translation>加上 --limit %2 可查看另外 %1 个问题的详情。</translation>
+    </message>
+    <message>
+        <source>Add --limit %2 to see the details of %1 more problems.</source>
+        <translation>加上 --limit %2 可查看另外 %1 个问题的详情。</translation>
+    </message>
+    <message>
+        <source>SEGMENT</source>
+        <translation>日志段</translation>
+    </message>
+    <message>
+        <source>POSITION</source>
+        <translation>物理位置</translation>
+    </message>
+    <message>
+        <source>BYTES</source>
+        <translation>字节数</translation>
+    </message>
+    <message>
+        <source>FIRST</source>
+        <translation>首偏移量</translation>
+    </message>
+    <message>
+        <source>LAST</source>
+        <translation>末偏移量</translation>
+    </message>
+    <message>
+        <source>CODEC</source>
+        <translation>压缩</translation>
+    </message>
+    <message>
+        <source>MAX TIMESTAMP</source>
+        <translation>最大时间戳</translation>
+    </message>
+    <message>
+        <source>PRODUCER</source>
+        <translation>生产者</translation>
+    </message>
+    <message>
+        <source>SEQUENCE</source>
+        <translation>序列号</translation>
+    </message>
+    <message>
+        <source>RECORDS</source>
+        <translation>记录数</translation>
+    </message>
+    <message>
+        <source>NOTES</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>control</source>
+        <translation>控制批次</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>append time</source>
+        <translation>追加时间</translation>
+    </message>
+    <message>
+        <source>no batch: %1</source>
+        <translation>不是批次：%1</translation>
+    </message>
+    <message>
+        <source>the last batch is incomplete</source>
+        <translation>最后一个批次不完整</translation>
+    </message>
+    <message>
+        <source>trailing zeros</source>
+        <translation>末尾的零</translation>
+    </message>
+    <message>
+        <source>zeros</source>
+        <translation>全是零</translation>
+    </message>
+    <message>
+        <source>batch length too small</source>
+        <translation>批次长度过小</translation>
+    </message>
+    <message>
+        <source>batch length extends past the end of the file</source>
+        <translation>批次长度超出文件末尾</translation>
+    </message>
+    <message>
+        <source>garbage</source>
+        <translation>无法识别的数据</translation>
+    </message>
+    <message>
+        <source>new file of %1</source>
+        <translation>新文件，%1</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>原为 %1</translation>
+    </message>
+    <message>
+        <source>still %1</source>
+        <translation>仍为 %1</translation>
+    </message>
+    <message>
+        <source>%1 → %2 entries</source>
+        <translation>%1 → %2 个索引项</translation>
+    </message>
+    <message numerus="yes">
+        <source>lost: %n records in batches that repeat offsets before %1 (%2 bytes)</source>
+        <translation>
+            <numerusform>丢失：%n 条记录，其批次重复了 %1 之前的偏移量（%2 字节）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>lost: %n records that only this replica has, from offset %1 on</source>
+        <translation>
+            <numerusform>丢失：从偏移量 %1 起仅此副本才有的 %n 条记录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lost: offsets %1 to %2 (%3 bytes)</source>
+        <translation>丢失：偏移量 %1 至 %2（%3 字节）</translation>
+    </message>
+    <message>
+        <source>lost: %2 bytes from offset %1 on, which hold no complete batch</source>
+        <translation>丢失：从偏移量 %1 起的 %2 字节，其中没有完整的批次</translation>
+    </message>
+    <message>
+        <source>note: %1</source>
+        <translation>注意：%1</translation>
+    </message>
+    <message>
+        <source>%1  unreadable journal  %2</source>
+        <translation>%1  操作日志无法读取  %2</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>已开始</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>undoing</source>
+        <translation>正在撤销</translation>
+    </message>
+    <message>
+        <source>undone</source>
+        <translation>已撤销</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %2  %3  %n files  backup %4  %5</source>
+        <translation>
+            <numerusform>%1  %2  %3  %n 个文件  备份 %4  %5</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>SLOT</source>
+        <translation>序号</translation>
+    </message>
+    <message>
+        <source>OFFSET</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>RELATIVE</source>
+        <translation>相对偏移量</translation>
+    </message>
+    <message>
+        <source>TIMESTAMP</source>
+        <translation>时间戳</translation>
+    </message>
+    <message>
+        <source>VERSION</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>LAST STABLE</source>
+        <translation>最后稳定偏移量</translation>
+    </message>
+    <message>
+        <source>LAST SEQUENCE</source>
+        <translation>最后序列号</translation>
+    </message>
+    <message>
+        <source>LAST OFFSET</source>
+        <translation>最后偏移量</translation>
+    </message>
+    <message>
+        <source>DELTA</source>
+        <translation>增量</translation>
+    </message>
+    <message>
+        <source>COORDINATOR EPOCH</source>
+        <translation>协调器 Epoch</translation>
+    </message>
+    <message>
+        <source>OPEN SINCE</source>
+        <translation>未结束事务起点</translation>
+    </message>
+    <message>
+        <source>TOPIC</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>PARTITION</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>START OFFSET</source>
+        <translation>起始偏移量</translation>
+    </message>
+    <message>
+        <source>KEY</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>VALUE</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>base offset</source>
+        <translation>基准偏移量</translation>
+    </message>
+    <message>
+        <source>slots</source>
+        <translation>可容纳的索引项</translation>
+    </message>
+    <message>
+        <source>trailing empty entries</source>
+        <translation>末尾的空索引项</translation>
+    </message>
+    <message>
+        <source>bytes after the last entry</source>
+        <translation>最后一个索引项之后的字节</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>stored CRC</source>
+        <translation>存储的 CRC</translation>
+    </message>
+    <message>
+        <source>computed CRC</source>
+        <translation>计算出的 CRC</translation>
+    </message>
+    <message>
+        <source>CRC valid</source>
+        <translation>CRC 有效</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>fault</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>line %1, position %2: %3</source>
+        <translation>第 %1 行，物理位置 %2：%3</translation>
+    </message>
+    <message>
+        <source>%1 contains record batches: use the batches or records command</source>
+        <translation>%1 包含记录批次：请使用 batches 或 records 命令</translation>
+    </message>
+    <message>
+        <source>%1 is not a Kafka index, snapshot, checkpoint or metadata file</source>
+        <translation>%1 不是 Kafka 的索引、快照、检查点或元数据文件</translation>
+    </message>
+    <message>
+        <source>FIELD</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>%1 has an unknown file format</source>
+        <translation>%1 的文件格式未知</translation>
+    </message>
+    <message>
+        <source>PATH</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>BATCH AT</source>
+        <translation>批次位置</translation>
+    </message>
+    <message>
+        <source>RECORD AT</source>
+        <translation>记录位置</translation>
+    </message>
+    <message>
+        <source>TRANSACTION</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>KEY BYTES</source>
+        <translation>键字节数</translation>
+    </message>
+    <message>
+        <source>VALUE BYTES</source>
+        <translation>值字节数</translation>
+    </message>
+    <message>
+        <source>HEADERS</source>
+        <translation>消息头</translation>
+    </message>
+    <message>
+        <source>the rest is unreadable</source>
+        <translation>其余部分无法读取</translation>
+    </message>
+    <message>
+        <source>no batch</source>
+        <translation>不是批次</translation>
+    </message>
+    <message>
+        <source>The next startup can discard these records (%1).</source>
+        <translation>下次启动可能丢弃这些记录（%1）。</translation>
+    </message>
+    <message>
+        <source>These records stay missing (%1).</source>
+        <translation>这些记录仍然缺失（%1）。</translation>
+    </message>
+    <message>
+        <source>These records stay unreadable (%1).</source>
+        <translation>这些记录仍然无法读取（%1）。</translation>
+    </message>
+    <message>
+        <source>These records differ from those of another replica (%1).</source>
+        <translation>这些记录与另一个副本不一致（%1）。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers do not get these records (%1).</source>
+        <translation>read_committed 消费者读不到这些记录（%1）。</translation>
+    </message>
+    <message>
+        <source>The records are intact, but consumers may skip them or get errors (%1).</source>
+        <translation>记录完好，但消费者可能跳过它们或遇到错误（%1）。</translation>
+    </message>
+    <message>
+        <source>These files cannot bring the records back.</source>
+        <translation>仅凭这些文件无法找回。</translation>
+    </message>
+    <message>
+        <source>The repair fixes this, and no record is lost.</source>
+        <translation>修复可解决此问题，且不会丢失记录。</translation>
+    </message>
+    <message>
+        <source>This depends on the manual steps.</source>
+        <translation>取决于手动步骤的结果。</translation>
+    </message>
+    <message>
+        <source>Incidents that did not fit on this page: %1.</source>
+        <translation>另有 %1 个故障未列在本页。</translation>
+    </message>
+    <message>
+        <source>Part of the logs: %1 (batches: %2)</source>
+        <translation>部分日志：%1，%2 个批次</translation>
+    </message>
+    <message>
+        <source>%1 (batches: %2, records: %3)</source>
+        <translation>%1，批次 %2，记录 %3</translation>
+    </message>
+    <message>
+        <source>it only imports %1, which is missing or empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The fingerprint shows that this Avro object was written with another schema.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The schema in this Avro container file is not usable: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data fits the schema only from position %1. The bytes before it are corrupt, or a framing that Seglens does not know.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is in the format %1, whose schemas are not stored in Kafka&apos;s _schemas topic. Add the schema file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is %1, or %2 if the producer normalizes its schemas. Add the _schemas partition, or name the message after the file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the schemas was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Schema %1 belongs to another topic, %2, and may be the wrong one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Several schemas have the ID %1. The latest was used, and may be the wrong one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is neither JSON nor Protobuf</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The zlib data after the AWS Glue header is corrupt.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Avro container file is corrupt or incomplete.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is an Avro container file with the codec %1, which Seglens cannot read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The definition of the type %1 is missing, so fields of that type are shown as stored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kafka %1 rejects %2=%3 (the minimum is %4); the value is used anyway</source>
+        <translation>Kafka %1 不接受 %2=%3（最小值为 %4）；这里仍使用该值</translation>
+    </message>
+    <message>
+        <source>partition.metadata is incomplete or malformed at line %1.</source>
+        <translation>partition.metadata 第 %1 行缺失或格式有误。</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>the change is incomplete: seglens resume %1 completes it, seglens undo %1 reverts it</source>
+        <translation>更改未完成：用 seglens resume %1 完成它，或用 seglens undo %1 撤销它</translation>
+    </message>
+    <message>
+        <source>the change is incomplete: seglens undo %1 reverts it</source>
+        <translation>更改未完成：用 seglens undo %1 撤销它</translation>
+    </message>
+    <message>
+        <source>the change is only partly undone: seglens undo %1 continues the undo</source>
+        <translation>更改只撤销了一部分：用 seglens undo %1 继续撤销</translation>
+    </message>
+    <message>
+        <source>--output requires PATH to be a directory</source>
+        <translation>使用 --output 时，PATH 必须是目录</translation>
+    </message>
+    <message numerus="yes">
+        <source>Changed %n files in %1.</source>
+        <translation>
+            <numerusform>已更改 %1 中的 %n 个文件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 To revert: %2</source>
+        <translation>%1撤销方法：%2</translation>
+    </message>
+    <message>
+        <source>--only: there is no finding %1</source>
+        <translation>--only：没有名为 %1 的检查结果</translation>
+    </message>
+    <message>
+        <source>%1 holds no partition</source>
+        <translation>%1 中没有分区</translation>
+    </message>
+    <message>
+        <source>--from merges finished results: options that affect the check must be given to check</source>
+        <translation>--from 合并的是已完成的结果：影响检查的选项必须传给 check</translation>
+    </message>
+    <message>
+        <source>--from cannot be combined with --backup</source>
+        <translation>--from 不能与 --backup 同时使用</translation>
+    </message>
+    <message>
+        <source>with --from, the options --length, --ticket and --note need --output with a .html or .md file</source>
+        <translation>使用 --from 时，--length、--ticket 和 --note 需要用 --output 指定 .html 或 .md 文件</translation>
+    </message>
+    <message>
+        <source>--output expects a file that ends in .html, .md or .json, not %1</source>
+        <translation>--output 需要以 .html、.md 或 .json 结尾的文件，而不是 %1</translation>
+    </message>
+    <message>
+        <source>--output: %1 is one of the results</source>
+        <translation>--output：%1 是要合并的结果之一</translation>
+    </message>
+    <message>
+        <source>Written: %1</source>
+        <translation>已写入：%1</translation>
+    </message>
+    <message>
+        <source>--output is required</source>
+        <translation>必须指定 --output</translation>
+    </message>
+    <message>
+        <source>--limit lists more</source>
+        <translation>用 --limit 列出更多</translation>
+    </message>
+    <message>
+        <source>compare requires two paths: A and B</source>
+        <translation>compare 需要两个路径：A 和 B</translation>
+    </message>
+    <message>
+        <source>compare expects two partition directories, two log files, or two other files of the same type</source>
+        <translation>compare 需要两个分区目录、两个 .log 文件，或两个同类型的其他文件</translation>
+    </message>
+    <message>
+        <source>the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder</source>
+        <translation>支持的解码器类为 StringDecoder、IntegerDecoder 和 LongDecoder</translation>
+    </message>
+    <message>
+        <source>--max-bytes expects a number of bytes</source>
+        <translation>--max-bytes 需要字节数</translation>
+    </message>
+    <message>
+        <source>dump requires a file</source>
+        <translation>dump 需要一个文件</translation>
+    </message>
+    <message>
+        <source>explain takes WHAT or log files, and at most one PATH; put a log line or a term in quotes</source>
+        <translation>explain 接受 WHAT 或运行日志文件，以及最多一个 PATH；日志行或术语请加引号</translation>
+    </message>
+    <message>
+        <source>PATH is only checked for a log message, a finding id, a file name or a setting</source>
+        <translation>只有解释日志消息、检查结果 ID、文件名或配置项时才会检查 PATH</translation>
+    </message>
+    <message>
+        <source>%1 has no batch at that position</source>
+        <translation>%1 在该位置没有批次</translation>
+    </message>
+    <message>
+        <source>%1: no such record; readable records in this batch: %2</source>
+        <translation>%1：没有这条记录；此批次中可读取的记录数为 %2</translation>
+    </message>
+    <message>
+        <source>%1: the records of this batch cannot be read beyond byte %2 of the record data</source>
+        <translation>%1：此批次的记录只能读到记录数据的第 %2 字节</translation>
+    </message>
+    <message>
+        <source>%1 ends before that position</source>
+        <translation>%1 在该位置之前就已结束</translation>
+    </message>
+    <message>
+        <source>--record and --decompressed apply only to .log and .checkpoint files</source>
+        <translation>--record 和 --decompressed 只适用于 .log 和 .checkpoint 文件</translation>
+    </message>
+    <message>
+        <source>find expects exactly one of --offset, --timestamp, --key, --bytes, --producer and --filter</source>
+        <translation>find 需要 --offset、--timestamp、--key、--bytes、--producer 和 --filter 中的一个，且只能有一个</translation>
+    </message>
+    <message>
+        <source>--read-committed works with --key, --bytes, --producer and --filter</source>
+        <translation>--read-committed 需与 --key、--bytes、--producer 或 --filter 一起使用</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2 of %3 are only in tiered storage, where the broker also looks. This result covers the local segments.</source>
+        <translation>%3 的偏移量 %1 至 %2 只在分层存储中，broker 也会到那里查找。此结果只涵盖本地日志段。</translation>
+    </message>
+    <message>
+        <source>The search stopped at the first match. --limit N lists more.</source>
+        <translation>搜索在第一个匹配处停止。用 --limit N 列出更多。</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>follow expects one partition directory on disk, such as /var/lib/kafka/orders-0</source>
+        <translation>follow 需要磁盘上的一个分区目录，例如 /var/lib/kafka/orders-0</translation>
+    </message>
+    <message>
+        <source>%1 is skipped: this command needs a directory named TOPIC-PARTITION</source>
+        <translation>已跳过 %1：此命令需要名为 TOPIC-PARTITION 的目录</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt, unreadable, lacks its .log files or has too many groups: offsets may be missing or outdated</source>
+        <translation>%1 已损坏、无法读取、缺少 .log 文件或消费者组过多：偏移量可能缺失或过时</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt or unreadable: transactions that began earlier may be missing</source>
+        <translation>%1 已损坏或无法读取：更早开始的事务可能缺失</translation>
+    </message>
+    <message>
+        <source>%1 no longer exists</source>
+        <translation>%1 已不存在</translation>
+    </message>
+    <message>
+        <source>place requires two directories: the copy and the directory that it replaces</source>
+        <translation>place 需要两个目录：拷贝，以及它要替换的目录</translation>
+    </message>
+    <message>
+        <source>The metadata log was not read: this assumes that the KRaft metadata is intact.</source>
+        <translation>未读取元数据日志：这里假定 KRaft 元数据完好。</translation>
+    </message>
+    <message>
+        <source>--log-dir adds a disk to one broker, but %1 holds several brokers</source>
+        <translation>--log-dir 为一个 broker 添加磁盘，但 %1 包含多个 broker</translation>
+    </message>
+    <message>
+        <source>The cause is in %1. The actions here apply if this log dir is loaded first.</source>
+        <translation>原因在 %1 中。如果先加载此日志目录，就会执行这里的操作。</translation>
+    </message>
+    <message>
+        <source>Startup discards records of %1.</source>
+        <translation>启动时会丢弃 %1 的记录。</translation>
+    </message>
+    <message>
+        <source>Stray partitions, which the broker no longer serves: %1.</source>
+        <translation>broker 不再提供服务的 stray 分区：%1。</translation>
+    </message>
+    <message>
+        <source>Assuming that all .index and .timeindex files are deleted first. `seglens rebuild` replaces them without truncating any log.</source>
+        <translation>模拟先删除所有 .index 和 .timeindex 文件的情况。`seglens rebuild` 可以替换它们，且不会截断任何日志。</translation>
+    </message>
+    <message>
+        <source>%1 at the following startup</source>
+        <translation>再下一次启动时的 %1</translation>
+    </message>
+    <message>
+        <source>%1 is a file; preview expects a partition directory or a log directory</source>
+        <translation>%1 是文件；preview 需要分区目录或日志目录</translation>
+    </message>
+    <message>
+        <source>--only expects index, timeindex, txnindex and snapshot, not %1</source>
+        <translation>--only 只接受 index、timeindex、txnindex 和 snapshot，而不是 %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a segment file</source>
+        <translation>%1 不是日志段文件</translation>
+    </message>
+    <message>
+        <source>records takes only one of --key, --bytes and --filter; a filter can combine conditions with &apos;and&apos;</source>
+        <translation>records 只接受 --key、--bytes 和 --filter 中的一个；过滤器可以用 &apos;and&apos; 组合多个条件</translation>
+    </message>
+    <message>
+        <source>%1 is a file; %2 expects a partition directory or a log directory</source>
+        <translation>%1 是文件；%2 需要分区目录或日志目录</translation>
+    </message>
+    <message>
+        <source>%1 is a log directory; truncate expects a partition directory</source>
+        <translation>%1 是日志目录；truncate 需要分区目录</translation>
+    </message>
+    <message>
+        <source>--downgrade needs a log dir and a --release below 3.7; later versions need no change to meta.properties</source>
+        <translation>--downgrade 需要日志目录和低于 3.7 的 --release；更高的版本无需修改 meta.properties</translation>
+    </message>
+    <message>
+        <source>repair needs a log directory or a partition directory</source>
+        <translation>repair 需要日志目录或分区目录</translation>
+    </message>
+    <message>
+        <source>--replica, --output, --topic-id and --downgrade take one log dir or partition directory</source>
+        <translation>--replica、--output、--topic-id 和 --downgrade 只接受一个日志目录或分区目录</translation>
+    </message>
+    <message>
+        <source>--downgrade cannot be combined with --finding</source>
+        <translation>--downgrade 不能与 --finding 同时使用</translation>
+    </message>
+    <message>
+        <source>--finding: unknown finding id %1</source>
+        <translation>--finding：未知的检查结果 ID %1</translation>
+    </message>
+    <message>
+        <source>--replica and --accept-loss cannot be combined with --finding or --downgrade</source>
+        <translation>--replica 和 --accept-loss 不能与 --finding 或 --downgrade 同时使用</translation>
+    </message>
+    <message>
+        <source>salvage never writes in place and requires --output DIR</source>
+        <translation>salvage 从不原地写入，必须指定 --output DIR</translation>
+    </message>
+    <message>
+        <source>truncate requires --to-offset O</source>
+        <translation>truncate 必须指定 --to-offset O</translation>
+    </message>
+    <message>
+        <source>--output: %1 is inside the directory being reported on</source>
+        <translation>--output：%1 位于要报告的目录之内</translation>
+    </message>
+    <message>
+        <source>--output: %1 is one of the files being reported on</source>
+        <translation>--output：%1 是要报告的文件之一</translation>
+    </message>
+    <message>
+        <source>retention expects a log directory or a partition directory, not a single file</source>
+        <translation>retention 需要日志目录或分区目录，而不是单个文件</translation>
+    </message>
+    <message>
+        <source>--json lists all</source>
+        <translation>用 --json 列出全部</translation>
+    </message>
+    <message>
+        <source>--bytes expects pairs of hexadecimal digits</source>
+        <translation>--bytes 需要成对的十六进制数字</translation>
+    </message>
+    <message>
+        <source>Some fields in %1 could not be searched. %2</source>
+        <translation>%1 中的部分字段无法搜索。%2</translation>
+    </message>
+    <message>
+        <source>The first and last records of %1 have no fields: they are not JSON and name no schema. Give one with --schema.</source>
+        <translation>%1 最前和最后的记录都没有字段：它们不是 JSON，也没有指明 Schema。请用 --schema 指定一个。</translation>
+    </message>
+    <message>
+        <source>Corrupt data in %1 could not be searched. Run seglens check for details.</source>
+        <translation>%1 中的损坏数据无法搜索。详情请运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>%1 is an archive, and Seglens never modifies archives</source>
+        <translation>%1 是归档文件，Seglens 从不修改归档文件</translation>
+    </message>
+    <message>
+        <source>%1: will be restored</source>
+        <translation>%1：将被还原</translation>
+    </message>
+    <message>
+        <source>%1: will be changed as planned</source>
+        <translation>%1：将按方案更改</translation>
+    </message>
+    <message>
+        <source>This would be refused. %1</source>
+        <translation>此操作会被拒绝。%1</translation>
+    </message>
+    <message>
+        <source>%1 is not the journal of a change to this directory</source>
+        <translation>%1 不是此目录某次更改的操作日志</translation>
+    </message>
+    <message>
+        <source>cannot read %1, so its backups may be the only copy of the original files. Delete its directory yourself if you no longer need them</source>
+        <translation>无法读取 %1，其备份可能是原始文件仅存的拷贝。如果确定不再需要，请自行删除它所在的目录</translation>
+    </message>
+    <message>
+        <source>%1: its backup will be deleted, so the change can no longer be undone</source>
+        <translation>%1：其备份将被删除，此更改将无法再撤销</translation>
+    </message>
+    <message>
+        <source>Delete the backup, %1?</source>
+        <translation>删除备份（%1）？</translation>
+    </message>
+    <message>
+        <source>Deleted.</source>
+        <translation>已删除。</translation>
+    </message>
+    <message>
+        <source>the change has already been undone</source>
+        <translation>此更改已经撤销</translation>
+    </message>
+    <message>
+        <source>Restore %1?</source>
+        <translation>还原 %1？</translation>
+    </message>
+    <message>
+        <source>The change was undone.</source>
+        <translation>更改已撤销。</translation>
+    </message>
+    <message>
+        <source>An earlier change is still in effect: %1</source>
+        <translation>更早的一次更改仍然有效：%1</translation>
+    </message>
+    <message>
+        <source>the last change was not interrupted, so there is nothing to resume</source>
+        <translation>最近一次更改没有中断，无需继续</translation>
+    </message>
+    <message>
+        <source>Resume the interrupted change?</source>
+        <translation>继续中断的更改？</translation>
+    </message>
+    <message>
+        <source>Completed in %1. To revert: %2</source>
+        <translation>已在 %1 中完成。撤销命令：%2</translation>
+    </message>
+    <message>
+        <source>An earlier version began this change, and did not record the brokers that it had not reached. Run the same %1 again before any broker starts.</source>
+        <translation>此更改由较早的版本开始，该版本没有记录尚未处理的 broker。请在启动任何 broker 之前再运行一次相同的 %1。</translation>
+    </message>
+    <message>
+        <source>Completed as planned. To revert: %1</source>
+        <translation>已按方案完成。撤销命令：%1</translation>
+    </message>
+    <message>
+        <source>The backup folder %1 does not exist: nothing was changed yet, or it was moved. --backup names another.</source>
+        <translation>备份目录 %1 不存在：尚未做过更改，或该目录已被移走。可用 --backup 指定其他目录。</translation>
+    </message>
+    <message>
+        <source>No changes are recorded in %1.</source>
+        <translation>%1 中没有更改的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n empty partitions are not listed; --json lists them.</source>
+        <translation>
+            <numerusform>另有 %n 个空分区未列出；用 --json 可列出它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (see %2)</source>
+        <translation>%1（参见 %2）</translation>
+    </message>
+    <message>
+        <source>an empty value is not an integer</source>
+        <translation>空值不是整数</translation>
+    </message>
+    <message>
+        <source>%1 is not an integer</source>
+        <translation>%1 不是整数</translation>
+    </message>
+    <message>
+        <source>%1 must not be negative</source>
+        <translation>%1 不能为负数</translation>
+    </message>
+    <message>
+        <source>%1 is too small</source>
+        <translation>%1 太小</translation>
+    </message>
+    <message>
+        <source>%1 is too large</source>
+        <translation>%1 太大</translation>
+    </message>
+    <message>
+        <source>%1: the name is empty</source>
+        <translation>%1：名称为空</translation>
+    </message>
+    <message>
+        <source>%1 requires a path, but its value is empty</source>
+        <translation>%1 需要路径，但它的值为空</translation>
+    </message>
+    <message>
+        <source>%1 requires a value, but is followed by %2; if that is the value, write %1=%2</source>
+        <translation>%1 需要一个值，但后面是 %2；如果这就是它的值，请写成 %1=%2</translation>
+    </message>
+    <message>
+        <source>%1 (seglens explain looks up terms)</source>
+        <translation>%1（术语可用 seglens explain 查询）</translation>
+    </message>
+    <message>
+        <source>%1 is not one of %2</source>
+        <translation>%1 不是以下值之一：%2</translation>
+    </message>
+    <message>
+        <source>a command is required</source>
+        <translation>需要指定命令</translation>
+    </message>
+    <message>
+        <source>options go after the command: seglens %1 %2 ...</source>
+        <translation>选项要写在命令之后：seglens %1 %2 ...</translation>
+    </message>
+    <message>
+        <source>--%1 takes no value</source>
+        <translation>--%1 不接受值</translation>
+    </message>
+    <message>
+        <source>%1 requires a value</source>
+        <translation>%1 需要一个值</translation>
+    </message>
+    <message>
+        <source>%1 can only be given once</source>
+        <translation>%1 只能指定一次</translation>
+    </message>
+    <message>
+        <source>%1 is required</source>
+        <translation>必须指定 %1</translation>
+    </message>
+    <message>
+        <source>%1 was not expected</source>
+        <translation>多余的参数 %1</translation>
+    </message>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
+    </message>
+    <message>
+        <source>Repair (stop the broker first; each shows its plan and asks)</source>
+        <translation>修复（先停止 broker；每个命令都会显示方案并请求确认）</translation>
+    </message>
+    <message>
+        <source>Special repairs (for one job each; check says when you need one)</source>
+        <translation>专项修复（各做一件事；需要时 check 会告诉你）</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Operate</source>
+        <translation>运维</translation>
+    </message>
+    <message>
+        <source>Learn</source>
+        <translation>学习</translation>
+    </message>
+    <message>
+        <source>Only reads, so it cannot lose records. The broker may be running.</source>
+        <translation>只读取，不会丢失记录。broker 可以处于运行状态。</translation>
+    </message>
+    <message>
+        <source>Writes only its output, so it cannot lose records. The broker may be running.</source>
+        <translation>只写入自己的输出，不会丢失记录。broker 可以处于运行状态。</translation>
+    </message>
+    <message>
+        <source>%1; did you mean %2?</source>
+        <translation>%1；是否想输入 %2？</translation>
+    </message>
+    <message>
+        <source>Can lose records: a repair may remove corrupt data, and its plan then lists the offsets as lost. With --lossless it loses none. seglens undo reverts it.</source>
+        <translation>可能丢失记录：修复可能移除损坏的数据，此时方案会把这些偏移量列为丢失。加上 --lossless 则不会丢失任何记录。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>Restores the state before the change, so records that the change brought back are missing again. It refuses if the files have changed since.</source>
+        <translation>还原到更改之前的状态，因此该更改找回的记录会再次缺失。如果文件在此之后有变化，则拒绝执行。</translation>
+    </message>
+    <message>
+        <source>Can lose the records that the interrupted plan listed as lost.</source>
+        <translation>可能丢失中断的方案中列为丢失的记录。</translation>
+    </message>
+    <message>
+        <source>Cannot lose records unless --drop is given: a dropped backup may hold the only copy of what a change removed.</source>
+        <translation>除非指定 --drop，否则不会丢失记录：被删除的备份可能是某次更改所移除内容的唯一拷贝。</translation>
+    </message>
+    <message>
+        <source>Cannot lose records: it does not change .log files. seglens undo reverts it.</source>
+        <translation>不会丢失记录：它不更改 .log 文件。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>Cannot lose records that the broker serves: it removes only leftover files. seglens undo reverts it.</source>
+        <translation>不会丢失 broker 对外提供的记录：它只移除残留文件。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>Leaves PATH unchanged. The copy lacks the corrupt records, and the plan lists them as lost. seglens place puts the copy into service.</source>
+        <translation>不更改 PATH。拷贝中没有损坏的记录，方案会把它们列为丢失。用 seglens place 启用该拷贝。</translation>
+    </message>
+    <message>
+        <source>Can lose records: the broker no longer sees what the copy lacks. seglens undo reverts it.</source>
+        <translation>可能丢失记录：拷贝中缺少的内容，broker 将不再看到。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>Loses records: all from that offset on. seglens undo reverts it.</source>
+        <translation>会丢失记录：从该偏移量起的全部记录。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>Can lose records: like the broker, it discards the first corrupt batch that it reads and everything after it, intact or not. Try seglens repair first. seglens undo reverts it.</source>
+        <translation>可能丢失记录：与 broker 一样，它会丢弃读到的第一个损坏批次及其后的全部内容，无论是否完好。请先尝试 seglens repair。可用 seglens undo 撤销。</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>Start here. It only reads, and tells you what is wrong and what to do:</source>
+        <translation>从这里开始。它只读取文件，并告诉你哪里有问题、该怎么做：</translation>
+    </message>
+    <message>
+        <source>Seglens inspects, checks and repairs the files of Apache Kafka brokers. A PATH is a log directory, a partition, a file or an archive.</source>
+        <translation>Seglens 用于查看、检查和修复 Apache Kafka broker 的文件。PATH 可以是日志目录、分区、文件或归档。</translation>
+    </message>
+    <message>
+        <source>Usage: %1</source>
+        <translation>用法：%1</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>The window, with the timeline, the index charts and the bytes</source>
+        <translation>图形窗口，带有时间线、索引图表和字节视图</translation>
+    </message>
+    <message>
+        <source>An example, the options, and whether it can lose records</source>
+        <translation>示例、选项，以及是否可能丢失记录</translation>
+    </message>
+    <message>
+        <source>All %1 commands</source>
+        <translation>全部 %1 个命令</translation>
+    </message>
+    <message>
+        <source>Six worked cases (中文: add --lang zh_CN)</source>
+        <translation>六个完整案例（英文：加上 --lang en）</translation>
+    </message>
+    <message>
+        <source>Example:</source>
+        <translation>示例：</translation>
+    </message>
+    <message>
+        <source>Arguments:</source>
+        <translation>参数：</translation>
+    </message>
+    <message>
+        <source>Print this help and exit</source>
+        <translation>显示此帮助并退出</translation>
+    </message>
+    <message>
+        <source>unknown command %1</source>
+        <translation>未知命令 %1</translation>
+    </message>
+    <message>
+        <source>%1 has no option %2</source>
+        <translation>%1 没有选项 %2</translation>
+    </message>
+    <message>
+        <source>%1; it belongs to %2</source>
+        <translation>%1；该选项属于 %2</translation>
+    </message>
+    <message>
+        <source>Show partitions, segments and offsets at once, without reading the records</source>
+        <translation>立即显示分区、日志段和偏移量，不读取记录</translation>
+    </message>
+    <message>
+        <source>List record batches with their headers, and any corrupt ranges</source>
+        <translation>列出记录批次及其批次头，以及损坏的范围</translation>
+    </message>
+    <message>
+        <source>Print at most N rows</source>
+        <translation>最多显示 N 行</translation>
+    </message>
+    <message>
+        <source>Records with exactly this key; in internal topics, the records of a group, member, topic or transactional id</source>
+        <translation>键与此完全相同的记录；在内部主题中，是某个消费者组、成员、主题或事务 ID 的记录</translation>
+    </message>
+    <message>
+        <source>Records whose key, value or headers contain these bytes</source>
+        <translation>键、值或消息头包含这些字节的记录</translation>
+    </message>
+    <message>
+        <source>Batches of this producer id</source>
+        <translation>此生产者 ID 的批次</translation>
+    </message>
+    <message>
+        <source>Records that match a filter, such as &apos;value contains refund and lz4&apos;</source>
+        <translation>符合过滤器的记录，例如 &apos;value contains refund and lz4&apos;</translation>
+    </message>
+    <message>
+        <source>Only the records that a read_committed consumer receives</source>
+        <translation>只显示 read_committed 消费者会收到的记录</translation>
+    </message>
+    <message>
+        <source>Only the record with offset O</source>
+        <translation>只显示偏移量为 O 的记录</translation>
+    </message>
+    <message>
+        <source>Start at the first record at or after T: ms since 1970, or ISO 8601</source>
+        <translation>从 T 或之后的第一条记录开始：自 1970 年起的毫秒数，或 ISO 8601</translation>
+    </message>
+    <message>
+        <source>List records: all, or by offset, time, key, content or producer</source>
+        <translation>列出记录：全部，或按偏移量、时间、键、内容、生产者筛选</translation>
+    </message>
+    <message>
+        <source>List the entries of an index file, snapshot, checkpoint or other small file</source>
+        <translation>列出索引文件、快照、检查点或其他小文件的内容</translation>
+    </message>
+    <message>
+        <source>An index file, a producer snapshot, a checkpoint or another small file</source>
+        <translation>索引文件、生产者快照、检查点或其他小文件</translation>
+    </message>
+    <message>
+        <source>Print at most N entries</source>
+        <translation>最多显示 N 项</translation>
+    </message>
+    <message>
+        <source>Only the batch or entry that contains position POS</source>
+        <translation>只显示包含物理位置 POS 的批次或索引项</translation>
+    </message>
+    <message>
+        <source>Only record N (from 0) of that batch</source>
+        <translation>只显示该批次的第 N 条记录（从 0 开始）</translation>
+    </message>
+    <message>
+        <source>Show the decompressed batch; positions are relative to the decompressed data</source>
+        <translation>显示解压后的批次；位置相对于解压后的数据</translation>
+    </message>
+    <message>
+        <source>Decode a file field by field, with positions and raw bytes</source>
+        <translation>逐字段解码文件，显示物理位置和原始字节</translation>
+    </message>
+    <message>
+        <source>A file from a partition directory or log directory</source>
+        <translation>分区目录或日志目录中的一个文件</translation>
+    </message>
+    <message>
+        <source>Show at most N batches, entries or records</source>
+        <translation>最多显示 N 个批次、索引项或记录</translation>
+    </message>
+    <message>
+        <source>The record with offset O, or the first after it</source>
+        <translation>偏移量为 O 的记录，或其后的第一条记录</translation>
+    </message>
+    <message>
+        <source>The first record at or after T: ms since 1970, or ISO 8601 such as 2023-11-14T22:13:20Z</source>
+        <translation>T 或之后的第一条记录：自 1970 年起的毫秒数，或 ISO 8601，例如 2023-11-14T22:13:20Z</translation>
+    </message>
+    <message>
+        <source>Show each step of the broker&apos;s offset or timestamp lookup</source>
+        <translation>显示 broker 按偏移量或时间戳查找的每一步</translation>
+    </message>
+    <message>
+        <source>Show where a record is stored, and how the broker looks it up</source>
+        <translation>显示记录存储在哪里，以及 broker 如何找到它</translation>
+    </message>
+    <message>
+        <source>List up to N matches, not just the first</source>
+        <translation>最多列出 N 个匹配，而不只是第一个</translation>
+    </message>
+    <message>
+        <source>Start at offset O (default: the log end offset)</source>
+        <translation>从偏移量 O 开始（默认：日志末端偏移量）</translation>
+    </message>
+    <message>
+        <source>Print new batches, rolls and truncations as they happen</source>
+        <translation>实时显示新的批次、滚动和截断</translation>
+    </message>
+    <message>
+        <source>A partition directory</source>
+        <translation>分区目录</translation>
+    </message>
+    <message>
+        <source>Exit after N batches</source>
+        <translation>显示 N 个批次后退出</translation>
+    </message>
+    <message>
+        <source>Read all records, and show their counts, sizes, rates, keys and compression</source>
+        <translation>读取全部记录，统计数量、大小、速率、键和压缩</translation>
+    </message>
+    <message>
+        <source>List the N largest batches and records (default: 5, at most 100)</source>
+        <translation>列出最大的 N 个批次和记录（默认 5，最多 100）</translation>
+    </message>
+    <message>
+        <source>Explain a log message, finding, file, field, setting or term</source>
+        <translation>解释日志消息、检查结果、文件、字段、配置项或术语</translation>
+    </message>
+    <message>
+        <source>A name, a quoted log line, log files or - (default: the manual&apos;s contents), and optionally the directory to check</source>
+        <translation>名称、加引号的日志行、运行日志文件或 -（默认：手册目录），后面可跟要检查的目录</translation>
+    </message>
+    <message>
+        <source>Write the resulting log dir to DIR, which must be new or empty</source>
+        <translation>把得到的日志目录写入 DIR，该目录必须是新的或空的</translation>
+    </message>
+    <message>
+        <source>Begin with a stopped broker and a copy of this partition</source>
+        <translation>从已停止的 broker 和此分区的拷贝开始</translation>
+    </message>
+    <message>
+        <source>Write the lesson with its diagrams to this .html file</source>
+        <translation>把课程连同图示写入此 .html 文件</translation>
+    </message>
+    <message>
+        <source>With --output, write a partition with one fault, which N selects</source>
+        <translation>与 --output 一起使用，写出带有一处故障的分区，故障由 N 选择</translation>
+    </message>
+    <message>
+        <source>Show the answer to that exercise</source>
+        <translation>显示该练习的答案</translation>
+    </message>
+    <message>
+        <source>Run a lesson, an exercise or a script on a small broker in memory</source>
+        <translation>在内存中的小型 broker 上运行课程、练习或脚本</translation>
+    </message>
+    <message>
+        <source>A script, a lesson, or 1 to 13 for a built-in lesson (default: standard input)</source>
+        <translation>脚本、课程，或表示内置课程的 1 至 13（默认：标准输入）</translation>
+    </message>
+    <message>
+        <source>List producer ids with their offsets, ages and batch formats</source>
+        <translation>列出生产者 ID 及其偏移量、距今时间和批次格式</translation>
+    </message>
+    <message>
+        <source>List at most N producers per partition</source>
+        <translation>每个分区最多列出 N 个生产者</translation>
+    </message>
+    <message>
+        <source>List only this group</source>
+        <translation>只列出此消费者组</translation>
+    </message>
+    <message>
+        <source>Show the state as of offset O of __consumer_offsets</source>
+        <translation>显示截至 __consumer_offsets 偏移量 O 的状态</translation>
+    </message>
+    <message>
+        <source>Show the state as of time T</source>
+        <translation>显示截至时间 T 的状态</translation>
+    </message>
+    <message>
+        <source>List consumer and share groups with their offsets, lag and state</source>
+        <translation>列出消费者组和共享组及其偏移量、积压和状态</translation>
+    </message>
+    <message>
+        <source>List open transactions, who waits for them, and whether the coordinator will end them</source>
+        <translation>列出未结束的事务、谁在等待它们，以及协调器是否会结束它们</translation>
+    </message>
+    <message>
+        <source>Show which segments retention deletes and when, and why each was rolled</source>
+        <translation>显示保留策略何时删除哪些日志段，以及各段滚动的原因</translation>
+    </message>
+    <message>
+        <source>A log directory, a partition directory, an archive, or - for a tar stream</source>
+        <translation>日志目录、分区目录、归档，或表示 tar 流的 -</translation>
+    </message>
+    <message>
+        <source>Compare two replicas and show where they diverge</source>
+        <translation>比较两个副本，显示它们从哪里开始分叉</translation>
+    </message>
+    <message>
+        <source>Two partition directories, two log files, or two other files of the same type</source>
+        <translation>两个分区目录、两个 .log 文件，或两个同类型的其他文件</translation>
+    </message>
+    <message>
+        <source>For files other than logs, list at most N differing entries (default: 20)</source>
+        <translation>对于 .log 以外的文件，最多列出 N 处不同（默认 20）</translation>
+    </message>
+    <message>
+        <source>Comma-separated files to dump</source>
+        <translation>要转储的文件，以逗号分隔</translation>
+    </message>
+    <message>
+        <source>Also print keys and values</source>
+        <translation>同时显示键和值</translation>
+    </message>
+    <message>
+        <source>Print a line for each record</source>
+        <translation>每条记录显示一行</translation>
+    </message>
+    <message>
+        <source>Print only keys and values, and skip control records</source>
+        <translation>只显示键和值，并跳过控制记录</translation>
+    </message>
+    <message>
+        <source>Only run the broker&apos;s index sanity check</source>
+        <translation>只执行 broker 的索引健全性检查</translation>
+    </message>
+    <message>
+        <source>Do not print the entries of an index</source>
+        <translation>不显示索引项</translation>
+    </message>
+    <message>
+        <source>Skip batches that end beyond position N</source>
+        <translation>跳过结束于物理位置 N 之后的批次</translation>
+    </message>
+    <message>
+        <source>Accepted for compatibility with kafka-dump-log; has no effect</source>
+        <translation>为兼容 kafka-dump-log 而接受，不起作用</translation>
+    </message>
+    <message>
+        <source>Key decoder: Kafka&apos;s StringDecoder, IntegerDecoder or LongDecoder</source>
+        <translation>键解码器：Kafka 的 StringDecoder、IntegerDecoder 或 LongDecoder</translation>
+    </message>
+    <message>
+        <source>Value decoder: Kafka&apos;s StringDecoder, IntegerDecoder or LongDecoder</source>
+        <translation>值解码器：Kafka 的 StringDecoder、IntegerDecoder 或 LongDecoder</translation>
+    </message>
+    <message>
+        <source>Decode records of __consumer_offsets</source>
+        <translation>解码 __consumer_offsets 的记录</translation>
+    </message>
+    <message>
+        <source>Decode records of __transaction_state</source>
+        <translation>解码 __transaction_state 的记录</translation>
+    </message>
+    <message>
+        <source>Decode records of __cluster_metadata and of KRaft snapshots</source>
+        <translation>解码 __cluster_metadata 和 KRaft 快照的记录</translation>
+    </message>
+    <message>
+        <source>Decode records of __share_group_state</source>
+        <translation>解码 __share_group_state 的记录</translation>
+    </message>
+    <message>
+        <source>Decode records of __remote_log_metadata</source>
+        <translation>解码 __remote_log_metadata 的记录</translation>
+    </message>
+    <message>
+        <source>Dump files like kafka-dump-log 4.4, continuing past corrupt data</source>
+        <translation>像 kafka-dump-log 4.4 那样转储文件，遇到损坏数据仍会继续</translation>
+    </message>
+    <message>
+        <source>Files to dump</source>
+        <translation>要转储的文件</translation>
+    </message>
+    <message>
+        <source>List every finding, including normal states</source>
+        <translation>列出每项检查结果，包括正常状态</translation>
+    </message>
+    <message>
+        <source>Only these finding ids, comma-separated</source>
+        <translation>只显示这些 ID 的检查结果，以逗号分隔</translation>
+    </message>
+    <message>
+        <source>Find what is wrong and list the steps that fix it</source>
+        <translation>找出问题，并列出解决步骤</translation>
+    </message>
+    <message>
+        <source>Log directories, partitions, files or archives, or - for a tar stream; also server.log, server.properties and the output of kafka-topics.sh --describe</source>
+        <translation>日志目录、分区、文件、归档，或表示 tar 流的 -；也可以是 server.log、server.properties 和 kafka-topics.sh --describe 的输出</translation>
+    </message>
+    <message>
+        <source>Log dirs of a cluster whose metadata is gone: show how PATH can adopt them</source>
+        <translation>元数据已丢失的集群的日志目录：显示 PATH 如何接管它们</translation>
+    </message>
+    <message>
+        <source>List at most N findings</source>
+        <translation>最多列出 N 项检查结果</translation>
+    </message>
+    <message>
+        <source>Assume a change first: delete-indexes (all .index and .timeindex files)</source>
+        <translation>先模拟一项更改：delete-indexes（删除所有 .index 和 .timeindex 文件）</translation>
+    </message>
+    <message>
+        <source>Predict what the broker will do to the files at its next startup</source>
+        <translation>预测 broker 下次启动时会对文件做什么</translation>
+    </message>
+    <message>
+        <source>Write to FILE, whose name ends in .html, .md or .json (required without --from); - prints Markdown</source>
+        <translation>写入 FILE，文件名以 .html、.md 或 .json 结尾（不用 --from 时必须指定）；- 表示输出 Markdown</translation>
+    </message>
+    <message>
+        <source>Report on a cluster: each PATH is the output of check --jsonl on one host</source>
+        <translation>生成集群报告：每个 PATH 是一台主机上 check --jsonl 的输出</translation>
+    </message>
+    <message>
+        <source>short (for a ticket comment), standard (default) or full (no limits)</source>
+        <translation>short（用于工单评论）、standard（默认）或 full（不限长度）</translation>
+    </message>
+    <message>
+        <source>Ticket number to show in the report</source>
+        <translation>报告中显示的工单号</translation>
+    </message>
+    <message>
+        <source>Note to show below the verdict</source>
+        <translation>显示在结论下方的备注</translation>
+    </message>
+    <message>
+        <source>Show where the files are on this machine, also in commands</source>
+        <translation>显示文件在本机上的位置，命令中也一样</translation>
+    </message>
+    <message>
+        <source>Write a report to forward: what happened, what to do, and the evidence</source>
+        <translation>生成可转发的报告：发生了什么、该怎么做，以及证据</translation>
+    </message>
+    <message>
+        <source>Only the segment with this base offset; repeatable</source>
+        <translation>只处理具有此基准偏移量的日志段；可重复</translation>
+    </message>
+    <message>
+        <source>Comma-separated file types: index, timeindex, txnindex, snapshot (default: index,timeindex)</source>
+        <translation>以逗号分隔的文件类型：index、timeindex、txnindex、snapshot（默认：index,timeindex）</translation>
+    </message>
+    <message>
+        <source>Rebuild only the index files, whether or not they are corrupt</source>
+        <translation>只重建索引文件，无论它们是否损坏</translation>
+    </message>
+    <message>
+        <source>Do the broker&apos;s log recovery now; this can discard records</source>
+        <translation>现在就执行 broker 的日志恢复；可能丢弃记录</translation>
+    </message>
+    <message>
+        <source>Only findings with this id; repeatable</source>
+        <translation>只处理此 ID 的检查结果；可重复</translation>
+    </message>
+    <message>
+        <source>Only this partition, on every broker; repeatable</source>
+        <translation>只处理此分区，涵盖所有 broker；可重复</translation>
+    </message>
+    <message>
+        <source>Restore batches from this copy of another replica: a directory, an archive or a segment; repeatable</source>
+        <translation>从另一副本的这份拷贝恢复批次：可以是目录、归档或日志段；可重复</translation>
+    </message>
+    <message>
+        <source>Also give up the records that no given replica has intact, because no other has them either</source>
+        <translation>同时放弃在给定副本中都不完好的记录，因为其他副本也没有它们</translation>
+    </message>
+    <message>
+        <source>Only automatic repairs that lose no data</source>
+        <translation>只执行不丢失数据的自动修复</translation>
+    </message>
+    <message>
+        <source>Restore single flipped bits by the CRC</source>
+        <translation>根据 CRC 还原单个翻转的比特</translation>
+    </message>
+    <message>
+        <source>Adapt meta.properties to an older --release</source>
+        <translation>使 meta.properties 适用于较旧的 --release</translation>
+    </message>
+    <message>
+        <source>The topic id for a partition.metadata that is missing or corrupt</source>
+        <translation>partition.metadata 缺失或损坏时使用的主题 ID</translation>
+    </message>
+    <message>
+        <source>How much to read when checking: glance, walk or decode. Default: as for check</source>
+        <translation>检查时读取多少：glance、walk 或 decode。默认与 check 相同</translation>
+    </message>
+    <message>
+        <source>Repair the problems found by check</source>
+        <translation>修复 check 发现的问题</translation>
+    </message>
+    <message>
+        <source>The paths that check was given: log directories or partition directories, logs and settings</source>
+        <translation>传给 check 的那些路径：日志目录或分区目录、运行日志和配置</translation>
+    </message>
+    <message>
+        <source>Also keep decodable records from batches with a checksum mismatch</source>
+        <translation>同时保留校验和不匹配的批次中可以解码的记录</translation>
+    </message>
+    <message>
+        <source>Copy the valid batches of a corrupt log to another directory</source>
+        <translation>把损坏日志中的有效批次复制到另一个目录</translation>
+    </message>
+    <message>
+        <source>Remove all records from offset O on, including the whole batch that contains it</source>
+        <translation>移除从偏移量 O 起的全部记录，包括它所在的整个批次</translation>
+    </message>
+    <message>
+        <source>Truncate a log to an offset, as a follower does</source>
+        <translation>像 follower 那样把日志截断到某个偏移量</translation>
+    </message>
+    <message>
+        <source>Remove leftover files, such as .deleted and .cleaned, that are safe to delete</source>
+        <translation>移除可以安全删除的残留文件，例如 .deleted 和 .cleaned</translation>
+    </message>
+    <message>
+        <source>Undo a change, restoring the files byte for byte</source>
+        <translation>撤销更改，逐字节还原文件</translation>
+    </message>
+    <message>
+        <source>A journal, or a partition or log directory to select its last change</source>
+        <translation>操作日志；或分区目录、日志目录，表示其最近一次更改</translation>
+    </message>
+    <message>
+        <source>Complete an interrupted change as planned</source>
+        <translation>按方案完成中断的更改</translation>
+    </message>
+    <message>
+        <source>Replace a directory with a copy written by --output, keeping a backup</source>
+        <translation>用 --output 写出的拷贝替换目录，并保留备份</translation>
+    </message>
+    <message>
+        <source>The copy, and the directory that it replaces; with --adopt, the new cluster&apos;s log dirs</source>
+        <translation>拷贝，以及它要替换的目录；使用 --adopt 时为新集群的日志目录</translation>
+    </message>
+    <message>
+        <source>Copy the partitions of OLD, whose metadata is gone, into a new cluster</source>
+        <translation>把元数据已丢失的 OLD 中的分区复制到新集群</translation>
+    </message>
+    <message>
+        <source>List the changes made to a partition</source>
+        <translation>列出对分区做过的更改</translation>
+    </message>
+    <message>
+        <source>Delete the backup of this change, so that it can no longer be undone</source>
+        <translation>删除此更改的备份，之后它将无法撤销</translation>
+    </message>
+    <message>
+        <source>%1 of %2, %3 %</source>
+        <translation>%1 / %2，%3 %</translation>
+    </message>
+    <message>
+        <source>%1, %2 left</source>
+        <translation>%1，剩余 %2</translation>
+    </message>
+    <message>
+        <source>%1 (position %2)</source>
+        <translation>%1（物理位置 %2）</translation>
+    </message>
+    <message>
+        <source>cannot write to standard output: %1</source>
+        <translation>无法写入标准输出：%1</translation>
+    </message>
+    <message>
+        <source>%1 changed while it was being read; the result may be incomplete</source>
+        <translation>%1 在读取期间有变化；结果可能不完整</translation>
+    </message>
+    <message>
+        <source>--release takes a Kafka version from 0.8 to %1, such as 3.9 or 3.9.1, not %2</source>
+        <translation>--release 需要 0.8 至 %1 之间的 Kafka 版本，例如 3.9 或 3.9.1，而不是 %2</translation>
+    </message>
+    <message>
+        <source>--release: reading %1 as a Confluent Platform version, which contains Kafka %2</source>
+        <translation>--release：将 %1 视为 Confluent Platform 版本，其中包含 Kafka %2</translation>
+    </message>
+    <message>
+        <source>--config-file %1: no log settings found; expected server.properties, or the output of kafka-configs.sh or kafka-topics.sh with --describe</source>
+        <translation>--config-file %1：没有找到日志配置；需要 server.properties，或者 kafka-configs.sh、kafka-topics.sh 加 --describe 的输出</translation>
+    </message>
+    <message>
+        <source>--config-file: the topic settings apply only to partitions of %1</source>
+        <translation>--config-file：主题配置只适用于 %1 的分区</translation>
+    </message>
+    <message>
+        <source>%1: day and month are ambiguous in %2; use YYYY-MM-DD</source>
+        <translation>%1：无法区分 %2 中的日和月；请使用 YYYY-MM-DD</translation>
+    </message>
+    <message>
+        <source>%1 takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00</source>
+        <translation>%1 需要自 1970 年起的毫秒数或 ISO 8601 时间，例如 2023-11-14T22:13:20+08:00</translation>
+    </message>
+    <message>
+        <source>%1: no time zone given, assuming %2; for local time, append an offset such as +08:00</source>
+        <translation>%1：未指定时区，按 %2 处理；如需本地时间，请附加 +08:00 这样的时差</translation>
+    </message>
+    <message>
+        <source>%1: the value looks like seconds, but is read as milliseconds (%2); for %3, use %4</source>
+        <translation>%1：该值看起来是秒数，但会按毫秒处理（%2）；如需 %3，请使用 %4</translation>
+    </message>
+    <message>
+        <source>--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines</source>
+        <translation>--topic-ids：需要不超过 64 MiB 和 100 万行的 UTF-8 文本文件</translation>
+    </message>
+    <message>
+        <source>--topic-ids: line %1 of %2 is not a topic name followed by a topic id</source>
+        <translation>--topic-ids：%2 的第 %1 行不是“主题名 主题 ID”</translation>
+    </message>
+    <message>
+        <source>--log-dir expects a log directory, not %1</source>
+        <translation>--log-dir 需要日志目录，而不是 %1</translation>
+    </message>
+    <message>
+        <source>The cluster metadata cannot be read and is ignored: %1</source>
+        <translation>集群元数据无法读取，已忽略：%1</translation>
+    </message>
+    <message>
+        <source>The cluster metadata is only partly readable (errors: %1), first at position %2 of %3: %4</source>
+        <translation>集群元数据只能读取一部分（%1 处错误），第一处在 %3 的物理位置 %2：%4</translation>
+    </message>
+    <message>
+        <source>--schema has no effect without --payload decoded</source>
+        <translation>没有 --payload decoded 时，--schema 不起作用</translation>
+    </message>
+    <message>
+        <source>%1 contains no log segments, only compressed files such as %2: decompress them first</source>
+        <translation>%1 不包含日志段，只有 %2 这样的压缩文件：请先解压</translation>
+    </message>
+    <message>
+        <source>%1 contains no log segments</source>
+        <translation>%1 不包含日志段</translation>
+    </message>
+    <message>
+        <source>%1 is not a log dir itself; pass the one to change: %2</source>
+        <translation>%1 本身不是日志目录；请指定要更改的那一个：%2</translation>
+    </message>
+    <message>
+        <source>- reads a tar stream from standard input, but standard input is not a pipe or file</source>
+        <translation>- 表示从标准输入读取 tar 流，但标准输入不是管道或文件</translation>
+    </message>
+    <message>
+        <source>%1; the output can be incomplete</source>
+        <translation>%1；输出可能不完整</translation>
+    </message>
+    <message>
+        <source>skipped %1: not a regular file</source>
+        <translation>已跳过 %1：不是普通文件</translation>
+    </message>
+    <message>
+        <source>%1 is not a .log or .checkpoint file</source>
+        <translation>%1 不是 .log 或 .checkpoint 文件</translation>
+    </message>
+    <message>
+        <source>%1 has an archive extension but is not an archive, or its header is corrupt</source>
+        <translation>%1 带有归档扩展名，但不是归档文件，或其文件头已损坏</translation>
+    </message>
+    <message>
+        <source>%1 contains more than one file; %2 expects a file</source>
+        <translation>%1 包含多个文件；%2 需要一个文件</translation>
+    </message>
+    <message>
+        <source>%1 is a directory; %2 expects a file</source>
+        <translation>%1 是目录；%2 需要一个文件</translation>
+    </message>
+    <message>
+        <source>%1 is an archive and cannot be modified: extract it first</source>
+        <translation>%1 是归档文件，无法修改：请先解压</translation>
+    </message>
+    <message>
+        <source>Sample repeatedly and show the growth</source>
+        <translation>反复采样并显示增长</translation>
+    </message>
+    <message>
+        <source>Time between samples (default: 5)</source>
+        <translation>采样间隔（默认 5）</translation>
+    </message>
+    <message>
+        <source>Print text (default) or prometheus metrics</source>
+        <translation>输出 text（默认）或 prometheus 指标</translation>
+    </message>
+    <message>
+        <source>Replace this .prom file atomically with the metrics</source>
+        <translation>用指标原子地替换此 .prom 文件</translation>
+    </message>
+    <message>
+        <source>Reference time (default: the current time if a broker runs, else that of the newest file)</source>
+        <translation>参考时间（默认：broker 运行时为当前时间，否则为最新文件的时间）</translation>
+    </message>
+    <message>
+        <source>Show disk use by topic and its growth, also as Prometheus metrics</source>
+        <translation>按主题显示磁盘占用及其增长，也可输出为 Prometheus 指标</translation>
+    </message>
+    <message>
+        <source>With --watch, stop after N samples</source>
+        <translation>使用 --watch 时，采样 N 次后停止</translation>
+    </message>
+    <message>
+        <source>Move this partition instead of balancing; repeatable</source>
+        <translation>迁移此分区，而不做均衡；可重复</translation>
+    </message>
+    <message>
+        <source>Move all partitions out of this log directory</source>
+        <translation>迁出此日志目录中的所有分区</translation>
+    </message>
+    <message>
+        <source>Move only into this log directory</source>
+        <translation>只迁入此日志目录</translation>
+    </message>
+    <message>
+        <source>Current replicas, from kafka-topics.sh --describe (default: from the metadata log)</source>
+        <translation>当前的副本分配，来自 kafka-topics.sh --describe（默认：来自元数据日志）</translation>
+    </message>
+    <message>
+        <source>Write the reassignment JSON to this new file</source>
+        <translation>把重分配 JSON 写入这个新文件</translation>
+    </message>
+    <message>
+        <source>The broker to name in the printed commands (default: localhost:9092)</source>
+        <translation>输出的命令中使用的 broker（默认：localhost:9092）</translation>
+    </message>
+    <message>
+        <source>The limit per second to put in the printed commands</source>
+        <translation>输出的命令中使用的每秒限速</translation>
+    </message>
+    <message>
+        <source>Show the progress of this reassignment and verify the moved replicas</source>
+        <translation>显示此次重分配的进度，并校验已迁移的副本</translation>
+    </message>
+    <message>
+        <source>Plan and verify moving partitions between a broker&apos;s disks</source>
+        <translation>规划并校验分区在 broker 各磁盘之间的迁移</translation>
+    </message>
+    <message>
+        <source>The log directories of one broker, as in its log.dirs</source>
+        <translation>一个 broker 的各日志目录，与其 log.dirs 一致</translation>
+    </message>
+    <message>
+        <source>Suggest segment, index, batching and compression settings</source>
+        <translation>就日志段、索引、批量发送和压缩给出配置建议</translation>
+    </message>
+    <message>
+        <source>A new or empty directory for the copy</source>
+        <translation>用于存放拷贝的新目录或空目录</translation>
+    </message>
+    <message>
+        <source>Write a copy without keys, values, headers and credentials</source>
+        <translation>写出不含键、值、消息头和凭据的拷贝</translation>
+    </message>
+    <message>
+        <source>Print one JSON document</source>
+        <translation>输出一个 JSON 文档</translation>
+    </message>
+    <message>
+        <source>Stream the results as JSON, one object per line</source>
+        <translation>以 JSON 流式输出结果，每行一个对象</translation>
+    </message>
+    <message>
+        <source>Use colours: auto (on a terminal), always or never</source>
+        <translation>是否使用颜色：auto（在终端上）、always 或 never</translation>
+    </message>
+    <message>
+        <source>en or zh_CN (default: the locale on a terminal, otherwise en). JSON is always in English</source>
+        <translation>en 或 zh_CN（默认：在终端上跟随系统语言，否则为 en）。JSON 始终为英文</translation>
+    </message>
+    <message>
+        <source>Use up to N threads (default: one per core)</source>
+        <translation>最多使用 N 个线程（默认：每个核心一个）</translation>
+    </message>
+    <message>
+        <source>Show keys, values and headers as text, hex or base64 (default: sizes and a hash)</source>
+        <translation>以 text、hex 或 base64 显示键、值和消息头（默认：大小和哈希值）</translation>
+    </message>
+    <message>
+        <source>Show keys, values and headers as text, hex, base64, or decoded by their Avro, Protobuf or JSON schema (default: sizes and a hash)</source>
+        <translation>以 text、hex、base64 显示键、值和消息头，或用 decoded 按其 Avro、Protobuf 或 JSON Schema 解码（默认：大小和哈希值）</translation>
+    </message>
+    <message>
+        <source>A .avsc or .proto file, a JSON Schema, a descriptor set or a registry export, if _schemas is not at hand. Repeatable; key=FILE is for keys</source>
+        <translation>没有 _schemas 时使用的 .avsc 或 .proto 文件、JSON Schema、描述符集或注册表导出文件。可重复；key=FILE 用于键</translation>
+    </message>
+    <message>
+        <source>Start at offset O</source>
+        <translation>从偏移量 O 开始</translation>
+    </message>
+    <message>
+        <source>Stop after offset O</source>
+        <translation>到偏移量 O 为止</translation>
+    </message>
+    <message>
+        <source>A topic or broker config, by its Kafka name; repeatable</source>
+        <translation>主题或 broker 的配置项，使用 Kafka 中的名称；可重复</translation>
+    </message>
+    <message>
+        <source>Read settings from server.properties or saved --describe output; repeatable</source>
+        <translation>从 server.properties 或保存的 --describe 输出中读取配置；可重复</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s Kafka version, such as 3.9 or 3.9.1 (default: what the files show)</source>
+        <translation>broker 的 Kafka 版本，例如 3.9 或 3.9.1（默认：根据文件判断）</translation>
+    </message>
+    <message>
+        <source>Exit with 1 on findings of this severity or worse (default: degraded)</source>
+        <translation>出现此严重程度或更严重的检查结果时以 1 退出（默认：degraded）</translation>
+    </message>
+    <message>
+        <source>Directory for backups and journals (default: $XDG_STATE_HOME/seglens)</source>
+        <translation>存放备份和操作日志的目录（默认：$XDG_STATE_HOME/seglens）</translation>
+    </message>
+    <message>
+        <source>Write the result to a copy and leave PATH unchanged</source>
+        <translation>把结果写入拷贝，不更改 PATH</translation>
+    </message>
+    <message>
+        <source>Print the plan without changing anything</source>
+        <translation>只显示方案，不做任何更改</translation>
+    </message>
+    <message>
+        <source>Do not ask for confirmation</source>
+        <translation>不请求确认</translation>
+    </message>
+    <message>
+        <source>Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file</source>
+        <translation>假定正常关闭（clean）或非正常关闭（unclean）；auto（默认）根据正常关闭标记文件判断</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s topics, one name and topic id per line (default: from the metadata log; without one, any id is accepted)</source>
+        <translation>集群的主题，每行一个名称和主题 ID（默认：来自元数据日志；没有元数据日志时接受任何 ID）</translation>
+    </message>
+    <message>
+        <source>Another log directory of the same broker; repeatable</source>
+        <translation>同一 broker 的另一个日志目录；可重复</translation>
+    </message>
+    <message>
+        <source>Reference time for ages (default: the time of the newest file)</source>
+        <translation>计算距今时间的参考时间（默认：最新文件的时间）</translation>
+    </message>
+    <message>
+        <source>How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). Default: decode up to 256 MiB and walk the rest</source>
+        <translation>读取多少：glance（不扫描日志）、walk（批次头和校验和）或 decode（每条记录）。默认：解码 256 MiB 以内的数据，其余按 walk 读取</translation>
+    </message>
+    <message>
+        <source>Reference time for ages (default: the latest time in the files, or now if the broker runs)</source>
+        <translation>计算距今时间的参考时间（默认：文件中最晚的时间；broker 运行时为当前时间）</translation>
+    </message>
+    <message>
+        <source>The time of the startup, which decides whether producers have expired (default: the current time)</source>
+        <translation>启动的时间，它决定生产者是否已过期（默认：当前时间）</translation>
+    </message>
+    <message>
+        <source>A log directory, a partition directory or a single file</source>
+        <translation>日志目录、分区目录或单个文件</translation>
+    </message>
+    <message>
+        <source>A log directory, a partition directory, a single file, an archive, or - for a tar stream</source>
+        <translation>日志目录、分区目录、单个文件、归档，或表示 tar 流的 -</translation>
+    </message>
+    <message>
+        <source>A log directory or a partition directory</source>
+        <translation>日志目录或分区目录</translation>
+    </message>
+    <message>
+        <source>%1 is a single file; pass its directory</source>
+        <translation>%1 是单个文件；请指定它所在的目录</translation>
+    </message>
+    <message>
+        <source>--output: %1 is inside a directory being read</source>
+        <translation>--output：%1 位于正在读取的目录之内</translation>
+    </message>
+    <message>
+        <source>--format prometheus cannot be combined with --json or --jsonl</source>
+        <translation>--format prometheus 不能与 --json 或 --jsonl 同时使用</translation>
+    </message>
+    <message>
+        <source>--output needs --format prometheus and a file name that ends in .prom</source>
+        <translation>--output 需要 --format prometheus 和以 .prom 结尾的文件名</translation>
+    </message>
+    <message>
+        <source>--interval and --limit need --watch</source>
+        <translation>--interval 和 --limit 需要 --watch</translation>
+    </message>
+    <message>
+        <source>--interval takes 1 to 86400 seconds, and --limit at least 1</source>
+        <translation>--interval 的范围是 1 至 86400 秒，--limit 至少为 1</translation>
+    </message>
+    <message>
+        <source>%1 is not one of the given log directories</source>
+        <translation>%1 不在给定的日志目录之中</translation>
+    </message>
+    <message>
+        <source>--partition takes TOPIC-PARTITION, not %1</source>
+        <translation>--partition 需要 TOPIC-PARTITION，而不是 %1</translation>
+    </message>
+    <message>
+        <source>--drain and --to name the same log directory</source>
+        <translation>--drain 和 --to 指向同一个日志目录</translation>
+    </message>
+    <message>
+        <source>--verify cannot be combined with --drain, --to, --partition or --output</source>
+        <translation>--verify 不能与 --drain、--to、--partition 或 --output 同时使用</translation>
+    </message>
+    <message>
+        <source>move takes log directories; select a partition with --partition</source>
+        <translation>move 接受日志目录；请用 --partition 选择分区</translation>
+    </message>
+    <message>
+        <source>Nothing was moved. Add --output FILE to get the reassignment JSON and the commands.</source>
+        <translation>没有迁移任何内容。加上 --output FILE 可得到重分配 JSON 和相应的命令。</translation>
+    </message>
+    <message>
+        <source>Nothing was moved. To start, follow and finish the moves:</source>
+        <translation>没有迁移任何内容。启动、跟踪和结束迁移的命令：</translation>
+    </message>
+    <message>
+        <source>the copy is incomplete, because some files cannot be read</source>
+        <translation>拷贝不完整，因为部分文件无法读取</translation>
+    </message>
+    <message>
+        <source>record batches</source>
+        <translation>记录批次</translation>
+    </message>
+    <message>
+        <source>index from offsets to log positions</source>
+        <translation>从偏移量到物理位置的索引</translation>
+    </message>
+    <message>
+        <source>index from timestamps to offsets</source>
+        <translation>从时间戳到偏移量的索引</translation>
+    </message>
+    <message>
+        <source>aborted transactions</source>
+        <translation>已中止的事务</translation>
+    </message>
+    <message>
+        <source>producers and their open transactions, up to an offset</source>
+        <translation>截至某个偏移量的生产者及其未结束的事务</translation>
+    </message>
+    <message>
+        <source>cluster metadata snapshot</source>
+        <translation>集群元数据快照</translation>
+    </message>
+    <message>
+        <source>start offset of each leader epoch</source>
+        <translation>各 Leader Epoch 的起始偏移量</translation>
+    </message>
+    <message>
+        <source>topic id</source>
+        <translation>主题 ID</translation>
+    </message>
+    <message>
+        <source>vote and leader of the metadata quorum</source>
+        <translation>元数据仲裁组的投票和 leader</translation>
+    </message>
+    <message>
+        <source>recovery points</source>
+        <translation>恢复点</translation>
+    </message>
+    <message>
+        <source>log start offsets</source>
+        <translation>日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>high watermarks</source>
+        <translation>高水位</translation>
+    </message>
+    <message>
+        <source>log compaction progress</source>
+        <translation>日志压实进度</translation>
+    </message>
+    <message>
+        <source>cluster, node and directory ids</source>
+        <translation>集群、节点和目录的 ID</translation>
+    </message>
+    <message>
+        <source>clean shutdown file</source>
+        <translation>正常关闭标记文件</translation>
+    </message>
+    <message>
+        <source>locked while a broker runs</source>
+        <translation>broker 运行期间被锁定</translation>
+    </message>
+    <message>
+        <source>not a Kafka file</source>
+        <translation>不是 Kafka 的文件</translation>
+    </message>
+    <message>
+        <source>There are no log directory files, so checkpoints, clean shutdown and lock state are unknown.</source>
+        <translation>没有日志目录的根目录文件，因此检查点、是否正常关闭以及锁的状态均未知。</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: partition directory with %n segments</source>
+        <translation>
+            <numerusform>%1：分区目录，含 %n 个日志段</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: log directory with %n partitions</source>
+        <translation>
+            <numerusform>%1：日志目录，含 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not a partition directory.</source>
+        <translation>%1 不是分区目录。</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>The content matches the file name.</source>
+        <translation>内容与文件名相符。</translation>
+    </message>
+    <message>
+        <source>The content does not match the file name. Found: %1. Expected name: %2</source>
+        <translation>内容与文件名不符。实际内容：%1。应有的名称：%2</translation>
+    </message>
+    <message>
+        <source>Log bytes</source>
+        <translation>日志字节数</translation>
+    </message>
+    <message numerus="yes">
+        <source>The log has batches of more than %n producer IDs.</source>
+        <translation>
+            <numerusform>日志中有超过 %n 个生产者 ID 的批次。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The log has batches of %n producer IDs.</source>
+        <translation>
+            <numerusform>日志中有 %n 个生产者 ID 的批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2) succeeds.</source>
+        <translation>%1（%2后）会成功。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) fails: %3</source>
+        <translation>%1（%2后）会失败：%3</translation>
+    </message>
+    <message>
+        <source>%1 (%2) takes the log directory offline: %3</source>
+        <translation>%1（%2后）会使日志目录离线：%3</translation>
+    </message>
+    <message>
+        <source>clean shutdown</source>
+        <translation>正常关闭</translation>
+    </message>
+    <message>
+        <source>unclean shutdown</source>
+        <translation>非正常关闭</translation>
+    </message>
+    <message>
+        <source>The next startup of Kafka %1</source>
+        <translation>Kafka %1 的下次启动</translation>
+    </message>
+    <message>
+        <source>The following startup</source>
+        <translation>再下一次启动</translation>
+    </message>
+    <message>
+        <source>%1 contains more than one partition; compare expects a partition directory or one of its files</source>
+        <translation>%1 包含多个分区；compare 需要分区目录或其中的一个文件</translation>
+    </message>
+    <message>
+        <source>Neither A nor B contains any batches.</source>
+        <translation>A 和 B 都没有批次。</translation>
+    </message>
+    <message>
+        <source>A and B contain the same records up to offset %1, but batched or encoded differently (batches affected: %2 in A, %3 in B).</source>
+        <translation>A 和 B 到偏移量 %1 为止的记录相同，但分批或编码方式不同（涉及 A 的 %2 个批次、B 的 %3 个批次）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A and B contain the same %n batches, up to offset %1.</source>
+        <translation>
+            <numerusform>A 和 B 的 %n 个批次相同，直到偏移量 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are lost, and neither copy can restore them.</source>
+        <translation>两者都缺少偏移量 %1 至 %2。除非该主题曾经压实过，否则这些记录已丢失，任何一份拷贝都无法恢复它们。</translation>
+    </message>
+    <message>
+        <source>Either can be kept.</source>
+        <translation>保留哪一份都可以。</translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap; %1 continues to offset %2, %3 ends before offset %4.</source>
+        <translation>A 和 B 都有记录的部分一致；%1 延续到偏移量 %2，%3 在偏移量 %4 之前结束。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has the newer records. Only %2 has those before offset %3, which retention has probably deleted from %1.</source>
+        <translation>保留 %1：它有较新的记录。%2 在偏移量 %3 之前的记录早于 %1 的日志，属于保留策略删除的范围。</translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap and end at the same offset; %1 starts earlier, at offset %2, and %3 at offset %4.</source>
+        <translation>A 和 B 都有记录的部分一致，直到末尾；%1 开始得更早，始于偏移量 %2，%3 始于偏移量 %4。</translation>
+    </message>
+    <message>
+        <source>A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.</source>
+        <translation>除压实会移除的记录外，A 和 B 相同：A 缺少 %1 条记录，B 缺少 %2 条。</translation>
+    </message>
+    <message>
+        <source>Either can be kept: replicas are compacted at different times, and compaction removes superseded records, old tombstones and transaction markers.</source>
+        <translation>保留哪一份都可以：压实会移除已有同键较新记录的记录、旧的墓碑记录和事务标记，而各副本压实的时间不同。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the missing records were examined, so compaction may not explain all of them.</source>
+        <translation>缺失的记录只查看了 %1 条，因此不知道是否全部由压实移除。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything in %2, except records that compaction removes, and more.</source>
+        <translation>保留 %1：它拥有 %2 的全部内容（压实会移除的记录除外），而且更多。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything in %2, and more.</source>
+        <translation>保留 %1：%2 有的它都有，而且更多。</translation>
+    </message>
+    <message>
+        <source>Both are missing records that compaction would not remove: %1 in A, first at offset %2; %3 in B, first at offset %4.</source>
+        <translation>两者各缺少压实不会移除的记录：A 缺少 %1 条，第一个偏移量是 %2；B 缺少 %3 条，第一个偏移量是 %4。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: neither has all records.</source>
+        <translation>仅凭文件无法决定保留哪一份：两者的记录都不全。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is missing %n records in the middle of its log that compaction would not remove, starting at offset %2.</source>
+        <translation>
+            <numerusform>%1 的日志中间缺少 %n 条压实不会移除的记录，从偏移量 %2 起。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.</source>
+        <translation>两个副本都不要丢弃：只有 %1 有这些记录，只有 %2 有从偏移量 %3 起的记录。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has these records, and no newer records with the same keys. Compaction also removes aborted records, which this comparison does not identify.</source>
+        <translation>保留 %1：它有这些记录，且没有键相同的较新记录。日志压实也会移除已中止事务的记录，本次比较无法识别这类记录。</translation>
+    </message>
+    <message>
+        <source>A and B match except for corrupt data in both, first at offset %1.</source>
+        <translation>除损坏外 A 和 B 一致；两者都有损坏，第一处在偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: each has records that the other has lost. Run salvage on both to see what can be recovered.</source>
+        <translation>仅凭文件无法决定保留哪一份：每一份都有另一份已丢失的记录。请对两者运行 salvage，查看可恢复的数据。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: both have lost the records at these offsets.</source>
+        <translation>仅凭文件无法决定保留哪一份：两者都已丢失这些偏移量的记录。</translation>
+    </message>
+    <message>
+        <source>Neither has offsets %1 to %2 intact.</source>
+        <translation>两者的偏移量 %1 至 %2 都不完好。</translation>
+    </message>
+    <message>
+        <source>A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.</source>
+        <translation>除损坏的数据外 A 和 B 一致：%2 从偏移量 %1 起有损坏，而 %3 在该处完好。</translation>
+    </message>
+    <message>
+        <source>A and B match where they overlap; %1 ends before offset %2, %3 continues to offset %4 with corrupt data starting at offset %5.</source>
+        <translation>A 和 B 都有记录的部分一致；%1 在偏移量 %2 之前结束，%3 延续到偏移量 %4，从偏移量 %5 起有损坏。</translation>
+    </message>
+    <message>
+        <source>A and B contain the same valid batches up to the end of %1, before offset %2; after that, %3 has only corrupt data.</source>
+        <translation>A 和 B 的完整批次相同，直到 %1 在偏移量 %2 之前的末尾；其后 %3 只有损坏内容。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: %1 is intact, but %2 has records that it lacks. Run salvage on %2 to recover them.</source>
+        <translation>仅凭文件无法决定保留哪一份：%1 完整，但 %2 有它缺少的记录。对 %2 进行抢救可留住这些记录。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has everything that is intact in %2.</source>
+        <translation>保留 %1：%2 中完整的内容它都有。</translation>
+    </message>
+    <message>
+        <source>Keep %1: it has the records that %2 has lost.</source>
+        <translation>保留 %1：它有 %2 已丢失的记录。</translation>
+    </message>
+    <message>
+        <source>A and B differ at offset %1 and match again from offset %2.</source>
+        <translation>A 和 B 从偏移量 %1 起不同，从偏移量 %2 起又相同。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: diverged replicas do not converge again by themselves, so one of the two was modified afterwards.</source>
+        <translation>仅凭文件无法决定保留哪一份：副本分叉后不会自行重新一致，因此两者之一事后被更改过。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: they contain different records from there on.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：从该处起两者的记录不同。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: the batches carry no leader epoch.</source>
+        <translation>仅凭文件无法决定保留哪一份：批次没有 Leader Epoch。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: %2 continues in leader epoch %3; %4 ends there, at the start of its leader epoch %5.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：%2 以 Leader Epoch %3 延续；%4 在该处结束，从该处起处于 Leader Epoch %5。</translation>
+    </message>
+    <message>
+        <source>A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.</source>
+        <translation>A 和 B 从偏移量 %1 起分叉：从该处起 A 的记录属于 Leader Epoch %2，B 的属于 Epoch %3。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: an epoch has one leader, so one of the two was modified afterwards, or written by a leader without this epoch&apos;s records.</source>
+        <translation>仅凭文件无法决定保留哪一份：一个 Epoch 只有一个 leader，因此两者之一事后被更改过，或由没有该 Epoch 记录的 leader 写入。</translation>
+    </message>
+    <message>
+        <source>The files do not show which one to keep: %1 has the newer epoch where they diverge, but %3 has the latest epoch overall, %2.</source>
+        <translation>仅凭文件无法决定保留哪一份：在分叉处 %1 的 Epoch 较新，但最新的 Epoch %2 在 %3 中。</translation>
+    </message>
+    <message>
+        <source>Keep %1: its leader epoch is newer. As its follower, %2 would be truncated to offset %3.</source>
+        <translation>保留 %1：它的 Leader Epoch 较新。%2 作为其 follower 会被截断到偏移量 %3。</translation>
+    </message>
+    <message>
+        <source>The high watermark of %1 is %2, so none of the truncated records were committed on that replica.</source>
+        <translation>%1 的高水位是 %2，因此被截断的记录在该副本上都未提交。</translation>
+    </message>
+    <message>
+        <source>The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica but would be truncated, as after an unclean leader election.</source>
+        <translation>%1 的高水位是 %2：偏移量 %3 至 %4 在该副本上已提交，但仍会被截断，与 unclean leader 选举之后一样。</translation>
+    </message>
+    <message>
+        <source>The topic ids differ, %1 and %2: these are not replicas of one partition.</source>
+        <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
+    </message>
+    <message>
+        <source>The partition numbers differ, %1 and %2: these are not replicas of one partition.</source>
+        <translation>分区号不同（%1 和 %2）：它们不是同一分区的副本。</translation>
+    </message>
+    <message>
+        <source>Do not replace one with the other.</source>
+        <translation>不要用其中一个替换另一个。</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches out of order: %4.</source>
+        <translation>%1 有损坏：%2 字节不属于任何批次，%3 个批次校验和错误，%4 个批次顺序错误。</translation>
+    </message>
+    <message>
+        <source>Rebuild leader-epoch-checkpoint from the leader epochs of the batches.</source>
+        <translation>根据批次中的 Leader Epoch 重建 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Entries for leader epochs without any batch.</source>
+        <translation>没有任何批次的 Leader Epoch 的条目。</translation>
+    </message>
+    <message>
+        <source>After a leader change, replicas can truncate to the wrong offset and diverge.</source>
+        <translation>leader 切换后，副本可能截断到错误的偏移量，导致数据不一致。</translation>
+    </message>
+    <message>
+        <source>Out-of-order leader epochs</source>
+        <translation>Leader Epoch 乱序</translation>
+    </message>
+    <message>
+        <source>Leader epochs never decrease along a log. Here, records of an older leader follow those of a newer one, so replicas that compare epochs can truncate to the wrong offset.</source>
+        <translation>日志中的 Leader Epoch 不会减小。此处旧 leader 的记录出现在新 leader 的记录之后，副本比较 Epoch 时可能截断到错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The leader epoch decreases %n times in segment {segment}, first at offset {offset}: from {leaderEpochBefore} at offset {offsetBefore} to {leaderEpoch}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中的 Leader Epoch 回退了 %n 次（始于偏移量 {offset}）：Epoch {leaderEpoch} 出现在 Epoch {leaderEpochBefore}（偏移量 {offsetBefore}）之后。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mixed files from two replicas, segments restored from a backup, or a bit flip.</source>
+        <translation>混用了两个副本的文件、从备份还原了日志段，或发生位翻转。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Records that exist only on this replica.</source>
+        <translation>仅存在于此副本上的记录。</translation>
+    </message>
+    <message>
+        <source>Implausible leader epoch</source>
+        <translation>Leader Epoch 异常</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover the leader epoch of a batch. Log recovery copies a corrupt value into leader-epoch-checkpoint, and the replica then reports an epoch that never existed.</source>
+        <translation>批次的 Leader Epoch 不在 CRC 的校验范围内。日志恢复会把损坏的值写入 leader-epoch-checkpoint，之后副本会报告一个从未存在过的 Epoch。</translation>
+    </message>
+    <message>
+        <source>Nearest known leader epoch</source>
+        <translation>最邻近的已知 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment {segment}: the nearest known epoch is {neighbourEpoch}.</source>
+        <translation>日志段 {segment} 物理位置 {batchPosition} 处的 Leader Epoch {leaderEpoch} 异常：最邻近的已知 Epoch 为 {neighbourEpoch}。</translation>
+    </message>
+    <message>
+        <source>A bit flip in the batch header.</source>
+        <translation>批次头中发生位翻转。</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover this field, so the broker uses the wrong value.</source>
+        <translation>该字段不在 CRC 的校验范围内，因此 broker 会使用错误的值。</translation>
+    </message>
+    <message>
+        <source>Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.</source>
+        <translation>将该字段改为相邻批次的 Epoch，并重建 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Malformed leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 格式错误</translation>
+    </message>
+    <message>
+        <source>The broker reads leader-epoch-checkpoint when it loads the partition. A parse error takes the whole log dir offline or makes startup fail.</source>
+        <translation>broker 加载分区时会读取 leader-epoch-checkpoint。解析出错会使整个日志目录离线，或导致启动失败。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint is malformed at line {line}. {reason}</source>
+        <translation>leader-epoch-checkpoint 第 {line} 行格式错误。{reason}</translation>
+    </message>
+    <message>
+        <source>A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit.</source>
+        <translation>断电（Kafka 3.7 不会对此文件刷盘）、磁盘已满，或手动编辑。</translation>
+    </message>
+    <message>
+        <source>Negative entry in leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 中有负的条目</translation>
+    </message>
+    <message>
+        <source>Leader epochs and start offsets must not be negative. The broker rejects such an entry and fails to start.</source>
+        <translation>Leader Epoch 和起始偏移量不能为负数。broker 会拒绝这样的条目，导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n negative entries in leader-epoch-checkpoint, starting with epoch {epoch}, start offset {start}.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 中有 %n 个负数条目（始于 Epoch {epoch}、起始偏移量 {start}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file was overwritten or edited.</source>
+        <translation>文件被覆盖或编辑。</translation>
+    </message>
+    <message>
+        <source>Out-of-order entries in leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 条目乱序</translation>
+    </message>
+    <message>
+        <source>Leader epochs and their start offsets must both increase. The broker drops entries that conflict with a later one.</source>
+        <translation>Leader Epoch 及其起始偏移量都必须递增。broker 会丢弃与后面条目冲突的条目。</translation>
+    </message>
+    <message>
+        <source>Batches that contradict the remaining entries</source>
+        <translation>与剩余条目矛盾的批次数</translation>
+    </message>
+    <message>
+        <source>Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.</source>
+        <translation>leader-epoch-checkpoint 条目乱序：broker 会保留 {entries} 个条目中的 {kept} 个。</translation>
+    </message>
+    <message>
+        <source>The broker stopped between truncating the log and writing this file.</source>
+        <translation>broker 在截断日志之后、写入此文件之前停止。</translation>
+    </message>
+    <message>
+        <source>Rewrite the file without the conflicting entries.</source>
+        <translation>重写该文件，去掉冲突的条目。</translation>
+    </message>
+    <message>
+        <source>Rewrite the file without the conflicting entries, then run the check again.</source>
+        <translation>重写该文件，去掉冲突的条目，然后重新检查。</translation>
+    </message>
+    <message>
+        <source>Leader epoch at or beyond the log end offset</source>
+        <translation>Leader Epoch 不早于日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>An entry in leader-epoch-checkpoint starts at or beyond the log end offset. The broker drops it when it loads the partition.</source>
+        <translation>leader-epoch-checkpoint 中某个条目的起始偏移量不小于日志末端偏移量。broker 加载分区时会将其丢弃。</translation>
+    </message>
+    <message>
+        <source>Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.</source>
+        <translation>Leader Epoch {epoch} 从偏移量 {start} 开始，大于日志末端偏移量 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The replica became leader and received no records, or the log was truncated.</source>
+        <translation>副本成为 leader 后没有收到记录，或日志被截断。</translation>
+    </message>
+    <message>
+        <source>Remove the entry, or let the broker drop it at startup.</source>
+        <translation>删除该条目，或交由 broker 在启动时丢弃。</translation>
+    </message>
+    <message>
+        <source>Normal: leader epoch {epoch} starts at the log end offset {logEnd} and has no records.</source>
+        <translation>正常：Leader Epoch {epoch} 从日志末端偏移量 {logEnd} 开始，其中没有记录。</translation>
+    </message>
+    <message>
+        <source>Leader epoch below the log start offset</source>
+        <translation>Leader Epoch 早于日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>The first entry in leader-epoch-checkpoint starts below the log start offset. This is harmless, and the broker adjusts the entry itself.</source>
+        <translation>leader-epoch-checkpoint 第一个条目的起始偏移量小于日志起始偏移量。这没有危害，broker 会自行调整该条目。</translation>
+    </message>
+    <message>
+        <source>Normal: leader epoch {epoch} starts at offset {start}, below the log start offset {logStart}.</source>
+        <translation>正常：Leader Epoch {epoch} 从偏移量 {start} 开始，小于日志起始偏移量 {logStart}。</translation>
+    </message>
+    <message>
+        <source>Segments were deleted after the file was written.</source>
+        <translation>写入该文件之后有日志段被删除。</translation>
+    </message>
+    <message>
+        <source>Missing or empty leader-epoch-checkpoint</source>
+        <translation>leader-epoch-checkpoint 缺失或为空</translation>
+    </message>
+    <message>
+        <source>The batches have leader epochs, but leader-epoch-checkpoint lists none. The broker restores them only for segments that it recovers. Without them, a follower truncates to its high watermark and can diverge from the leader.</source>
+        <translation>批次带有 Leader Epoch，但 leader-epoch-checkpoint 中没有任何条目。broker 只会为执行日志恢复的日志段补回条目。缺少这些条目时，follower 会截断到高水位，可能与 leader 不一致。</translation>
+    </message>
+    <message>
+        <source>Latest leader epoch in the log</source>
+        <translation>日志中最新的 Leader Epoch</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.</source>
+        <translation>leader-epoch-checkpoint 缺失，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
+    </message>
+    <message>
+        <source>The file was deleted or emptied manually, or the message format was downgraded.</source>
+        <translation>文件被手动删除或清空，或消息格式曾被降级。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.</source>
+        <translation>leader-epoch-checkpoint 中没有条目，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
+    </message>
+    <message>
+        <source>The broker stopped, or the files were copied, before it had written the file.</source>
+        <translation>broker 在写入该文件之前就已停止，或文件在此之前被复制。</translation>
+    </message>
+    <message>
+        <source>Only the segment files were copied.</source>
+        <translation>只复制了日志段文件。</translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint does not match the log</source>
+        <translation>leader-epoch-checkpoint 与日志不一致</translation>
+    </message>
+    <message>
+        <source>The file records the start offset of each leader epoch, and replicas use it to decide where to truncate. Its entries differ from the epochs stored in the batches.</source>
+        <translation>该文件记录每个 Leader Epoch 的起始偏移量，副本据此决定截断位置。其中的条目与批次中存储的 Epoch 不一致。</translation>
+    </message>
+    <message>
+        <source>Segment of the batch</source>
+        <translation>批次所在的日志段</translation>
+    </message>
+    <message numerus="yes">
+        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, {epoch} in the file.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致（始于偏移量 {offset}）：批次中的 Epoch 为 {leaderEpoch}，文件中为 {epoch}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mixed files from two replicas, or a corrupt file.</source>
+        <translation>混用了两个副本的文件，或文件损坏。</translation>
+    </message>
+    <message numerus="yes">
+        <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: epoch {leaderEpoch} in the batch, no entry for that offset in the file.</source>
+        <translation>
+            <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致（始于偏移量 {offset}）：批次中的 Epoch 为 {leaderEpoch}，文件中没有涵盖该偏移量的条目。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>First corrupt position</source>
+        <translation>首个损坏位置</translation>
+    </message>
+    <message>
+        <source>Corrupt bytes</source>
+        <translation>损坏的字节数</translation>
+    </message>
+    <message>
+        <source>Expected offset</source>
+        <translation>预期偏移量</translation>
+    </message>
+    <message>
+        <source>Position of the next valid batch</source>
+        <translation>下一个有效批次的物理位置</translation>
+    </message>
+    <message>
+        <source>Stored batch length</source>
+        <translation>存储的批次长度</translation>
+    </message>
+    <message>
+        <source>Length that matches the CRC</source>
+        <translation>与 CRC 匹配的长度</translation>
+    </message>
+    <message>
+        <source>Truncate the segment after its last valid batch and rebuild its indexes.</source>
+        <translation>在最后一个有效批次之后截断日志段，并重建其索引。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove only the corrupt bytes and keep the batches after them.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请仅移除损坏的字节，并保留其后的批次。</translation>
+    </message>
+    <message>
+        <source>The records in the corrupt bytes. They leave an offset gap.</source>
+        <translation>损坏字节中的记录，会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>Consumers and followers cannot read past this position.</source>
+        <translation>消费者和 follower 无法越过此位置继续读取。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, restore the flipped bit at position {flippedByte}, which explains the mismatch, or remove only the corrupt batches.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请恢复物理位置 {flippedByte} 处导致不匹配的翻转位，或仅移除损坏的批次。</translation>
+    </message>
+    <message>
+        <source>The records of the removed batches. They leave an offset gap.</source>
+        <translation>被移除批次中的记录，会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>Consumers and followers cannot read past this position. If log recovery covers this segment, it discards everything from here on.</source>
+        <translation>消费者和 follower 无法越过此位置继续读取。若日志恢复涉及此日志段，此位置之后的数据都会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise they stay, and consumers cannot read past them.</source>
+        <translation>只有在非正常关闭之后，日志恢复才会截断这些字节；否则它们会保留，消费者无法越过它们继续读取。</translation>
+    </message>
+    <message>
+        <source>Corrupt batch length at position {from} of segment {segment}: {lengthField} instead of {rightLength}. The records are intact.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度损坏：应为 {rightLength}，实际为 {lengthField}。记录完好。</translation>
+    </message>
+    <message>
+        <source>Set the length field to {rightLength}, which matches the CRC.</source>
+        <translation>将长度字段改为与 CRC 匹配的 {rightLength}。</translation>
+    </message>
+    <message>
+        <source>Incomplete batch inside a segment</source>
+        <translation>日志段中间有不完整的批次</translation>
+    </message>
+    <message>
+        <source>The batch at position {from} of segment {segment} was cut off after {written} of {declared} bytes. Valid batches follow it, from offset {nextGoodOffset}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次共 {declared} 字节，只写入了 {written} 字节。其后是有效批次，从偏移量 {nextGoodOffset} 开始。</translation>
+    </message>
+    <message>
+        <source>A write failed, usually on a full disk, and later writes were appended after it.</source>
+        <translation>一次写入失败（通常因为磁盘已满），之后的写入追加在它后面。</translation>
+    </message>
+    <message>
+        <source>Remove only the incomplete batch and keep the batches after it.</source>
+        <translation>仅移除不完整的批次，并保留其后的批次。</translation>
+    </message>
+    <message>
+        <source>Only the incomplete batch, whose write had failed. No offset is missing.</source>
+        <translation>仅这个写入失败的不完整批次。没有偏移量缺失。</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch</source>
+        <translation>最后一个批次不完整</translation>
+    </message>
+    <message>
+        <source>The last batch of a segment was only partly written. Log recovery truncates it. Without recovery it stays, and consumers cannot read past it.</source>
+        <translation>日志段的最后一个批次只写入了一部分。日志恢复会将其截断；若不执行日志恢复，它会保留，消费者无法越过它继续读取。</translation>
+    </message>
+    <message>
+        <source>Declared batch size</source>
+        <translation>声明的批次大小</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.</source>
+        <translation>日志段 {segment} 的最后一个批次不完整：{declared} 字节中只写入了 {written} 字节。</translation>
+    </message>
+    <message>
+        <source>A crash or power failure during a write, a full disk, or an incomplete copy.</source>
+        <translation>写入时崩溃或断电、磁盘已满，或复制不完整。</translation>
+    </message>
+    <message>
+        <source>Truncate the incomplete batch and rebuild the indexes of the segment.</source>
+        <translation>截断不完整的批次，并重建该日志段的索引。</translation>
+    </message>
+    <message>
+        <source>The incomplete batch.</source>
+        <translation>不完整的批次。</translation>
+    </message>
+    <message>
+        <source>Incomplete last batch in segment {segment}: only {bytes} at position {from}, less than a batch header.</source>
+        <translation>日志段 {segment} 的最后一个批次不完整：物理位置 {from} 处只有 {bytes}，不足一个批次头。</translation>
+    </message>
+    <message>
+        <source>The broker appends new batches after the incomplete one, where consumers cannot read them.</source>
+        <translation>broker 会在不完整的批次之后追加新批次，消费者无法读到这些批次。</translation>
+    </message>
+    <message>
+        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>下一个日志段之前缺少偏移量，而副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Segment ends in zeros</source>
+        <translation>日志段末尾为零</translation>
+    </message>
+    <message>
+        <source>Zeros follow the last batch. Log recovery truncates them. In the active segment after a clean shutdown, the broker reads them as a batch of size 0 and fails to start.</source>
+        <translation>最后一个批次之后全是零，日志恢复会将其截断。若出现在正常关闭后的活跃段中，broker 会将其当作大小为 0 的批次，导致启动失败。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} ends in {bytes} of zeros, starting at position {from}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 全为零。</translation>
+    </message>
+    <message>
+        <source>log.preallocate, or a power failure before the file system wrote the data.</source>
+        <translation>启用了 log.preallocate，或文件系统写入数据之前断电。</translation>
+    </message>
+    <message>
+        <source>Zeros inside a segment</source>
+        <translation>日志段中间出现零</translation>
+    </message>
+    <message>
+        <source>A range of the segment is zero-filled, and valid batches follow it. Consumers and followers cannot read past the zeros. Log recovery truncates the log there and discards everything after them.</source>
+        <translation>日志段中有一段被零填充，其后仍有有效批次。消费者和 follower 无法越过这些零继续读取。日志恢复会在此处截断，并丢弃其后的全部数据。</translation>
+    </message>
+    <message>
+        <source>Position of the zeros</source>
+        <translation>零的起始物理位置</translation>
+    </message>
+    <message>
+        <source>Zero bytes</source>
+        <translation>全零字节数</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.</source>
+        <translation>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，该处的记录已丢失。</translation>
+    </message>
+    <message>
+        <source>Pages that never reached the disk, or a copy that lost blocks.</source>
+        <translation>页没有写到磁盘，或复制时丢失了块。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，%n 条记录已丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>The content of a batch does not match its CRC. The broker serves it unchecked, and consumers fail on it. Log recovery truncates the log at this batch.</source>
+        <translation>批次内容与其 CRC 不匹配。broker 不经校验就将其发出，消费者读到时会报错。日志恢复会在此批次处截断日志。</translation>
+    </message>
+    <message>
+        <source>Batch size</source>
+        <translation>批次大小</translation>
+    </message>
+    <message>
+        <source>Position of a possible bit flip</source>
+        <translation>可能发生位翻转的物理位置</translation>
+    </message>
+    <message>
+        <source>Flipped bit</source>
+        <translation>翻转的位</translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配（始于物理位置 {position}）：存储值 {storedCrc}，计算值 {computedCrc}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in memory, on disk or on the network, or a partly overwritten file.</source>
+        <translation>内存、磁盘或网络中发生位翻转，或文件被部分覆盖。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove only the corrupt batches.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请仅移除损坏的批次。</translation>
+    </message>
+    <message>
+        <source>Corrupt batch header</source>
+        <translation>批次头损坏</translation>
+    </message>
+    <message>
+        <source>The length field of a batch locates the next batch. If it is wrong, the broker cannot find the valid batches that follow, and log recovery truncates them.</source>
+        <translation>批次的长度字段用于定位下一个批次。该字段出错时，broker 找不到其后的有效批次，日志恢复会将它们截断。</translation>
+    </message>
+    <message>
+        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: too small for a batch. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：小于批次的最小长度。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Corrupt bytes in a batch header.</source>
+        <translation>批次头中有字节损坏。</translation>
+    </message>
+    <message>
+        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的数据无法读取。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Batch length too large</source>
+        <translation>批次长度过大</translation>
+    </message>
+    <message>
+        <source>A length that points past the end of the file looks like an incomplete last batch to the broker. Log recovery truncates the log there, including any valid batches that follow.</source>
+        <translation>长度超出文件末尾时，broker 会将其视为不完整的最后一个批次。日志恢复会在此处截断，其后的有效批次也会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Invalid batch length {lengthField} at position {from} of segment {segment}: past the end of the file. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 物理位置 {from} 处的批次长度 {lengthField} 无效：超出文件末尾。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message>
+        <source>Invalid magic byte</source>
+        <translation>magic 字节无效</translation>
+    </message>
+    <message>
+        <source>The magic byte identifies the message format of a batch, and the CRC does not cover it. Clients reject a batch with a wrong magic byte.</source>
+        <translation>magic 字节标识批次的消息格式，不在 CRC 的校验范围内。客户端会拒绝 magic 字节错误的批次。</translation>
+    </message>
+    <message>
+        <source>Stored magic</source>
+        <translation>存储的 magic</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid magic byte in %n batches of segment {segment}, the first at position {position}: {magic} instead of 2. The records are intact.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 magic 字节无效（始于物理位置 {position}）：应为 2，实际为 {magic}。记录完好。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in the magic byte.</source>
+        <translation>magic 字节发生位翻转。</translation>
+    </message>
+    <message>
+        <source>The broker serves the batch, and clients reject it.</source>
+        <translation>broker 会发出该批次，客户端会拒绝它。</translation>
+    </message>
+    <message>
+        <source>Set the magic byte to 2, which matches the CRC.</source>
+        <translation>将 magic 字节改为与 CRC 匹配的 2。</translation>
+    </message>
+    <message>
+        <source>Corrupt base offset or leader epoch</source>
+        <translation>基准偏移量或 Leader Epoch 损坏</translation>
+    </message>
+    <message>
+        <source>The CRC does not cover the base offset and leader epoch of a batch. This batch has a valid CRC, but one of these fields contradicts the adjacent batches.</source>
+        <translation>批次的基准偏移量和 Leader Epoch 不在 CRC 的校验范围内。此批次的 CRC 有效，但其中一个字段与相邻批次矛盾。</translation>
+    </message>
+    <message>
+        <source>Expected base offset</source>
+        <translation>预期的基准偏移量</translation>
+    </message>
+    <message>
+        <source>Next leader epoch</source>
+        <translation>后一个 Leader Epoch</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: base offset {baseOffset} instead of {expectedBaseOffset}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：基准偏移量应为 {expectedBaseOffset}，实际为 {baseOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bit flip in the first 16 bytes of the batch.</source>
+        <translation>批次的前 16 个字节中发生位翻转。</translation>
+    </message>
+    <message>
+        <source>Set the field to the value that fits the adjacent batches.</source>
+        <translation>将该字段改为与相邻批次一致的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：Leader Epoch 为 {leaderEpoch}，而前后分别为 {leaderEpochBefore} 和 {leaderEpochAfter}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment ends in unreadable data</source>
+        <translation>日志段末尾的数据无法读取</translation>
+    </message>
+    <message>
+        <source>The bytes after the last valid batch cannot be parsed. Any batches that were stored there are lost. Log recovery truncates the log at this position.</source>
+        <translation>最后一个有效批次之后的字节无法解析，原先存放在该处的批次已丢失。日志恢复会在此位置截断日志。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 无法读取。</translation>
+    </message>
+    <message>
+        <source>The end of the file was overwritten, or contains blocks of another file.</source>
+        <translation>文件末尾被覆盖，或混入了其他文件的数据块。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, truncate the segment after its last valid batch.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请在最后一个有效批次之后截断该日志段。</translation>
+    </message>
+    <message>
+        <source>Any records in the unreadable bytes.</source>
+        <translation>无法读取的字节中可能包含的记录。</translation>
+    </message>
+    <message>
+        <source>Segment larger than 2 GiB</source>
+        <translation>日志段超过 2 GiB</translation>
+    </message>
+    <message>
+        <source>Positions in a segment are 32-bit integers. The broker cannot open a .log file larger than 2147483647 bytes and fails to start.</source>
+        <translation>日志段中的物理位置是 32 位整数。broker 无法打开超过 2147483647 字节的 .log 文件，会启动失败。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.</source>
+        <translation>日志段 {segment} 过大，broker 无法打开：{logSize}，上限为 2147483647 字节。</translation>
+    </message>
+    <message>
+        <source>Segment files were concatenated manually.</source>
+        <translation>日志段文件被手动拼接。</translation>
+    </message>
+    <message>
+        <source>Split the file at batch boundaries into segments named after their base offsets.</source>
+        <translation>在批次边界处将文件拆分为多个日志段，并以各自的基准偏移量命名。</translation>
+    </message>
+    <message>
+        <source>Segment larger than segment.bytes</source>
+        <translation>日志段超过 segment.bytes</translation>
+    </message>
+    <message>
+        <source>The segment exceeds segment.bytes by more than one batch. This is valid: the setting was higher when it was written, or log compaction merged segments.</source>
+        <translation>日志段超出 segment.bytes 一个批次以上。这是合法的：写入时该配置更大，或日志压实合并了日志段。</translation>
+    </message>
+    <message>
+        <source>segment.bytes</source>
+        <translation>segment.bytes</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} ({logSize}) is larger than segment.bytes ({segmentBytes}).</source>
+        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes（{segmentBytes}）。</translation>
+    </message>
+    <message>
+        <source>segment.bytes was higher when the segment was written.</source>
+        <translation>写入该日志段时 segment.bytes 的值更大。</translation>
+    </message>
+    <message>
+        <source>The broker reads segments of up to 2147483647 bytes.</source>
+        <translation>broker 可以读取不超过 2147483647 字节的日志段。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} ({logSize}) is larger than the default segment.bytes ({segmentBytes}).</source>
+        <translation>正常：日志段 {segment}（{logSize}）大于 segment.bytes 的默认值（{segmentBytes}）。</translation>
+    </message>
+    <message>
+        <source>Mixed message formats</source>
+        <translation>消息格式混用</translation>
+    </message>
+    <message>
+        <source>Batches in an older message format remain after an upgrade, and the broker still reads them. An older format after a newer one indicates a downgrade. Formats v0 and v1 support neither leader epochs nor transactions.</source>
+        <translation>升级后会留下旧消息格式的批次，broker 仍可读取。旧格式出现在新格式之后说明发生过降级。v0 和 v1 格式不支持 Leader Epoch 和事务。</translation>
+    </message>
+    <message>
+        <source>Previous magic</source>
+        <translation>之前的 magic</translation>
+    </message>
+    <message>
+        <source>New magic</source>
+        <translation>之后的 magic</translation>
+    </message>
+    <message>
+        <source>Message format downgrade at offset {offset}: v{magic} follows v{magicBefore}.</source>
+        <translation>偏移量 {offset} 处消息格式降级：v{magic} 出现在 v{magicBefore} 之后。</translation>
+    </message>
+    <message>
+        <source>message.format.version was lowered.</source>
+        <translation>message.format.version 被调低。</translation>
+    </message>
+    <message>
+        <source>The broker reads both formats. The older one supports neither leader epochs nor transactions.</source>
+        <translation>broker 可以读取这两种格式。旧格式不支持 Leader Epoch 和事务。</translation>
+    </message>
+    <message>
+        <source>Normal: the message format changes from v{magicBefore} to v{magic} at offset {offset}.</source>
+        <translation>正常：消息格式在偏移量 {offset} 处由 v{magicBefore} 变为 v{magic}。</translation>
+    </message>
+    <message>
+        <source>An upgrade, or log compaction that rewrote old batches.</source>
+        <translation>升级，或日志压实重写了旧批次。</translation>
+    </message>
+    <message>
+        <source>The broker still reads older message formats.</source>
+        <translation>broker 仍可读取旧的消息格式。</translation>
+    </message>
+    <message>
+        <source>Wrong segment name</source>
+        <translation>日志段名称错误</translation>
+    </message>
+    <message>
+        <source>The file name of a segment is its base offset, a lower bound for its offsets. With a wrong name, fetches read the wrong file and log recovery can fail.</source>
+        <translation>日志段的文件名即其基准偏移量，是其中偏移量的下界。名称错误时，拉取请求会读错文件，日志恢复也可能失败。</translation>
+    </message>
+    <message>
+        <source>Base offset in the file name</source>
+        <translation>文件名中的基准偏移量</translation>
+    </message>
+    <message>
+        <source>Base offset of the first batch</source>
+        <translation>第一个批次的基准偏移量</translation>
+    </message>
+    <message>
+        <source>Last offset of the previous segment</source>
+        <translation>上一个日志段的最后偏移量</translation>
+    </message>
+    <message>
+        <source>The segment file is named {segment}, but its records start at offset {firstOffset}.</source>
+        <translation>日志段文件名为 {segment}，但其记录从偏移量 {firstOffset} 开始。</translation>
+    </message>
+    <message>
+        <source>Files were renamed manually or copied from another partition.</source>
+        <translation>文件被手动重命名，或复制自其他分区。</translation>
+    </message>
+    <message>
+        <source>The broker selects segments by name, so fetches can return the wrong records.</source>
+        <translation>broker 按名称选择日志段，因此拉取请求可能返回错误的记录。</translation>
+    </message>
+    <message>
+        <source>Rename all files of the segment after its first offset, if that fits between the adjacent segments.</source>
+        <translation>若不与相邻日志段冲突，将该日志段的所有文件按其第一个偏移量重命名。</translation>
+    </message>
+    <message>
+        <source>Fetches from {dir} can return the wrong records.</source>
+        <translation>从 {dir} 拉取可能返回错误的记录。</translation>
+    </message>
+    <message>
+        <source>Segment {firstOffset} exists too. Compare the two with seglens compare, and move the one that is not needed out of the directory.</source>
+        <translation>日志段 {firstOffset} 也存在。请用 seglens compare 比较两者，并将不需要的那个移出目录。</translation>
+    </message>
+    <message>
+        <source>File changed while it was read</source>
+        <translation>文件在读取时有变化</translation>
+    </message>
+    <message>
+        <source>A broker wrote, truncated or deleted the file during the check. This is not a sign of corruption.</source>
+        <translation>检查期间 broker 写入、截断或删除了该文件。这并不表示文件已损坏。</translation>
+    </message>
+    <message>
+        <source>Bytes read</source>
+        <translation>已读的字节数</translation>
+    </message>
+    <message>
+        <source>{file} changed while it was read. Findings about it may be out of date.</source>
+        <translation>{file} 在读取期间发生了变化，相关检查结果可能已过时。</translation>
+    </message>
+    <message>
+        <source>A broker is running on this directory.</source>
+        <translation>有 broker 正在使用此目录。</translation>
+    </message>
+    <message>
+        <source>The running broker is not affected.</source>
+        <translation>运行中的 broker 不受影响。</translation>
+    </message>
+    <message>
+        <source>Run the check again.</source>
+        <translation>请重新检查。</translation>
+    </message>
+    <message>
+        <source>Index entry</source>
+        <translation>索引项</translation>
+    </message>
+    <message>
+        <source>Offset in the entry</source>
+        <translation>索引项中的偏移量</translation>
+    </message>
+    <message>
+        <source>Position in the entry</source>
+        <translation>索引项中的物理位置</translation>
+    </message>
+    <message>
+        <source>Base offset</source>
+        <translation>基准偏移量</translation>
+    </message>
+    <message>
+        <source>Trailing zero entries</source>
+        <translation>末尾全零索引项数</translation>
+    </message>
+    <message>
+        <source>Previous offset</source>
+        <translation>前一个偏移量</translation>
+    </message>
+    <message>
+        <source>Following offset</source>
+        <translation>后一个偏移量</translation>
+    </message>
+    <message>
+        <source>Previous position</source>
+        <translation>前一个物理位置</translation>
+    </message>
+    <message>
+        <source>Following position</source>
+        <translation>后一个物理位置</translation>
+    </message>
+    <message>
+        <source>Entries needed</source>
+        <translation>需要的索引项数</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log.</source>
+        <translation>根据日志重建索引。</translation>
+    </message>
+    <message>
+        <source>Check whether the log has lost records. Then rebuild the index and force log recovery at the next startup.</source>
+        <translation>先确认日志是否丢失了记录，再重建索引，并在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Fetches scan the segment from the beginning. They are slower but correct.</source>
+        <translation>拉取请求会从头扫描该日志段，速度较慢，但结果正确。</translation>
+    </message>
+    <message>
+        <source>Fetches use the index without validating it.</source>
+        <translation>拉取请求直接使用该索引，不做校验。</translation>
+    </message>
+    <message>
+        <source>The log end offset falls back to {segment}, so the broker reuses this segment&apos;s offsets for new records.</source>
+        <translation>日志末端偏移量回退到 {segment}，broker 会把该日志段的偏移量重复分配给新记录。</translation>
+    </message>
+    <message>
+        <source>Missing offset index</source>
+        <translation>缺少偏移量索引</translation>
+    </message>
+    <message>
+        <source>Except in Kafka 1.1 to 2.2, a missing .index file triggers log recovery of its segment, even after a clean shutdown. That slows startup and truncates the segment at its first corrupt batch, if any.</source>
+        <translation>除 Kafka 1.1 至 2.2 外，缺少 .index 文件会触发该日志段的日志恢复，正常关闭后也是如此。这会拖慢启动；若有损坏的批次，日志段会在第一个损坏处被截断。</translation>
+    </message>
+    <message>
+        <source>Missing offset index: segment {segment} ({logSize}) has no .index file.</source>
+        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件。</translation>
+    </message>
+    <message>
+        <source>Index files were deleted or not copied, or the disk was full.</source>
+        <translation>索引文件被删除或未被复制，或磁盘已满。</translation>
+    </message>
+    <message>
+        <source>Normal: the empty active segment {segment} has no .index file.</source>
+        <translation>正常：空的活跃段 {segment} 没有 .index 文件。</translation>
+    </message>
+    <message>
+        <source>The broker has not created the file yet.</source>
+        <translation>broker 尚未创建该文件。</translation>
+    </message>
+    <message>
+        <source>Missing offset index: segment {segment} ({logSize}) has no .index file, and its log is corrupt. Log recovery truncates a segment at its first corrupt batch.</source>
+        <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件，且日志已损坏。日志恢复会在第一个损坏的批次处截断日志段。</translation>
+    </message>
+    <message>
+        <source>Repair the corrupt log first.</source>
+        <translation>先修复损坏的日志。</translation>
+    </message>
+    <message>
+        <source>Orphaned index file</source>
+        <translation>孤立的索引文件</translation>
+    </message>
+    <message>
+        <source>Each index belongs to the .log file with the same base offset. An orphaned index may be the only evidence of a lost segment.</source>
+        <translation>每个索引都属于基准偏移量相同的 .log 文件。孤立的索引可能是日志段丢失的唯一证据。</translation>
+    </message>
+    <message>
+        <source>Orphaned index file: {file} has no matching .log file.</source>
+        <translation>孤立的索引文件：{file} 没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>An interrupted deletion, a manually removed .log file, or a power failure.</source>
+        <translation>删除过程被中断、.log 文件被手动删除，或发生断电。</translation>
+    </message>
+    <message>
+        <source>Find out why the .log file is missing, then delete the index.</source>
+        <translation>先查明 .log 文件缺失的原因，再删除该索引。</translation>
+    </message>
+    <message>
+        <source>Evidence that the segment existed.</source>
+        <translation>该日志段曾经存在的证据。</translation>
+    </message>
+    <message>
+        <source>Incomplete offset index</source>
+        <translation>偏移量索引不完整</translation>
+    </message>
+    <message>
+        <source>Offset index entries are 8 bytes long. Trailing bytes indicate an interrupted write, so the last entries may be missing or wrong.</source>
+        <translation>偏移量索引的每项为 8 字节。末尾有多余字节说明写入被中断，最后几项可能缺失或有误。</translation>
+    </message>
+    <message>
+        <source>Trailing bytes</source>
+        <translation>末尾多余字节数</translation>
+    </message>
+    <message>
+        <source>Incomplete offset index in segment {segment}: its size, {fileSize}, is not a multiple of 8.</source>
+        <translation>日志段 {segment} 的偏移量索引不完整：大小为 {fileSize}，不是 8 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>A full disk, an interrupted copy, or a file system repair.</source>
+        <translation>磁盘已满、复制被中断，或文件系统经过修复。</translation>
+    </message>
+    <message>
+        <source>The broker uses the complete entries and ignores the trailing bytes.</source>
+        <translation>broker 使用完整的索引项，忽略末尾多余的字节。</translation>
+    </message>
+    <message>
+        <source>Offset index ends below the base offset</source>
+        <translation>偏移量索引末项小于基准偏移量</translation>
+    </message>
+    <message>
+        <source>A segment has no offsets below its base offset. Such an entry misleads offset lookups, so consumers can skip records.</source>
+        <translation>日志段中不存在小于基准偏移量的偏移量。这样的索引项会误导偏移量查找，消费者可能跳过记录。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last entry has offset {entryOffset}, but the segment starts at {baseOffset}. Consumers can skip records.</source>
+        <translation>偏移量索引损坏：最后一项的偏移量 {entryOffset} 小于基准偏移量 {baseOffset}。消费者可能跳过记录。</translation>
+    </message>
+    <message>
+        <source>Disk corruption, or an index from another segment.</source>
+        <translation>磁盘数据损坏，或索引来自其他日志段。</translation>
+    </message>
+    <message>
+        <source>Offset index ends at the base offset</source>
+        <translation>偏移量索引末项等于基准偏移量</translation>
+    </message>
+    <message>
+        <source>The base offset can only be in the first batch, at position 0. A fetch that uses this entry skips everything before the entry&apos;s position.</source>
+        <translation>基准偏移量只可能位于物理位置 0 的第一个批次中。使用该索引项的拉取请求会跳过其物理位置之前的全部数据。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last entry maps base offset {baseOffset} to position {entryPosition}. Consumers can skip the records before that position.</source>
+        <translation>偏移量索引损坏：最后一项把基准偏移量 {baseOffset} 映射到物理位置 {entryPosition}。消费者可能跳过该位置之前的记录。</translation>
+    </message>
+    <message>
+        <source>Disk corruption.</source>
+        <translation>磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Preallocated offset index of the active segment</source>
+        <translation>活跃段的预分配偏移量索引</translation>
+    </message>
+    <message>
+        <source>The active segment&apos;s index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker counts them as entries.</source>
+        <translation>活跃段的索引以零预分配，并在正常关闭时裁剪。若存在正常关闭标记文件而这些零仍在，broker 会把它们当作索引项。</translation>
+    </message>
+    <message>
+        <source>Untrimmed offset index: the index of active segment {segment} ({indexSize}) ends in zeros despite a clean shutdown.</source>
+        <translation>偏移量索引未裁剪：虽为正常关闭，活跃段 {segment} 的索引（{indexSize}）仍以零结尾。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file was created manually, or the index was copied from a running broker.</source>
+        <translation>正常关闭标记文件是手动创建的，或索引复制自运行中的 broker。</translation>
+    </message>
+    <message>
+        <source>The broker counts the zeros as entries and rolls the segment if they fill the index. Fetches scan this segment from the beginning.</source>
+        <translation>broker 把这些零当作索引项，若索引因此已满则滚动日志段。拉取请求会从头扫描该日志段。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
+        <translation>正常：活跃段的偏移量索引是预分配的（{indexSize}），以零结尾。</translation>
+    </message>
+    <message>
+        <source>The broker is running, or it did not shut down cleanly.</source>
+        <translation>broker 正在运行，或未正常关闭。</translation>
+    </message>
+    <message>
+        <source>The broker does not trim indexes in a -delete or -stray directory.</source>
+        <translation>broker 不会裁剪 -delete 或 -stray 目录中的索引。</translation>
+    </message>
+    <message>
+        <source>Offset index ends in zeros</source>
+        <translation>偏移量索引以零结尾</translation>
+    </message>
+    <message>
+        <source>The broker trims an index when it rolls the segment. Remaining zeros count as entries and make fetches scan the segment from the beginning.</source>
+        <translation>broker 在滚动日志段时裁剪索引。残留的零会被当作索引项，使拉取请求从头扫描日志段。</translation>
+    </message>
+    <message>
+        <source>Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) ends in zeros, which slows fetches.</source>
+        <translation>偏移量索引未裁剪：已滚动的日志段 {segment} 的索引（{indexSize}）以零结尾，会拖慢拉取。</translation>
+    </message>
+    <message>
+        <source>An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker.</source>
+        <translation>日志段替换被中断、手动创建了正常关闭标记文件，或复制自运行中的 broker。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of segment {segment} is still preallocated ({indexSize}). The segment has too few batches to need an entry.</source>
+        <translation>正常：日志段 {segment} 的偏移量索引仍处于预分配状态（{indexSize}）。该段批次太少，不需要索引项。</translation>
+    </message>
+    <message>
+        <source>Offset index contains only zeros</source>
+        <translation>偏移量索引全为零</translation>
+    </message>
+    <message>
+        <source>The log is large enough to need index entries, but the index has none. Fetches scan the segment from the beginning.</source>
+        <translation>日志已大到需要索引项，但索引中一项也没有。拉取请求会从头扫描日志段。</translation>
+    </message>
+    <message>
+        <source>The offset index of segment {segment} ({indexSize}) contains only zeros, which slows fetches.</source>
+        <translation>日志段 {segment} 的偏移量索引（{indexSize}）全为零，会拖慢拉取。</translation>
+    </message>
+    <message>
+        <source>The file system zeroed the file, or a sparse file was copied without its content.</source>
+        <translation>文件系统将文件清零，或复制稀疏文件时丢失了内容。</translation>
+    </message>
+    <message>
+        <source>Offsets out of order in the offset index</source>
+        <translation>偏移量索引中的偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offset lookups use binary search, which needs increasing offsets. Otherwise a fetch can start too late in the log and skip records.</source>
+        <translation>偏移量查找使用二分查找，要求偏移量递增；否则拉取的起点可能过于靠后，从而跳过记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected. Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption.</source>
+        <translation>旧版 broker 写入了重复的偏移量、混用了两个副本的文件，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Positions out of order in the offset index</source>
+        <translation>偏移量索引中的物理位置乱序</translation>
+    </message>
+    <message>
+        <source>Positions must increase with offsets. Otherwise fetches start at the wrong place in the log.</source>
+        <translation>物理位置必须随偏移量递增，否则拉取会从日志中错误的位置开始。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, beyond the later offset {offsetAfter} (position {positionAfter}). %n entries are affected. Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引在索引项 {entry} 处损坏：偏移量 {offsetBefore} 指向物理位置 {positionBefore}，超过了更大的偏移量 {offsetAfter}（物理位置 {positionAfter}），共 %n 项异常。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk corruption, or two concatenated index files.</source>
+        <translation>磁盘数据损坏，或两个索引文件被拼接在一起。</translation>
+    </message>
+    <message>
+        <source>Offset index points past the end of the log</source>
+        <translation>偏移量索引指向日志末尾之外</translation>
+    </message>
+    <message>
+        <source>The index refers to data that is not in the log. In the active segment this can reset the log end offset to the base offset, so offsets are reused. In a rolled segment, fetches skip to the next segment.</source>
+        <translation>索引指向了日志中不存在的数据。在活跃段中，这可能使日志末端偏移量回退到基准偏移量，导致偏移量被重复使用；在已滚动的日志段中，拉取会跳到下一个日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: %n entries point outside the complete batches of segment {segment} ({logSize}).</source>
+        <translation>
+            <numerusform>偏移量索引损坏：有 %n 个索引项指向日志段 {segment}（{logSize}）的完整批次之外。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log recovery or something else truncated the log, or the index is from another replica.</source>
+        <translation>日志被日志恢复或其他原因截断，或者索引来自另一个副本。</translation>
+    </message>
+    <message>
+        <source>Disk corruption in the index, a shortened log, or an index from another replica.</source>
+        <translation>索引所在磁盘损坏、日志被缩短，或索引来自另一个副本。</translation>
+    </message>
+    <message>
+        <source>A fetch that uses such an entry continues in the next segment, so consumers skip the records in between.</source>
+        <translation>用到这类索引项的拉取请求会从下一个日志段继续，消费者因此跳过其间的记录。</translation>
+    </message>
+    <message>
+        <source>Offset index points inside a batch</source>
+        <translation>偏移量索引指向批次内部</translation>
+    </message>
+    <message>
+        <source>A fetch that starts inside a batch reads invalid data. It fails with CRC or record size errors even if the log is intact.</source>
+        <translation>从批次内部开始的拉取会读到无效数据，即使日志完好，也会报 CRC 或记录大小错误。</translation>
+    </message>
+    <message>
+        <source>Position of the enclosing batch</source>
+        <translation>所在批次的物理位置</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, where no batch starts. %n entries are affected. Fetches can fail.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：日志段 {segment} 的物理位置 {entryPosition} 不是批次的起点（索引项 {entry}，共 %n 项异常）。拉取可能失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or disk corruption.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Offset index entry skips records</source>
+        <translation>偏移量索引项跳过了记录</translation>
+    </message>
+    <message>
+        <source>A fetch starts at the position given by the index. It misses requested records that are stored before that position.</source>
+        <translation>拉取从索引给出的物理位置开始，会漏掉存放在该位置之前的所需记录。</translation>
+    </message>
+    <message>
+        <source>Last offset before that position</source>
+        <translation>该物理位置之前的最后偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position {entryPosition}, which is already past offset {lastOffsetBefore}. %n entries are affected. Consumers can skip records.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {entryOffset} 被映射到物理位置 {entryPosition}，而该位置在偏移量 {lastOffsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or a bug in an old Kafka version.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或旧版 Kafka 的缺陷。</translation>
+    </message>
+    <message>
+        <source>Harmless offset index mismatch</source>
+        <translation>无害的偏移量索引不匹配</translation>
+    </message>
+    <message>
+        <source>Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports such entries as mismatches, but lookups are correct.</source>
+        <translation>Kafka 2.0 至 3.9.0 及 4.0.0 为一次追加（可含多个批次）的最后偏移量建索引，1.1 及更早版本则使用第一个偏移量。kafka-dump-log.sh 会将这类索引项报告为不匹配，但查找结果正确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: %n offset index entries of segment {segment} do not hold the last offset of their batch. Lookups are still correct.</source>
+        <translation>
+            <numerusform>正常：日志段 {segment} 有 %n 个偏移量索引项记录的不是所指批次的最后偏移量。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A follower or the log cleaner appended several batches at once, or an old Kafka version wrote the index.</source>
+        <translation>follower 或日志清理器一次追加了多个批次，或索引由旧版 Kafka 写入。</translation>
+    </message>
+    <message>
+        <source>Offset index entry beyond the last offset</source>
+        <translation>偏移量索引项超出最后偏移量</translation>
+    </message>
+    <message>
+        <source>After a clean shutdown the broker finds the log end offset from the active segment&apos;s last index entry. If no batch reaches that entry&apos;s offset, the log end offset falls back to the base offset.</source>
+        <translation>正常关闭后，broker 根据活跃段的最后一个索引项确定日志末端偏移量。若没有批次达到该项的偏移量，日志末端偏移量会回退到基准偏移量。</translation>
+    </message>
+    <message>
+        <source>Last offset of the segment</source>
+        <translation>日志段的最后偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale offset index: entry {entry} has offset {entryOffset}, but segment {segment} ends at offset {lastOffset}. %n entries are affected.</source>
+        <translation>
+            <numerusform>偏移量索引已过时：它指向偏移量 {entryOffset}，但日志段 {segment} 止于偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log was truncated, but the index was not.</source>
+        <translation>日志被截断，而索引没有。</translation>
+    </message>
+    <message>
+        <source>Large gap in the offset index</source>
+        <translation>偏移量索引间隔过大</translation>
+    </message>
+    <message>
+        <source>A fetch scans the log from the preceding index entry. A gap of more than 64 times index.interval.bytes is valid but slows fetches.</source>
+        <translation>拉取从前一个索引项开始扫描日志。超过 index.interval.bytes 64 倍的间隔是合法的，但会拖慢拉取。</translation>
+    </message>
+    <message>
+        <source>Bytes without an entry</source>
+        <translation>没有索引项的字节数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval}.</source>
+        <translation>
+            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger index.interval.bytes when the segment was written.</source>
+        <translation>Kafka 3.9.1 或 4.0.1 之前的 follower 单次拉取量很大，或写入该日志段时 index.interval.bytes 更大。</translation>
+    </message>
+    <message>
+        <source>Fetches inside a gap are slower but correct.</source>
+        <translation>落在间隔内的拉取速度较慢，但结果正确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Large gap in the offset index: {stretchBytes} of segment {segment} without an entry (first of %n gaps), although index.interval.bytes is {interval} (default).</source>
+        <translation>
+            <numerusform>偏移量索引间隔过大：日志段 {segment} 有 {stretchBytes} 没有索引项（共 %n 处），而 index.interval.bytes 为 {interval}（默认值）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Dense offset index</source>
+        <translation>偏移量索引过密</translation>
+    </message>
+    <message>
+        <source>The broker adds an entry after more than index.interval.bytes of data. Closer entries only use more index space.</source>
+        <translation>broker 每写入超过 index.interval.bytes 的数据才添加一个索引项。更密的索引项只会多占用索引空间。</translation>
+    </message>
+    <message>
+        <source>Distance from the previous entry</source>
+        <translation>与前一索引项的距离</translation>
+    </message>
+    <message numerus="yes">
+        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval}. Lookups are still correct.</source>
+        <translation>
+            <numerusform>偏移量索引过密：按 index.interval.bytes={interval} 计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>index.interval.bytes was smaller when the segment was written.</source>
+        <translation>写入该日志段时 index.interval.bytes 更小。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval} (default). Lookups are still correct.</source>
+        <translation>
+            <numerusform>偏移量索引过密：按 index.interval.bytes={interval}（默认值）计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The index is full, so the broker rolls the segment early.</source>
+        <translation>索引已满，broker 会提前滚动日志段。</translation>
+    </message>
+    <message>
+        <source>Empty offset index</source>
+        <translation>偏移量索引为空</translation>
+    </message>
+    <message>
+        <source>Empty offset index: segment {segment} holds {logSize} but has no index entries.</source>
+        <translation>偏移量索引为空：日志段 {segment} 有 {logSize} 数据，却没有索引项。</translation>
+    </message>
+    <message>
+        <source>A missing index was recreated as an empty file, or the index was truncated.</source>
+        <translation>缺失的索引被重新创建为空文件，或索引被截断。</translation>
+    </message>
+    <message>
+        <source>segment.index.bytes too small for log recovery</source>
+        <translation>segment.index.bytes 过小，无法完成日志恢复</translation>
+    </message>
+    <message>
+        <source>Log recovery adds an index entry every index.interval.bytes. If the entries exceed segment.index.bytes, recovery fails and the broker does not start.</source>
+        <translation>日志恢复每隔 index.interval.bytes 添加一个索引项。若索引项超出 segment.index.bytes，恢复失败，broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Index capacity in entries</source>
+        <translation>索引可容纳的项数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} allows {usable}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit} 只允许 {usable} 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>segment.index.bytes or index.interval.bytes was lowered after the data was written.</source>
+        <translation>数据写入后调低了 segment.index.bytes 或 index.interval.bytes。</translation>
+    </message>
+    <message>
+        <source>Increase segment.index.bytes, or split the segment.</source>
+        <translation>调大 segment.index.bytes，或拆分该日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} (default) allows {usable}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit}（默认值）只允许 {usable} 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Active index exceeds segment.index.bytes</source>
+        <translation>活跃段的索引超过 segment.index.bytes</translation>
+    </message>
+    <message>
+        <source>After a clean shutdown the broker resizes the active segment&apos;s indexes to segment.index.bytes. Startup fails if the existing entries do not fit.</source>
+        <translation>正常关闭后，broker 会把活跃段的索引调整为 segment.index.bytes。若容纳不下现有索引项，启动失败。</translation>
+    </message>
+    <message>
+        <source>segment.index.bytes</source>
+        <translation>segment.index.bytes</translation>
+    </message>
+    <message>
+        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes}. The broker cannot resize it.</source>
+        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}。broker 无法调整其大小。</translation>
+    </message>
+    <message>
+        <source>segment.index.bytes was lowered, or the clean shutdown file exists although the indexes were never trimmed.</source>
+        <translation>segment.index.bytes 被调低，或索引从未裁剪却存在正常关闭标记文件。</translation>
+    </message>
+    <message>
+        <source>Increase segment.index.bytes, or remove the clean shutdown file so that log recovery rebuilds the indexes.</source>
+        <translation>调大 segment.index.bytes，或删除正常关闭标记文件，让日志恢复重建索引。</translation>
+    </message>
+    <message>
+        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes} (default). The broker cannot resize it.</source>
+        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（默认值）。broker 无法调整其大小。</translation>
+    </message>
+    <message>
+        <source>Empty index of an empty active segment</source>
+        <translation>空活跃段的空索引</translation>
+    </message>
+    <message>
+        <source>A clean shutdown trims the indexes of an empty active segment to 0 bytes. Startup preallocates them again.</source>
+        <translation>正常关闭会把空活跃段的索引裁剪为 0 字节。启动时会重新预分配。</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of the empty active segment {segment} is empty after a clean shutdown.</source>
+        <translation>正常：正常关闭后，空的活跃段 {segment} 的偏移量索引为空。</translation>
+    </message>
+    <message>
+        <source>The broker stopped before any record was written to the segment.</source>
+        <translation>broker 停止时，该日志段尚未写入任何记录。</translation>
+    </message>
+    <message>
+        <source>Replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Confirm that cleanup.policy has never included compact. If it has, the gap is normal.</source>
+        <translation>确认 cleanup.policy 从未包含 compact。如果包含过，该空缺属于正常现象。</translation>
+    </message>
+    <message>
+        <source>A batch or segment was lost. This is inferred from a matching gap in a producer&apos;s sequence numbers, and does not hold if the topic was ever compacted.</source>
+        <translation>批次或日志段丢失。这是根据生产者序列号中对应的缺口推断的；如果该主题曾被压实，则不成立。</translation>
+    </message>
+    <message>
+        <source>A batch or segment was lost. This is inferred: the topic sets no cleanup.policy of its own, and the log cleaner has no checkpoint for it.</source>
+        <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理器也没有它的检查点。</translation>
+    </message>
+    <message>
+        <source>Out-of-order offsets</source>
+        <translation>偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offsets in a log must increase. Where they go back, two histories of the partition are mixed, and consumers read offsets twice or loop. If log recovery detects this at an index entry, it empties the segment and deletes all later ones.</source>
+        <translation>日志中的偏移量必须递增。偏移量回退说明分区的两段历史混在了一起，消费者会重复读取或陷入循环。若日志恢复在某个索引项处发现此问题，会清空该日志段并删除其后的所有日志段。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Offsets go backwards in segment {segment}: the batch at position {position} starts at offset {firstOffset}, after offset {offsetBefore} was already written. %n batches are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量乱序（始于物理位置 {position}）：基准偏移量 {firstOffset} 出现在偏移量 {offsetBefore} 之后。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An unclean leader election, a log end offset that went back because of a corrupt index, or mixed files from two replicas.</source>
+        <translation>发生了 unclean leader 选举、索引损坏导致日志末端偏移量回退，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Consumers can read some offsets twice.</source>
+        <translation>消费者可能重复读取部分偏移量。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, keep the first batch with each offset, and remove those that repeat it.</source>
+        <translation>从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，则为每个偏移量保留第一个批次，并移除重复该偏移量的批次。</translation>
+    </message>
+    <message>
+        <source>The records of the batches that repeat earlier offsets. They can differ from the records that are kept.</source>
+        <translation>重复了先前偏移量的批次中的记录。它们可能与保留的记录不同。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} can read the same offsets twice.</source>
+        <translation>{dir} 的消费者可能两次读到相同的偏移量。</translation>
+    </message>
+    <message>
+        <source>If the entries of the rebuilt offset index are out of order too, the broker fails to start.</source>
+        <translation>若重建出的偏移量索引项同样乱序，broker 会启动失败。</translation>
+    </message>
+    <message>
+        <source>If the entries of the rebuilt offset index are out of order too, the broker empties this segment and deletes all later ones.</source>
+        <translation>若重建出的偏移量索引项同样乱序，broker 会清空此日志段并删除其后的所有日志段。</translation>
+    </message>
+    <message>
+        <source>Offset below the segment&apos;s base offset</source>
+        <translation>偏移量小于日志段的基准偏移量</translation>
+    </message>
+    <message>
+        <source>No offset in a segment may be below the base offset in its file name. Log recovery treats such a batch as an offset overflow, cannot split the segment and fails.</source>
+        <translation>日志段中的偏移量不得小于文件名中的基准偏移量。日志恢复会将这样的批次视为偏移量溢出，又无法拆分该日志段，因而失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The segment file is named {segment}, but its batch at position {position} ends at the lower offset {lastOffset}. %n batches are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量越界（始于物理位置 {position}）：最后偏移量 {lastOffset} 小于日志段的基准偏移量。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Files were renamed manually, or parts of two segments are mixed.</source>
+        <translation>文件被手动重命名，或两个日志段的内容混在了一起。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, find the segment that these batches belong to.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请找到这些批次所属的日志段。</translation>
+    </message>
+    <message>
+        <source>The batches below the base offset.</source>
+        <translation>小于基准偏移量的批次。</translation>
+    </message>
+    <message>
+        <source>Segment offset overflow</source>
+        <translation>日志段偏移量溢出</translation>
+    </message>
+    <message>
+        <source>Indexes store 32-bit offsets relative to the base offset of the segment, so a batch beyond that range cannot be indexed. Since Kafka 2.0, log recovery splits the segment if its last batch overflows. Otherwise recovery fails.</source>
+        <translation>索引存储的是相对于日志段基准偏移量的 32 位相对偏移量，超出此范围的批次无法建立索引。自 Kafka 2.0 起，若最后一个批次溢出，日志恢复会拆分该日志段；否则恢复会失败。</translation>
+    </message>
+    <message>
+        <source>Relative offset</source>
+        <translation>相对偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Offset overflow in %n batches of segment {segment}, the first at position {position}: relative offset {distance} exceeds 2147483647. The segment must be split before that batch.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的偏移量溢出（始于物理位置 {position}）：相对偏移量 {distance} 超过 2147483647。必须在该批次之前拆分日志段。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
+        <translation>Kafka 0.9 至 1.1 从头复制了一个压实主题。</translation>
+    </message>
+    <message>
+        <source>In a compacted topic, the log cleaner cannot clean this segment until it is split.</source>
+        <translation>在压实主题中，此日志段被拆分之前，日志清理器无法清理它。</translation>
+    </message>
+    <message>
+        <source>Split the segment where the relative offset overflows, as log recovery does.</source>
+        <translation>像日志恢复那样，在相对偏移量溢出处拆分日志段。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {dir} cannot be indexed or compacted.</source>
+        <translation>{dir} 的日志段 {segment} 无法建立索引或压实。</translation>
+    </message>
+    <message>
+        <source>Overlapping segments</source>
+        <translation>日志段重叠</translation>
+    </message>
+    <message>
+        <source>A segment contains offsets at or above the base offset of the next segment. The two can hold different records for the same offset.</source>
+        <translation>日志段中含有不小于下一个日志段基准偏移量的偏移量。两者在同一偏移量上可能存有不同的记录。</translation>
+    </message>
+    <message>
+        <source>First overlapping offset</source>
+        <translation>首个重叠的偏移量</translation>
+    </message>
+    <message>
+        <source>Base offset of the next segment</source>
+        <translation>下一个日志段的基准偏移量</translation>
+    </message>
+    <message>
+        <source>Segments overlap from offset {firstOverlap}: segment {segment} continues to offset {lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.</source>
+        <translation>日志段从偏移量 {firstOverlap} 起重叠：日志段 {segment} 延续到偏移量 {lastOffset}，但从偏移量 {firstOverlap} 拉取时读取的是日志段 {nextBase}。</translation>
+    </message>
+    <message>
+        <source>An interrupted segment swap, a restored segment, or mixed files from two replicas.</source>
+        <translation>日志段替换被中断、还原了某个日志段，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Fetches for these offsets read the later segment. A fetch that starts before them can return the records of the earlier one.</source>
+        <translation>拉取这些偏移量时读取的是后一个日志段；从更早位置开始的拉取则可能返回前一个日志段中的记录。</translation>
+    </message>
+    <message>
+        <source>Use leader epochs and producer sequence numbers to decide which range is correct, and remove the other.</source>
+        <translation>根据 Leader Epoch 和生产者序列号判断哪一段正确，并移除另一段。</translation>
+    </message>
+    <message>
+        <source>The records of the removed range.</source>
+        <translation>被移除范围内的记录。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} can get different records for the same offsets, from {firstOverlap} on.</source>
+        <translation>从 {firstOverlap} 起，{dir} 的消费者可能在相同偏移量上读到不同的记录。</translation>
+    </message>
+    <message>
+        <source>Offset gap between batches</source>
+        <translation>批次之间存在偏移量空缺</translation>
+    </message>
+    <message>
+        <source>Some offsets have no record. This is normal in a topic that has ever been compacted. In any other topic the records are lost, and consumers skip the gap without an error.</source>
+        <translation>部分偏移量没有对应的记录。对于压实过的主题，这是正常现象；对于其他主题，则说明记录已丢失，消费者会跳过空缺而不报错。</translation>
+    </message>
+    <message>
+        <source>Missing offsets in all gaps</source>
+        <translation>所有空缺中缺失的偏移量数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}. Unless the topic has ever been compacted, records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。除非该主题曾被压实，否则记录已丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction, or a batch that was removed from the log or never reached the disk.</source>
+        <translation>日志压实，或某个批次被从日志中移除、或从未写入磁盘。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Lost records: segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}.</source>
+        <translation>
+            <numerusform>记录丢失：日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A batch or segment was lost.</source>
+        <translation>有批次或日志段丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: compacted segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}.</source>
+        <translation>
+            <numerusform>正常：已压实的日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），如 {range}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction removes records and never renumbers the remaining ones.</source>
+        <translation>日志压实会移除记录，但不会改变其余记录的偏移量。</translation>
+    </message>
+    <message>
+        <source>Offset gap between segments</source>
+        <translation>日志段之间存在偏移量空缺</translation>
+    </message>
+    <message>
+        <source>Offsets are missing between the end of one segment and the start of the next. A fetch inside the gap returns the next available record without an error.</source>
+        <translation>一个日志段的末尾与下一个日志段的开头之间缺少偏移量。在空缺内拉取会返回下一条可用的记录，不会报错。</translation>
+    </message>
+    <message>
+        <source>Offset gap {range} between segments {previous} and {segment}. Unless the topic has ever been compacted, records are lost.</source>
+        <translation>日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。除非该主题曾被压实，否则记录已丢失。</translation>
+    </message>
+    <message>
+        <source>A segment was deleted manually, lost its directory entry, or was truncated during the recovery of a missing index.</source>
+        <translation>日志段被手动删除、目录项丢失，或因索引缺失而在日志恢复时被截断。</translation>
+    </message>
+    <message>
+        <source>Lost records: offset gap {range} between segments {previous} and {segment}.</source>
+        <translation>记录丢失：日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。</translation>
+    </message>
+    <message>
+        <source>Missing segment</source>
+        <translation>日志段缺失</translation>
+    </message>
+    <message>
+        <source>Index or snapshot files of a segment exist, but its .log file and its offsets are missing. The broker starts without the segment and deletes the orphaned files.</source>
+        <translation>日志段的索引或快照文件还在，但其 .log 文件和相应的偏移量已缺失。broker 会在缺少该日志段的情况下启动，并删除这些孤立文件。</translation>
+    </message>
+    <message>
+        <source>Orphaned files</source>
+        <translation>孤立文件数</translation>
+    </message>
+    <message>
+        <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} has no .log file.</source>
+        <translation>日志段 {segment} 缺失，导致缺少偏移量 {range}。{file} 没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>The .log file was deleted manually, or a power failure lost its directory entry (Kafka before 3.0 did not flush the directory).</source>
+        <translation>.log 文件被手动删除，或断电导致其目录项丢失（Kafka 3.0 之前不会对目录刷盘）。</translation>
+    </message>
+    <message>
+        <source>Replication never fills a gap. Before the broker starts, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>副本复制不会填补空缺。请在 broker 启动前从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Proposed topic ID</source>
+        <translation>建议的主题 ID</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with the topic ID from another replica or the metadata log.</source>
+        <translation>启动前，用其他副本或元数据日志中的主题 ID 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.</source>
+        <translation>启动前，用元数据日志中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the topic&apos;s other partition directories.</source>
+        <translation>启动前，用该主题其他分区目录中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>The broker renames the directory to -stray and no longer serves its records.</source>
+        <translation>broker 会把该目录重命名为 -stray，不再提供其中的记录。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is missing</source>
+        <translation>缺少 partition.metadata</translation>
+    </message>
+    <message>
+        <source>This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory without it to -stray, and the replica starts empty.</source>
+        <translation>该文件保存主题 ID。自 Kafka 3.7.1 起，KRaft broker 会把缺少它的目录重命名为 -stray，副本从空日志开始。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is missing, so the partition has no topic ID.</source>
+        <translation>partition.metadata 缺失，因此该分区没有主题 ID。</translation>
+    </message>
+    <message>
+        <source>A crash right after topic creation, or a copy of the segment files only.</source>
+        <translation>创建主题后随即崩溃，或只复制了日志段文件。</translation>
+    </message>
+    <message>
+        <source>A ZooKeeper broker recreates the file. A KRaft broker treats the directory as a stray since Kafka 3.7.1.</source>
+        <translation>ZooKeeper 模式的 broker 会重新创建该文件。自 Kafka 3.7.1 起，KRaft broker 会把该目录视为 stray。</translation>
+    </message>
+    <message>
+        <source>The broker serves the partition, but its cleanup of stray replicas fails.</source>
+        <translation>broker 会继续提供该分区，但清理 stray 副本会失败。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is empty or incomplete</source>
+        <translation>partition.metadata 为空或不完整</translation>
+    </message>
+    <message>
+        <source>The file needs two lines: the version and the topic ID. If either is missing, the broker fails to start.</source>
+        <translation>该文件需要两行：版本和主题 ID。缺少任何一行，broker 都无法启动。</translation>
+    </message>
+    <message>
+        <source>Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).</source>
+        <translation>partition.metadata 不完整：缺少第 {line} 行（文件大小：{fileSize}）。</translation>
+    </message>
+    <message>
+        <source>A power failure while the file was being written.</source>
+        <translation>写入该文件时断电。</translation>
+    </message>
+    <message>
+        <source>Malformed partition.metadata</source>
+        <translation>partition.metadata 格式错误</translation>
+    </message>
+    <message>
+        <source>The file needs two lines: the version and the topic ID. If either is invalid, the broker cannot load the partition.</source>
+        <translation>该文件需要两行：版本和主题 ID。任何一行无效，broker 都无法加载该分区。</translation>
+    </message>
+    <message>
+        <source>partition.metadata is malformed at line {line}. The broker expects a version of 0 or higher, followed by a valid topic ID.</source>
+        <translation>partition.metadata 第 {line} 行格式错误。broker 要求先是不小于 0 的版本，然后是有效的主题 ID。</translation>
+    </message>
+    <message>
+        <source>A manual edit or file corruption.</source>
+        <translation>手动编辑或文件损坏。</translation>
+    </message>
+    <message>
+        <source>The broker cannot read partition.metadata. {encoding}</source>
+        <translation>broker 无法读取 partition.metadata。{encoding}</translation>
+    </message>
+    <message>
+        <source>The file was saved by an editor or by PowerShell.</source>
+        <translation>该文件由编辑器或 PowerShell 保存。</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch</source>
+        <translation>主题 ID 不一致</translation>
+    </message>
+    <message>
+        <source>A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a directory with an unknown ID to -stray; older versions delete it.</source>
+        <translation>主题删除后重新创建会得到新的 ID。KRaft broker 会把 ID 未知的目录重命名为 -stray；旧版本则会删除它。</translation>
+    </message>
+    <message>
+        <source>Expected topic ID</source>
+        <translation>预期的主题 ID</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch: partition.metadata has {topicId}, but the cluster metadata has {expectedTopicId} for topic {topic}.</source>
+        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而集群元数据中主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted or recreated while the log dir was offline, or the data comes from another cluster.</source>
+        <translation>日志目录离线期间主题被删除或重新创建，或数据来自其他集群。</translation>
+    </message>
+    <message>
+        <source>The broker no longer serves these records and may delete the directory.</source>
+        <translation>broker 不再提供这些记录，并可能删除该目录。</translation>
+    </message>
+    <message>
+        <source>Check which topic the records belong to. To keep them in the current topic, write its ID from the cluster metadata to partition.metadata.</source>
+        <translation>确认这些记录属于哪个主题。如要保留在当前主题中，把集群元数据中该主题的 ID 写入 partition.metadata。</translation>
+    </message>
+    <message>
+        <source>Unknown topic: the cluster metadata has neither topic ID {topicId} nor a topic named {topic}.</source>
+        <translation>未知主题：集群元数据中既没有主题 ID {topicId}，也没有名为 {topic} 的主题。</translation>
+    </message>
+    <message>
+        <source>The cluster metadata shows that {topic} was deleted. The broker had not removed this directory yet.</source>
+        <translation>集群元数据显示 {topic} 已被删除。broker 尚未移除此目录。</translation>
+    </message>
+    <message>
+        <source>If the deletion was a mistake, copy the directory before the broker starts. Otherwise nothing needs to be done.</source>
+        <translation>如果是误删，请在 broker 启动前复制该目录；否则无需任何操作。</translation>
+    </message>
+    <message>
+        <source>{dir} is left over from a deleted topic, and the broker will not serve it.</source>
+        <translation>{dir} 是已删除主题的残留，broker 不会再提供它的数据。</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch: partition.metadata has {topicId}, but {other} of the same topic has {expectedTopicId}.</source>
+        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而同一主题的 {other} 为 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
+        <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝复制。</translation>
+    </message>
+    <message>
+        <source>The broker can stop serving the records of {dir}.</source>
+        <translation>broker 可能不再提供 {dir} 的记录。</translation>
+    </message>
+    <message>
+        <source>Leftover partition.metadata.tmp</source>
+        <translation>残留的 partition.metadata.tmp</translation>
+    </message>
+    <message>
+        <source>The broker writes partition.metadata to a temporary file and then renames it. A leftover temporary file is harmless.</source>
+        <translation>broker 先把 partition.metadata 写入临时文件再重命名。残留的临时文件没有危害。</translation>
+    </message>
+    <message>
+        <source>Leftover temporary file {file}. The broker ignores it.</source>
+        <translation>残留的临时文件 {file}。broker 会忽略它。</translation>
+    </message>
+    <message>
+        <source>A crash while the file was being written.</source>
+        <translation>写入该文件时发生崩溃。</translation>
+    </message>
+    <message>
+        <source>The broker overwrites it the next time it saves the original file.</source>
+        <translation>broker 下次保存原文件时会覆盖它。</translation>
+    </message>
+    <message>
+        <source>Delete the file.</source>
+        <translation>删除该文件。</translation>
+    </message>
+    <message>
+        <source>Offset of the batch</source>
+        <translation>批次的偏移量</translation>
+    </message>
+    <message>
+        <source>First sequence number</source>
+        <translation>起始序列号</translation>
+    </message>
+    <message>
+        <source>The broker serves stored batches to consumers unchanged.</source>
+        <translation>broker 会把已存储的批次原样提供给消费者。</translation>
+    </message>
+    <message>
+        <source>A third-party client or tool wrote the batch.</source>
+        <translation>该批次由第三方客户端或工具写入。</translation>
+    </message>
+    <message>
+        <source>Producer sequence gap</source>
+        <translation>生产者序列号不连续</translation>
+    </message>
+    <message>
+        <source>A leader rejects batches with out-of-order sequence numbers. A gap in the log means that the leader had lost the producer&apos;s state, or that a batch is missing.</source>
+        <translation>leader 会拒绝序列号乱序的批次。日志中序列号不连续，说明 leader 曾丢失该生产者的状态，或有批次缺失。</translation>
+    </message>
+    <message>
+        <source>Previous sequence number</source>
+        <translation>前一个序列号</translation>
+    </message>
+    <message>
+        <source>Missing records</source>
+        <translation>缺失的记录数</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sequence gap at offset {offset}: producer {producerId} jumps from {sequenceBefore} to {baseSequence} (%n batches affected). No offsets are missing.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处序列号不连续：生产者 {producerId} 从 {sequenceBefore} 跳到 {baseSequence}（共涉及 %n 个批次）。没有偏移量缺失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The leader had lost or expired the producer&apos;s state.</source>
+        <translation>leader 上该生产者的状态已丢失或过期。</translation>
+    </message>
+    <message>
+        <source>Compare the partition with another replica.</source>
+        <translation>将该分区与其他副本比较。</translation>
+    </message>
+    <message>
+        <source>Records that producer {producerId} sent to {dir} are missing before offset {offset}.</source>
+        <translation>生产者 {producerId} 发送到 {dir} 的记录在偏移量 {offset} 之前有缺失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing records before offset {offset}: producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across an offset gap (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 之前有记录缺失：生产者 {producerId} 的序列号从 {sequenceBefore} 跳到 {baseSequence}，其间的偏移量也不连续（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Producer {producerId} jumps from sequence {sequenceBefore} to {baseSequence} across the offset gap before offset {offset}. The loss is inferred: cleanup.policy is unknown, but the log shows no sign of compaction.</source>
+        <translation>生产者 {producerId} 的序列号在偏移量 {offset} 之前的偏移量空缺处从 {sequenceBefore} 跳到 {baseSequence}。丢失属于推断：cleanup.policy 未知，但日志没有压实的迹象。</translation>
+    </message>
+    <message>
+        <source>A producer&apos;s first records are missing</source>
+        <translation>生产者最初的记录缺失</translation>
+    </message>
+    <message>
+        <source>An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 and the producer starts at a higher sequence number, its earlier records are not in this log.</source>
+        <translation>幂等生产者在每个分区中从 0 开始为记录编号。如果日志从偏移量 0 起完整，而生产者从更大的序列号开始，则它更早的记录不在此日志中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of producer {producerId} never arrived in this log: its first batch, at offset {offset}, has sequence {baseSequence}, and no earlier offset was deleted.</source>
+        <translation>
+            <numerusform>生产者 {producerId} 的 %n 条记录从未写入此日志：它的第一个批次位于偏移量 {offset}，序列号为 {baseSequence}，且之前没有偏移量被删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The first request failed while the partition was being created and a later one was accepted (KAFKA-15591), or the log was recreated or truncated while the producer was running.</source>
+        <translation>分区创建期间第一个请求失败而后续请求被接受（KAFKA-15591），或日志在生产者运行期间被重新创建或截断。</translation>
+    </message>
+    <message>
+        <source>Check the producer&apos;s log for failed sends and resend those records. Create topics before their producers start.</source>
+        <translation>在生产者日志中查找发送失败的记录并重新发送。请在生产者启动前创建主题。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records that producer {producerId} sent to {dir} were never stored.</source>
+        <translation>
+            <numerusform>生产者 {producerId} 发送到 {dir} 的 %n 条记录从未被存储。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Likely duplicate from a producer retry</source>
+        <translation>疑似生产者重试造成的重复</translation>
+    </message>
+    <message>
+        <source>Two batches without a producer ID have the same CRC and timestamp. The broker cannot deduplicate the retries of a producer that is not idempotent.</source>
+        <translation>两个没有生产者 ID 的批次具有相同的 CRC 和时间戳。broker 无法对非幂等生产者的重试去重。</translation>
+    </message>
+    <message>
+        <source>Offset of the original batch</source>
+        <translation>原批次的偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} has the same CRC and timestamp as the batch at offset {originalOffset}, which suggests a retry (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次与偏移量 {originalOffset} 处的批次具有相同的 CRC 和时间戳，可能是重试（影响 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A producer without idempotence resent a request, or the application sent identical records with the same timestamp.</source>
+        <translation>未启用幂等的生产者重发了请求，或应用发送了内容和时间戳都相同的记录。</translation>
+    </message>
+    <message>
+        <source>Set enable.idempotence=true on the producer, and deduplicate these records in the consumer.</source>
+        <translation>在生产者上设置 enable.idempotence=true，并在消费者中对这些记录去重。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} probably read some records twice.</source>
+        <translation>{dir} 的消费者可能会重复读取部分记录。</translation>
+    </message>
+    <message>
+        <source>Confirm that the application did not mean to send the records at offsets {originalOffset} and {offset} twice.</source>
+        <translation>确认应用并非有意把偏移量 {originalOffset} 和 {offset} 处的记录发送两次。</translation>
+    </message>
+    <message>
+        <source>Duplicate batch</source>
+        <translation>重复的批次</translation>
+    </message>
+    <message>
+        <source>Two batches of one producer have the same sequence numbers, so a retry was not deduplicated. Consumers read the records twice.</source>
+        <translation>同一生产者的两个批次序列号相同，说明重试未被去重。消费者会读到这些记录两次。</translation>
+    </message>
+    <message>
+        <source>Last sequence number</source>
+        <translation>最后序列号</translation>
+    </message>
+    <message numerus="yes">
+        <source>Duplicate batch at offset {offset}: producer {producerId} already wrote sequences {baseSequence} to {lastSequence} (%n batches affected). Consumers read these records twice.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次重复：生产者 {producerId} 已写入过序列号 {baseSequence} 至 {lastSequence}（共涉及 %n 个批次）。消费者会读到这些记录两次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The producer retried after the leader had lost its producer state.</source>
+        <translation>leader 丢失生产者状态后，生产者进行了重试。</translation>
+    </message>
+    <message>
+        <source>Deduplicate the records in the consuming application.</source>
+        <translation>在消费端应用中对记录去重。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} read duplicate records at offset {offset}.</source>
+        <translation>{dir} 的消费者会在偏移量 {offset} 读到重复记录。</translation>
+    </message>
+    <message>
+        <source>Producer epoch decreases</source>
+        <translation>生产者 Epoch 回退</translation>
+    </message>
+    <message>
+        <source>A lower epoch belongs to a fenced producer instance. Log recovery can fail on it up to Kafka 2.4; later versions log a warning.</source>
+        <translation>较小的 Epoch 属于已被隔离的生产者实例。Kafka 2.4 及更早版本的日志恢复可能因此失败，之后的版本只记录警告。</translation>
+    </message>
+    <message>
+        <source>Previous producer epoch</source>
+        <translation>之前的生产者 Epoch</translation>
+    </message>
+    <message numerus="yes">
+        <source>The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} at offset {offset} (%n batches affected).</source>
+        <translation>
+            <numerusform>生产者 {producerId} 的 Epoch 在偏移量 {offset} 处从 {producerEpochBefore} 回退到 {producerEpoch}（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction coordinator bug, or mixed files from two replicas.</source>
+        <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting it, because its log recovery can fail here.</source>
+        <translation>Kafka 2.5 及以上版本无需处理。更早版本的日志恢复可能在此失败，请先升级再启动。</translation>
+    </message>
+    <message>
+        <source>Missing sequence number</source>
+        <translation>缺少序列号</translation>
+    </message>
+    <message>
+        <source>A batch with a producer ID has a sequence number, except for transaction markers and offset commits. Without one the broker cannot deduplicate retries.</source>
+        <translation>除事务标记和偏移量提交外，带生产者 ID 的批次都有序列号。没有序列号，broker 就无法对重试去重。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} has producer ID {producerId} but no sequence number (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次有生产者 ID {producerId}，但没有序列号（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Transactional batch without a producer ID</source>
+        <translation>事务批次缺少生产者 ID</translation>
+    </message>
+    <message>
+        <source>No transaction marker can commit or abort a batch that has no producer ID. A broker rejects such a batch from a client.</source>
+        <translation>没有生产者 ID 的批次无法由任何事务标记提交或中止。broker 会拒绝客户端发来的此类批次。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The batch at offset {offset} is transactional but has no producer ID (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的批次是事务批次，但没有生产者 ID（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Non-transactional batch inside a transaction</source>
+        <translation>事务中出现非事务批次</translation>
+    </message>
+    <message>
+        <source>A producer with an open transaction may only write transactional batches. Startup fails if the broker replays this batch to rebuild producer state.</source>
+        <translation>有未结束事务的生产者只能写入事务批次。若 broker 为重建生产者状态而重放该批次，启动会失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from offset {firstOffset} (%n batches affected). Log recovery of this segment would fail.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处是非事务批次：生产者 {producerId} 有始于偏移量 {firstOffset} 的未结束事务（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Two producers with the same ID, or mixed files from two replicas.</source>
+        <translation>两个生产者使用了同一 ID，或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove the batch.</source>
+        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请移除该批次。</translation>
+    </message>
+    <message>
+        <source>Lost transaction marker</source>
+        <translation>事务标记丢失</translation>
+    </message>
+    <message>
+        <source>A COMMIT or ABORT marker was in corrupt or missing bytes. Without it, a transaction takes the outcome of its producer&apos;s next one, so read_committed consumers can get aborted records or skip committed ones.</source>
+        <translation>某个 COMMIT 或 ABORT 标记位于损坏或缺失的字节中。缺少它时，事务会沿用其生产者下一个事务的结果，因此 read_committed 消费者可能读到已中止的记录，或跳过已提交的记录。</translation>
+    </message>
+    <message>
+        <source>Last offset of the transaction</source>
+        <translation>事务的最后偏移量</translation>
+    </message>
+    <message>
+        <source>Offset of the marker</source>
+        <translation>标记的偏移量</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>{lost} %n transactions are affected.</source>
+        <translation>
+            <numerusform>{lost}共有 %n 个事务受到影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has the marker. If there is none, write the marker again. {proof}</source>
+        <translation>从拥有该标记的副本复制该分区。如果没有这样的副本，则重新写入该标记。{proof}</translation>
+    </message>
+    <message>
+        <source>Any records in the same corrupt or missing bytes.</source>
+        <translation>同一段损坏或缺失的字节中的记录（如果有）。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets. If there is none, find out from the producing application how the transaction ended.</source>
+        <translation>从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请从生产者应用程序查明该事务的结果。</translation>
+    </message>
+    <message>
+        <source>The outcome of the transaction, and any records in the same corrupt or missing bytes.</source>
+        <translation>该事务的结果，以及同一段损坏或缺失的字节中的记录（如果有）。</translation>
+    </message>
+    <message>
+        <source>Open or hanging transaction</source>
+        <translation>未结束或悬挂的事务</translation>
+    </message>
+    <message>
+        <source>A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop at its first offset. It hangs only if the coordinator no longer tracks it.</source>
+        <translation>事务没有 COMMIT 或 ABORT 标记。read_committed 消费者和日志压实会停在其第一个偏移量。只有协调器不再跟踪它时，它才是悬挂事务。</translation>
+    </message>
+    <message>
+        <source>Started at</source>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>Last batch at</source>
+        <translation>最后批次的时间</translation>
+    </message>
+    <message>
+        <source>Verify that read_committed consumers get past offset {lastStableOffset}.</source>
+        <translation>请确认 read_committed 消费者能越过偏移量 {lastStableOffset}。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n producers affected); read_committed consumers stop at offset {lastStableOffset}.</source>
+        <translation>
+            <numerusform>生产者 {producerId}（Epoch {producerEpoch}）的事务已持续 {age} 未结束（共涉及 %n 个生产者）；read_committed 消费者会停在偏移量 {lastStableOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A lost transaction marker, or a batch that arrived after its transaction had ended.</source>
+        <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
+    </message>
+    <message>
+        <source>Abort it only if kafka-transactions.sh find-hanging, with --topic, lists it on the running cluster. Aborting discards its records, even if the producer committed them.</source>
+        <translation>仅当 kafka-transactions.sh find-hanging（带 --topic）在运行中的集群上列出该事务时才中止它。中止会丢弃其记录，即使生产者已提交。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.</source>
+        <translation>{dir} 的 read_committed 消费者已在偏移量 {lastStableOffset} 处被阻塞 {age}。</translation>
+    </message>
+    <message>
+        <source>Confirm on the running cluster that the transaction of producer {producerId} hangs.</source>
+        <translation>在运行中的集群上确认生产者 {producerId} 的事务已悬挂。</translation>
+    </message>
+    <message>
+        <source>Abort the transaction only if that command lists it.</source>
+        <translation>仅当上一条命令列出该事务时才中止它。</translation>
+    </message>
+    <message>
+        <source>The records of the transaction, even if the producer committed them.</source>
+        <translation>该事务的记录，即使生产者已提交。</translation>
+    </message>
+    <message>
+        <source>Abort it only if it is also open on the running leader and __transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting discards its records, even if the producer committed them.</source>
+        <translation>仅当它在运行中的 leader 上同样未结束、且 __transaction_state 不再跟踪它时才中止。请使用 Kafka 3.0 或更高版本的 kafka-transactions.sh。中止会丢弃其记录，即使生产者已提交。</translation>
+    </message>
+    <message>
+        <source>Producer {producerId} (epoch {producerEpoch}) has an open transaction from offset {firstOffset}; read_committed consumers wait until it ends.</source>
+        <translation>生产者 {producerId}（Epoch {producerEpoch}）有始于偏移量 {firstOffset} 的未结束事务；read_committed 消费者会等待其结束。</translation>
+    </message>
+    <message>
+        <source>The transaction was in progress when the broker stopped or the files were read.</source>
+        <translation>broker 停止或读取文件时，该事务正在进行。</translation>
+    </message>
+    <message>
+        <source>Do not abort it yet: it may simply not have timed out. Check again while the cluster is running.</source>
+        <translation>暂勿中止：没有迹象表明 broker 在其超时后仍在运行。请在集群运行时再次检查。</translation>
+    </message>
+    <message>
+        <source>The transaction is Ongoing in __transaction_state. A running coordinator aborts it by itself once it has timed out, also after a restart.</source>
+        <translation>该事务在 __transaction_state 中为 Ongoing。超时后，运行中的协调器会自行中止它，重启后也是如此。</translation>
+    </message>
+    <message>
+        <source>This is a two-phase commit, which never times out. Its external transaction manager commits or aborts it; do not abort it by hand.</source>
+        <translation>这是两阶段提交，永不超时。由其外部事务管理器提交或中止；请勿手动中止。</translation>
+    </message>
+    <message>
+        <source>The transaction is PrepareCommit in __transaction_state. The coordinator writes the COMMIT marker once the partition is online; do not abort it.</source>
+        <translation>该事务在 __transaction_state 中为 PrepareCommit。分区上线后协调器会写入 COMMIT 标记；请勿中止它。</translation>
+    </message>
+    <message>
+        <source>The transaction is PrepareAbort in __transaction_state. The coordinator writes the ABORT marker once the partition is online.</source>
+        <translation>该事务在 __transaction_state 中为 PrepareAbort。分区上线后协调器会写入 ABORT 标记。</translation>
+    </message>
+    <message>
+        <source>The coordinator will not end it, because __transaction_state on this broker does not list it as open for this partition.</source>
+        <translation>此 broker 上的 __transaction_state 中没有该生产者涉及此分区的未结束事务，因此协调器不会发送事务标记。</translation>
+    </message>
+    <message>
+        <source>The coordinator may or may not end this transaction: its state could not be read from __transaction_state here.</source>
+        <translation>无法确定协调器是否会结束该事务：此处无法从 __transaction_state 读取其当前状态。</translation>
+    </message>
+    <message>
+        <source>Transaction marker without records</source>
+        <translation>没有对应记录的事务标记</translation>
+    </message>
+    <message>
+        <source>A marker has no effect if its producer has no open transaction in the partition. Coordinators resend markers, and a transaction need not write to every partition that it added.</source>
+        <translation>若生产者在该分区没有未结束的事务，事务标记不起作用。协调器会重发标记，事务也不一定向加入的每个分区写入数据。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: the transaction marker of producer {producerId} at offset {offset} ends no open transaction (first of %n such markers).</source>
+        <translation>
+            <numerusform>正常：生产者 {producerId} 在偏移量 {offset} 处的事务标记没有对应的未结束事务（共 %n 个此类标记）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A retry, an empty transaction, or records removed by log compaction or retention.</source>
+        <translation>重试、空事务，或记录已被日志压实或保留策略删除。</translation>
+    </message>
+    <message>
+        <source>Invalid transaction marker</source>
+        <translation>无效的事务标记</translation>
+    </message>
+    <message>
+        <source>A control batch has a valid CRC but is neither COMMIT nor ABORT. Log recovery can truncate everything after it, and startup fails whenever the batch is replayed.</source>
+        <translation>控制批次的 CRC 正确，但既不是 COMMIT 也不是 ABORT。日志恢复可能截断其后的全部数据，且每次重放该批次都会导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid transaction marker at offset {offset}: the control batch of producer {producerId} is neither COMMIT nor ABORT (%n batches affected). Log recovery of this segment would fail.</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的事务标记无效：生产者 {producerId} 的控制批次既不是 COMMIT 也不是 ABORT（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove the batch before the broker starts.</source>
+        <translation>在 broker 启动前移除该批次。</translation>
+    </message>
+    <message>
+        <source>The transaction marker, so the transaction stays open.</source>
+        <translation>该事务标记；事务将因此保持未结束状态。</translation>
+    </message>
+    <message>
+        <source>Control batch without exactly one record</source>
+        <translation>控制批次的记录数不为一</translation>
+    </message>
+    <message>
+        <source>A control batch holds one transaction marker. Log compaction can leave it empty, which is normal. If it has several records, only the first counts.</source>
+        <translation>控制批次包含一个事务标记。日志压实可能使其变空，这是正常的；若有多条记录，只有第一条有效。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The control batch at offset {offset} has {recordsCount} records instead of 1 (%n batches affected).</source>
+        <translation>
+            <numerusform>偏移量 {offset} 处的控制批次有 {recordsCount} 条记录，应为 1 条（共涉及 %n 个批次）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker uses the first record as the transaction marker.</source>
+        <translation>broker 把第一条记录用作事务标记。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Normal: the control batch at offset {offset} is empty (first of %n such batches). Log compaction removed its transaction marker.</source>
+        <translation>
+            <numerusform>正常：偏移量 {offset} 处的控制批次为空（共 %n 个此类批次）。日志压实已移除其事务标记。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log compaction keeps the batch header to preserve the producer&apos;s epoch.</source>
+        <translation>日志压实保留批次头，以保存生产者的 Epoch。</translation>
+    </message>
+    <message>
+        <source>Too many producers to check</source>
+        <translation>生产者过多，无法检查</translation>
+    </message>
+    <message>
+        <source>Seglens tracks a limited number of producers to bound its memory use. Beyond that limit, transactions and producer snapshots are not fully checked.</source>
+        <translation>为限制内存占用，Seglens 只跟踪有限数量的生产者。超出上限后，事务和生产者快照不会得到完整检查。</translation>
+    </message>
+    <message>
+        <source>The log has more than {limit} producers. Transactions and producer snapshots were not fully checked from offset {from}.</source>
+        <translation>日志中的生产者超过 {limit} 个。自偏移量 {from} 起，事务和生产者快照未得到完整检查。</translation>
+    </message>
+    <message>
+        <source>Applications create many short-lived producers.</source>
+        <translation>应用创建了大量短生命周期的生产者。</translation>
+    </message>
+    <message>
+        <source>The broker keeps each producer&apos;s state in memory until it expires.</source>
+        <translation>broker 会把每个生产者的状态保存在内存中，直到其过期。</translation>
+    </message>
+    <message>
+        <source>Partition directory</source>
+        <translation>分区目录</translation>
+    </message>
+    <message>
+        <source>A broker loads only the partitions directly in its log directory. It treats any directory named TOPIC-PARTITION there as a partition, and may rename or delete it.</source>
+        <translation>broker 只加载直接位于其日志目录中的分区。其中任何名为 TOPIC-PARTITION 的目录都会被当作分区，并可能被重命名或删除。</translation>
+    </message>
+    <message>
+        <source>Do not delete this directory: {nested} contains other partitions. Copy them to a safe place before the broker starts.</source>
+        <translation>不要删除此目录：{nested} 包含其他分区。请在 broker 启动前将它们复制到安全的位置。</translation>
+    </message>
+    <message>
+        <source>gzip or logrotate mistook the segments for application logs.</source>
+        <translation>gzip 或 logrotate 把日志段当成了应用程序日志。</translation>
+    </message>
+    <message>
+        <source>Before startup, decompress the files to their original names, for example with gunzip *.log.gz, and check again.</source>
+        <translation>启动前，将这些文件解压为原来的名称（例如 gunzip *.log.gz），然后重新检查。</translation>
+    </message>
+    <message>
+        <source>Move Kafka&apos;s data into a directory of its own. {file} is not Kafka&apos;s, so leave it where it is.</source>
+        <translation>为 Kafka 建立专用目录。{file} 不属于 Kafka，保留在原处。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs to the new directory. Check it, then start the broker.</source>
+        <translation>将 log.dirs 指向新目录。检查该目录，然后启动 broker。</translation>
+    </message>
+    <message>
+        <source>Malformed checkpoint file</source>
+        <translation>检查点文件格式错误</translation>
+    </message>
+    <message>
+        <source>A checkpoint file holds a version, an entry count and one entry per partition. Most parse errors take the log dir offline.</source>
+        <translation>检查点文件包含版本、条目数以及每个分区的一个条目。多数解析错误会使日志目录离线。</translation>
+    </message>
+    <message>
+        <source>{file} is malformed at line {line}. {reason}</source>
+        <translation>{file} 第 {line} 行格式错误。{reason}</translation>
+    </message>
+    <message>
+        <source>A power failure or a manual edit.</source>
+        <translation>断电或手动编辑。</translation>
+    </message>
+    <message>
+        <source>Recreate the file.</source>
+        <translation>重新创建该文件。</translation>
+    </message>
+    <message>
+        <source>The offsets in the file, but no records. Startup can take longer, and without log start offsets, deleted records can return.</source>
+        <translation>文件中的偏移量，但不会丢失记录。启动可能变慢；如果丢失的是日志起始偏移量，已删除的记录可能重新出现。</translation>
+    </message>
+    <message>
+        <source>The broker logs a warning and uses offset 0 for every partition in this file.</source>
+        <translation>broker 会记录警告，并对该文件中的所有分区使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>The broker ignores {file} and uses offset 0 for every partition.</source>
+        <translation>broker 会忽略 {file}，并对每个分区使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>Partition missing from a checkpoint file</source>
+        <translation>检查点文件中缺少分区</translation>
+    </message>
+    <message>
+        <source>The broker uses offset 0 for a partition without an entry. This is normal until the partition&apos;s first checkpoint.</source>
+        <translation>对于没有条目的分区，broker 使用偏移量 0。在该分区首次写入检查点之前，这是正常的。</translation>
+    </message>
+    <message>
+        <source>{file} has no entry for {partition}, so the broker uses offset 0.</source>
+        <translation>{file} 中没有 {partition} 的条目，因此 broker 使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>The partition is new, or the previous startup did not finish.</source>
+        <translation>分区是新建的，或上次启动未完成。</translation>
+    </message>
+    <message>
+        <source>The broker adds the entry at the next checkpoint.</source>
+        <translation>broker 会在下次写检查点时添加该条目。</translation>
+    </message>
+    <message>
+        <source>Recovery point beyond the log end offset</source>
+        <translation>恢复点超出日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>All records below the recovery point were flushed to disk. If the log ends before it, flushed records are missing.</source>
+        <translation>恢复点之前的记录都已刷盘。如果日志在它之前结束，说明已刷盘的记录缺失。</translation>
+    </message>
+    <message>
+        <source>Flushed records are missing from {partition}: the recovery point is {recoveryPoint}, but the log end offset is {logEnd}.</source>
+        <translation>{partition} 缺少已刷盘的记录：恢复点为 {recoveryPoint}，而日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The end of the log was lost or truncated, or older segments were restored with a newer checkpoint file.</source>
+        <translation>日志末尾丢失或被截断，或恢复的日志段比检查点文件旧。</translation>
+    </message>
+    <message>
+        <source>The broker continues from the log end offset and serves the older segments without validating them.</source>
+        <translation>broker 从日志末端偏移量继续，不做校验就对外提供较旧的日志段。</translation>
+    </message>
+    <message>
+        <source>If the data was restored, set the recovery point to the first segment&apos;s base offset, so that log recovery validates the whole log.</source>
+        <translation>如果数据是恢复而来的，把恢复点设为第一个日志段的基准偏移量，使日志恢复校验整个日志。</translation>
+    </message>
+    <message>
+        <source>The records of {dir} from offset {logEnd} on are missing from this replica.</source>
+        <translation>此副本缺少 {dir} 从偏移量 {logEnd} 起的记录。</translation>
+    </message>
+    <message>
+        <source>Corruption below the recovery point</source>
+        <translation>恢复点之前存在损坏</translation>
+    </message>
+    <message>
+        <source>Log recovery validates only the segments from the recovery point on. Corruption in older segments stays and reaches consumers.</source>
+        <translation>日志恢复只校验从恢复点开始的日志段。更早日志段中的损坏会保留下来并影响消费者。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {partition} is corrupt, but log recovery skips it because it is below recovery point {recoveryPoint}.</source>
+        <translation>{partition} 的日志段 {segment} 已损坏，但它位于恢复点 {recoveryPoint} 之前，日志恢复会跳过它。</translation>
+    </message>
+    <message>
+        <source>A disk error or a manual change after the segment was flushed.</source>
+        <translation>日志段刷盘后发生磁盘错误或被手动修改。</translation>
+    </message>
+    <message>
+        <source>The broker keeps serving the corrupt segment.</source>
+        <translation>broker 会继续对外提供损坏的日志段。</translation>
+    </message>
+    <message>
+        <source>Lower the recovery point to this segment; log recovery then truncates the log at the corruption. To keep the later records, remove only the corrupt bytes instead.</source>
+        <translation>把恢复点降到该日志段，日志恢复就会在损坏处截断日志。如要保留之后的记录，改为只移除损坏的字节。</translation>
+    </message>
+    <message>
+        <source>High watermark beyond the log end offset</source>
+        <translation>高水位超出日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Records below the high watermark were acknowledged by all in-sync replicas. If the log ends before it, this replica has lost some of them.</source>
+        <translation>高水位之前的记录已被所有同步副本确认。如果日志在它之前结束，说明此副本丢失了其中一部分。</translation>
+    </message>
+    <message>
+        <source>Acknowledged records are missing from {partition}: the high watermark is {highWatermark}, but the log end offset is {logEnd} ({missing} behind).</source>
+        <translation>{partition} 缺少已确认的记录：高水位为 {highWatermark}，而日志末端偏移量为 {logEnd}（落后 {missing}）。</translation>
+    </message>
+    <message>
+        <source>The end of the log was lost or truncated, or the newest segment is missing.</source>
+        <translation>日志末尾丢失或被截断，或最新的日志段缺失。</translation>
+    </message>
+    <message>
+        <source>The broker lowers the high watermark to the log end offset. If this replica becomes leader, its followers truncate the missing records too.</source>
+        <translation>broker 会把高水位降到日志末端偏移量。如果此副本成为 leader，follower 也会截断这些缺失的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged records of {dir} are missing from this replica.</source>
+        <translation>
+            <numerusform>此副本缺少 {dir} 的 %n 条已确认记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>High watermark is 0 or missing</source>
+        <translation>高水位为 0 或缺失</translation>
+    </message>
+    <message>
+        <source>The replica starts with its high watermark at the log start offset. Consumers see no records until it advances, and a follower without leader epochs truncates its log to it.</source>
+        <translation>副本启动时高水位位于日志起始偏移量。高水位推进之前消费者看不到记录，没有 Leader Epoch 的 follower 会把日志截断到该处。</translation>
+    </message>
+    <message>
+        <source>The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.</source>
+        <translation>{partition} 在检查点中的高水位为 0，而日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The checkpoint file was lost, or has not been written since the first records were committed.</source>
+        <translation>检查点文件丢失，或自首批记录提交以来尚未写入。</translation>
+    </message>
+    <message>
+        <source>The high watermark stays at the log start offset until the leader advances it.</source>
+        <translation>在 leader 推进之前，高水位停留在日志起始偏移量。</translation>
+    </message>
+    <message>
+        <source>Set the entry to the log end offset only if the partition has no other replicas.</source>
+        <translation>仅当该分区没有其他副本时，才把该条目设为日志末端偏移量。</translation>
+    </message>
+    <message>
+        <source>Consumers cannot read {dir} until its leader advances the high watermark.</source>
+        <translation>在 leader 推进高水位之前，消费者无法读取 {dir}。</translation>
+    </message>
+    <message>
+        <source>{partition} has no checkpointed high watermark. Its log end offset is {logEnd}.</source>
+        <translation>检查点中没有 {partition} 的高水位。其日志末端偏移量为 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>Metadata log is behind its snapshot</source>
+        <translation>元数据日志落后于快照</translation>
+    </message>
+    <message>
+        <source>The node starts from the snapshot. Metadata committed after the snapshot is missing on this node until it fetches it from the quorum; on a single controller it is lost.</source>
+        <translation>节点从快照启动。快照之后提交的元数据在此节点上缺失，直到从仲裁组拉取；若只有一个控制器，这些元数据即告丢失。</translation>
+    </message>
+    <message>
+        <source>Snapshot offset</source>
+        <translation>快照偏移量</translation>
+    </message>
+    <message>
+        <source>The metadata log is behind its snapshot: the log end offset is {logEnd}, but {file} ends at offset {snapshotOffset}.</source>
+        <translation>元数据日志落后于快照：日志末端偏移量为 {logEnd}，而 {file} 结束于偏移量 {snapshotOffset}。</translation>
+    </message>
+    <message>
+        <source>A crash after a snapshot download, or log segments that were truncated, deleted or restored from an old copy.</source>
+        <translation>下载快照后崩溃，或日志段被截断、删除或从旧备份恢复。</translation>
+    </message>
+    <message>
+        <source>The node continues from the snapshot at offset {snapshotOffset}. Any later metadata has to come from the quorum.</source>
+        <translation>节点从偏移量 {snapshotOffset} 处的快照继续。之后的元数据只能从仲裁组获取。</translation>
+    </message>
+    <message>
+        <source>Keep the snapshot: never empty or reformat a single controller. Start the other controllers first; if there are none, restore the missing segments from a backup if you have one.</source>
+        <translation>请保留快照：切勿清空或重新格式化唯一的控制器。先启动其他控制器；若没有其他控制器且有备份，请从备份恢复缺失的日志段。</translation>
+    </message>
+    <message>
+        <source>The log cleaner resumes at its checkpointed offset, or at the log start offset if that is out of range. Some Kafka versions before 2.5 loop forever instead.</source>
+        <translation>日志清理器从检查点偏移量继续；超出范围时则从日志起始偏移量开始。Kafka 2.5 之前的某些版本会陷入死循环。</translation>
+    </message>
+    <message>
+        <source>The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is not between log start offset {logStart} and log end offset {logEnd}.</source>
+        <translation>{partition} 的清理器检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
+    </message>
+    <message>
+        <source>The log was truncated or restored, or its oldest records were deleted.</source>
+        <translation>日志被截断或恢复过，或最旧的记录已被删除。</translation>
+    </message>
+    <message>
+        <source>The log cleaner compacts the whole log again, from the log start offset.</source>
+        <translation>日志清理器会从日志起始偏移量开始重新压实整个日志。</translation>
+    </message>
+    <message>
+        <source>Remove the partition&apos;s entry from {file}.</source>
+        <translation>从 {file} 中删除该分区的条目。</translation>
+    </message>
+    <message>
+        <source>Stale checkpoint entries</source>
+        <translation>过时的检查点条目</translation>
+    </message>
+    <message>
+        <source>A checkpoint file lists partitions that are not in this log dir. The entries are harmless.</source>
+        <translation>检查点文件列出了不在此日志目录中的分区。这些条目没有危害。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{file} has %n entries for partitions that are not in this log dir, including {topicPartition}.</source>
+        <translation>
+            <numerusform>{file} 中有 %n 个条目对应的分区不在此日志目录中，包括 {topicPartition}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partitions were deleted or moved.</source>
+        <translation>分区已被删除或迁移。</translation>
+    </message>
+    <message>
+        <source>The broker drops stale entries the next time it writes the file.</source>
+        <translation>broker 下次写入该文件时会丢弃过时的条目。</translation>
+    </message>
+    <message>
+        <source>Leftover temporary checkpoint file</source>
+        <translation>残留的临时检查点文件</translation>
+    </message>
+    <message>
+        <source>The broker writes each checkpoint to a temporary file and then renames it. A leftover temporary file is harmless.</source>
+        <translation>broker 先把检查点写入临时文件再重命名。残留的临时文件没有危害。</translation>
+    </message>
+    <message>
+        <source>Clean shutdown file contradicts the logs</source>
+        <translation>正常关闭标记文件与日志不符</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file tells the broker that all logs were flushed and closed. The broker then skips log recovery and trusts the indexes.</source>
+        <translation>正常关闭标记文件告诉 broker 所有日志都已刷盘并关闭。broker 因此跳过日志恢复并信任索引。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.</source>
+        <translation>存在正常关闭标记文件，但 {partition} 的活跃段末尾已损坏。</translation>
+    </message>
+    <message>
+        <source>Files were changed or restored after shutdown, the clean shutdown file was created by hand, or Kafka 2.7 or older stopped while loading logs.</source>
+        <translation>关闭后文件被修改或恢复，正常关闭标记文件是手动创建的，或 Kafka 2.7 及更早版本在加载日志时停止。</translation>
+    </message>
+    <message>
+        <source>Delete the clean shutdown file so that the broker runs log recovery. That takes longer and truncates corrupt logs, so first preview a startup after an unclean shutdown.</source>
+        <translation>删除正常关闭标记文件，让 broker 执行日志恢复。这会延长启动时间，并截断损坏的日志，因此请先预览非正常关闭后的启动。</translation>
+    </message>
+    <message>
+        <source>The next startup skips log recovery, although {dir} may need it.</source>
+        <translation>下次启动会跳过日志恢复，但 {dir} 可能需要恢复。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but the active segment of {partition} still has a preallocated index.</source>
+        <translation>存在正常关闭标记文件，但 {partition} 活跃段的索引仍为预分配状态。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file is present, but recovery point {recoveryPoint} of {partition} differs from its log end offset {logEnd}.</source>
+        <translation>存在正常关闭标记文件，但 {partition} 的恢复点 {recoveryPoint} 与日志末端偏移量 {logEnd} 不一致。</translation>
+    </message>
+    <message>
+        <source>{log} of {partition} was modified at {modified}, after the clean shutdown at {shutdown}.</source>
+        <translation>{partition} 的 {log} 修改于 {modified}，晚于正常关闭的时间 {shutdown}。</translation>
+    </message>
+    <message>
+        <source>Without log recovery the broker uses the segment as it is, so records can become unreadable or be deleted too early.</source>
+        <translation>不经日志恢复，broker 会按原样使用该日志段，记录可能变得不可读或被过早删除。</translation>
+    </message>
+    <message>
+        <source>Clean shutdown file without a broker epoch</source>
+        <translation>正常关闭标记文件中没有 broker epoch</translation>
+    </message>
+    <message>
+        <source>Since Kafka 3.7 the clean shutdown file holds the broker epoch. Without it the broker still skips log recovery, but the controller cannot tell that the shutdown was clean.</source>
+        <translation>自 Kafka 3.7 起，正常关闭标记文件中保存 broker epoch。没有它 broker 仍会跳过日志恢复，但控制器无法确认是正常关闭。</translation>
+    </message>
+    <message>
+        <source>The clean shutdown file has no broker epoch. The broker still accepts it.</source>
+        <translation>正常关闭标记文件中没有 broker epoch。broker 仍会接受该文件。</translation>
+    </message>
+    <message>
+        <source>An older Kafka version wrote the file.</source>
+        <translation>该文件由较旧的 Kafka 版本写入。</translation>
+    </message>
+    <message>
+        <source>A broker is running</source>
+        <translation>broker 正在运行</translation>
+    </message>
+    <message>
+        <source>A running broker locks its log dirs. Files can change during the check, and nothing can be repaired until the broker stops.</source>
+        <translation>运行中的 broker 会锁定其日志目录。检查期间文件可能变化，broker 停止之前无法修复。</translation>
+    </message>
+    <message>
+        <source>This log dir is locked by a running broker.</source>
+        <translation>此日志目录已被运行中的 broker 锁定。</translation>
+    </message>
+    <message>
+        <source>Lock file not writable by the broker</source>
+        <translation>broker 无法写入锁文件</translation>
+    </message>
+    <message>
+        <source>If the broker cannot open .lock for writing, the log dir goes offline. If it is the only log dir, the broker shuts down.</source>
+        <translation>broker 无法以写方式打开 .lock 时，日志目录会离线。如果这是唯一的日志目录，broker 会关闭。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s user (uid {user}) cannot write to .lock, which is owned by uid {owner}.</source>
+        <translation>broker 用户（uid {user}）无法写入 .lock，该文件属于 uid {owner}。</translation>
+    </message>
+    <message>
+        <source>A tool was run as another user.</source>
+        <translation>以其他用户运行过工具。</translation>
+    </message>
+    <message>
+        <source>Make .lock owned and writable by the broker&apos;s user.</source>
+        <translation>使 .lock 归 broker 用户所有且可写。</translation>
+    </message>
+    <message>
+        <source>meta.properties is missing</source>
+        <translation>缺少 meta.properties</translation>
+    </message>
+    <message>
+        <source>This file holds the cluster ID and node ID of the log dir. A KRaft broker does not start without it.</source>
+        <translation>该文件保存日志目录的集群 ID 和节点 ID。缺少它时 KRaft broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>meta.properties is missing, so the log dir has no cluster ID or node ID.</source>
+        <translation>meta.properties 缺失，因此该日志目录没有集群 ID 和节点 ID。</translation>
+    </message>
+    <message>
+        <source>The wrong volume is mounted, or the file was not copied.</source>
+        <translation>挂载了错误的卷，或复制时遗漏了该文件。</translation>
+    </message>
+    <message>
+        <source>Restore the file. Never reformat a log dir that contains data.</source>
+        <translation>恢复该文件。切勿重新格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>Only some of the root files were copied.</source>
+        <translation>只复制了部分顶层文件。</translation>
+    </message>
+    <message>
+        <source>The prediction assumes that the broker has the file.</source>
+        <translation>预测假定 broker 上有该文件。</translation>
+    </message>
+    <message>
+        <source>Log dirs belong to different brokers</source>
+        <translation>日志目录属于不同的 broker</translation>
+    </message>
+    <message>
+        <source>All log dirs of a broker must have the same cluster ID and node ID. Otherwise the broker fails to start.</source>
+        <translation>一个 broker 的所有日志目录必须具有相同的集群 ID 和节点 ID，否则 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>This log dir</source>
+        <translation>此日志目录</translation>
+    </message>
+    <message>
+        <source>Other log dir</source>
+        <translation>另一日志目录</translation>
+    </message>
+    <message>
+        <source>Inconsistent {key} in meta.properties: {here} in this log dir, but {there} in {other}.</source>
+        <translation>meta.properties 中的 {key} 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
+    </message>
+    <message>
+        <source>Volumes were swapped, or a log dir was copied from another broker.</source>
+        <translation>卷被调换，或日志目录是从其他 broker 复制来的。</translation>
+    </message>
+    <message>
+        <source>Mount each volume on its own broker. Edit meta.properties only if the log dir was moved on purpose.</source>
+        <translation>把每个卷挂载到所属的 broker。仅当日志目录是有意迁移时才编辑 meta.properties。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because its log dirs belong to different brokers.</source>
+        <translation>broker 无法启动，因为它的日志目录属于不同的 broker。</translation>
+    </message>
+    <message>
+        <source>Log dirs belong to different clusters</source>
+        <translation>日志目录属于不同的集群</translation>
+    </message>
+    <message>
+        <source>Inconsistent cluster.id in meta.properties: {here} in this log dir, but {there} in {other}.</source>
+        <translation>meta.properties 中的 cluster.id 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
+    </message>
+    <message>
+        <source>A volume is left over from another cluster, or one disk was formatted with a new cluster ID.</source>
+        <translation>某个卷是其他集群遗留的，或某块磁盘用新的集群 ID 格式化过。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because its log dirs belong to different clusters.</source>
+        <translation>broker 无法启动，因为它的日志目录属于不同的集群。</translation>
+    </message>
+    <message>
+        <source>Log dir belongs to another broker</source>
+        <translation>日志目录属于另一个 broker</translation>
+    </message>
+    <message>
+        <source>meta.properties has node ID {here}, but the broker is configured with {configured}.</source>
+        <translation>meta.properties 中的节点 ID 为 {here}，但 broker 配置的是 {configured}。</translation>
+    </message>
+    <message>
+        <source>node.id or broker.id was changed, or the volume is mounted on the wrong broker.</source>
+        <translation>node.id 或 broker.id 被修改，或卷挂载到了错误的 broker。</translation>
+    </message>
+    <message>
+        <source>Configure the broker with node ID {here}, or mount the volume of broker {configured}.</source>
+        <translation>将 broker 的节点 ID 配置为 {here}，或挂载 broker {configured} 的卷。</translation>
+    </message>
+    <message>
+        <source>Broker {configured} will not start, because the log dir belongs to broker {here}.</source>
+        <translation>broker {configured} 无法启动，因为该日志目录属于 broker {here}。</translation>
+    </message>
+    <message>
+        <source>Duplicate directory ID</source>
+        <translation>目录 ID 重复</translation>
+    </message>
+    <message>
+        <source>Each log dir needs a unique directory.id. The broker fails to start if two are the same.</source>
+        <translation>每个日志目录的 directory.id 必须唯一。出现重复时 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Duplicate directory.id {directoryId}: {other} has the same ID.</source>
+        <translation>directory.id {directoryId} 重复：{other} 的 ID 与之相同。</translation>
+    </message>
+    <message>
+        <source>A log dir was cloned.</source>
+        <translation>日志目录被克隆。</translation>
+    </message>
+    <message>
+        <source>Remove the clone from log.dirs.</source>
+        <translation>从 log.dirs 中去掉克隆的目录。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because one of its log dirs is a clone of another.</source>
+        <translation>broker 无法启动，因为它的一个日志目录是另一个的克隆。</translation>
+    </message>
+    <message>
+        <source>Not a partition directory</source>
+        <translation>不是分区目录</translation>
+    </message>
+    <message>
+        <source>The broker treats the directories in a log dir as partitions. It fails to start if a name is not in the form TOPIC-PARTITION.</source>
+        <translation>broker 把日志目录中的目录都当作分区。名称不符合 TOPIC-PARTITION 格式时，broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>{file} is not a valid partition directory name (expected TOPIC-PARTITION).</source>
+        <translation>{file} 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
+    </message>
+    <message>
+        <source>The log dir is the root of a file system, or contains a backup.</source>
+        <translation>日志目录是文件系统的根目录，或其中含有备份。</translation>
+    </message>
+    <message>
+        <source>Move the directory out of the log dir, or move Kafka&apos;s data into a subdirectory and point log.dirs to it.</source>
+        <translation>把该目录移出日志目录，或把 Kafka 的数据移入子目录并让 log.dirs 指向它。</translation>
+    </message>
+    <message>
+        <source>Unpacking a ZIP file from macOS created it. The original log dir probably does not have it.</source>
+        <translation>它是解压来自 macOS 的 ZIP 文件时生成的，原始日志目录中可能并不存在。</translation>
+    </message>
+    <message>
+        <source>A partition directory was renamed or copied by hand.</source>
+        <translation>分区目录被手动重命名或复制。</translation>
+    </message>
+    <message>
+        <source>If the broker should serve its records, rename the directory back instead. Otherwise move it out of the log dir.</source>
+        <translation>如果 broker 应当提供其中的记录，请改为恢复该目录的原名。否则请将它移出日志目录。</translation>
+    </message>
+    <message>
+        <source>The records in {file}, which remain only in the backup.</source>
+        <translation>{file} 中的记录，它们只会保留在备份中。</translation>
+    </message>
+    <message>
+        <source>Move Kafka&apos;s data into a subdirectory and point log.dirs to it. lost+found belongs to the file system.</source>
+        <translation>请把 Kafka 的数据移到子目录中，并让 log.dirs 指向它。lost+found 属于文件系统。</translation>
+    </message>
+    <message>
+        <source>It holds files that are not Kafka&apos;s, so another program may use this volume.</source>
+        <translation>其中有不属于 Kafka 的文件，可能有其他程序在使用该卷。</translation>
+    </message>
+    <message>
+        <source>Move Kafka&apos;s data into a subdirectory and point log.dirs to it. Leave {file} in place, since its files are not Kafka&apos;s.</source>
+        <translation>将 Kafka 的数据移入子目录，并将 log.dirs 指向它。{file} 中的文件不属于 Kafka，请保留在原处。</translation>
+    </message>
+    <message>
+        <source>{file} contains a log directory or partitions, which were not checked.</source>
+        <translation>{file} 中含有日志目录或分区，它们未被检查。</translation>
+    </message>
+    <message>
+        <source>The opened path is above the log directory, or contains a backup.</source>
+        <translation>打开的路径位于日志目录的上层，或其中包含备份。</translation>
+    </message>
+    <message>
+        <source>Open {logDir} to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
+        <translation>打开 {logDir} 进行检查。如果它是 broker 的日志目录，保持原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
+    </message>
+    <message>
+        <source>Duplicate partition directories</source>
+        <translation>分区目录重复</translation>
+    </message>
+    <message>
+        <source>A broker can have only one current log per partition. It fails to start if it finds two.</source>
+        <translation>在一个 broker 上，每个分区只能有一个当前日志。发现两个时 broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Log end offset of the duplicate</source>
+        <translation>重复目录的日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Topic ID of the duplicate</source>
+        <translation>重复目录的主题 ID</translation>
+    </message>
+    <message>
+        <source>Duplicate log directories for {topicPartition}: this one and {other}.</source>
+        <translation>{topicPartition} 的目录重复：此目录和 {other}。</translation>
+    </message>
+    <message>
+        <source>A disk failed during a replica move, log.dirs was changed, or the directory was copied.</source>
+        <translation>迁移副本期间磁盘故障、log.dirs 被修改，或目录被复制。</translation>
+    </message>
+    <message>
+        <source>Keep the directory with the cluster&apos;s topic ID and the higher log end offset. Move the other out of the log dir.</source>
+        <translation>保留主题 ID 与集群一致且日志末端偏移量更大的目录，把另一个移出日志目录。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because it has two directories for {topicPartition}.</source>
+        <translation>broker 无法启动，因为 {topicPartition} 有两个目录。</translation>
+    </message>
+    <message>
+        <source>Partition copied under another name</source>
+        <translation>分区被复制为其他名称</translation>
+    </message>
+    <message>
+        <source>The broker identifies replicas by topic ID and partition number, so it does not treat the copy as a stray. The copy uses disk space, and no client can read it.</source>
+        <translation>broker 按主题 ID 和分区号识别副本，因此不会把该拷贝视为 stray。它占用磁盘空间，客户端却无法读取。</translation>
+    </message>
+    <message>
+        <source>{dir} appears to be a copy of {other}: both have the same topic ID and partition number.</source>
+        <translation>{dir} 可能是 {other} 的拷贝：两者的主题 ID 和分区号相同。</translation>
+    </message>
+    <message>
+        <source>A backup copy was made inside the log dir.</source>
+        <translation>在日志目录内做了备份拷贝。</translation>
+    </message>
+    <message>
+        <source>The broker keeps it open as a log of topic {topic}.</source>
+        <translation>broker 会把它作为主题 {topic} 的日志保持打开。</translation>
+    </message>
+    <message>
+        <source>Move the copy out of the log dir.</source>
+        <translation>把该拷贝移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Future replica</source>
+        <translation>迁移中的副本</translation>
+    </message>
+    <message>
+        <source>A replica that moves between log dirs is copied to a -future directory. It replaces the current log once it has caught up.</source>
+        <translation>在日志目录之间迁移的副本会被复制到 -future 目录，追上进度后替换当前日志。</translation>
+    </message>
+    <message>
+        <source>{topicPartition} is being moved to this log dir ({allocated} so far).</source>
+        <translation>{topicPartition} 正在迁移到此日志目录（目前为 {allocated}）。</translation>
+    </message>
+    <message>
+        <source>A move between log dirs is in progress or was abandoned.</source>
+        <translation>日志目录之间的迁移正在进行或已被放弃。</translation>
+    </message>
+    <message>
+        <source>The broker resumes the move if it is still requested.</source>
+        <translation>如果仍需迁移，broker 会继续进行。</translation>
+    </message>
+    <message>
+        <source>Directory marked for deletion</source>
+        <translation>已标记为删除的目录</translation>
+    </message>
+    <message>
+        <source>The broker removes a -delete directory after a delay. It still loads the directory at startup, so corruption in it can make startup fail.</source>
+        <translation>broker 会延迟删除 -delete 目录。启动时仍会加载该目录，因此其中的损坏可能导致启动失败。</translation>
+    </message>
+    <message>
+        <source>This replica of {topicPartition} is marked for deletion ({allocated}).</source>
+        <translation>{topicPartition} 的此副本已标记为删除（{allocated}）。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted, or the replica was reassigned.</source>
+        <translation>主题已删除，或副本已被重新分配。</translation>
+    </message>
+    <message>
+        <source>The broker deletes the directory after file.delete.delay.ms.</source>
+        <translation>broker 会在 file.delete.delay.ms 之后删除该目录。</translation>
+    </message>
+    <message>
+        <source>If you need the space, delete the directory by hand while the broker is stopped.</source>
+        <translation>如需释放空间，在 broker 停止时手动删除该目录。</translation>
+    </message>
+    <message>
+        <source>The records of the deleted replica.</source>
+        <translation>已删除副本的记录。</translation>
+    </message>
+    <message>
+        <source>Stray replica</source>
+        <translation>stray 副本</translation>
+    </message>
+    <message>
+        <source>The broker renames a directory to -stray if the cluster metadata does not assign that replica to it. The directory stays on disk until you remove it.</source>
+        <translation>如果集群元数据没有把某个副本分配给该 broker，broker 会把其目录重命名为 -stray。该目录会一直保留，直到手动删除。</translation>
+    </message>
+    <message>
+        <source>The broker marked this replica of {topicPartition} as stray ({allocated}).</source>
+        <translation>broker 已把 {topicPartition} 的此副本标记为 stray（{allocated}）。</translation>
+    </message>
+    <message>
+        <source>The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost.</source>
+        <translation>broker 停机期间主题被删除、重新创建或重新分配，或主题 ID 丢失。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve these records, and retention never deletes them.</source>
+        <translation>broker 不提供这些记录，保留策略也不会删除它们。</translation>
+    </message>
+    <message>
+        <source>If you need the records, write the correct topic ID and rename the directory back. Otherwise delete it.</source>
+        <translation>如果需要这些记录，写入正确的主题 ID 并恢复目录名；否则删除该目录。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve the records in {dir}.</source>
+        <translation>broker 不提供 {dir} 中的记录。</translation>
+    </message>
+    <message>
+        <source>Partition without log segments</source>
+        <translation>没有日志段的分区</translation>
+    </message>
+    <message>
+        <source>The directory has no .log file, so the broker creates an empty log. Either the partition was being created or its segments were deleted.</source>
+        <translation>目录中没有 .log 文件，因此 broker 会创建空日志。该分区要么正在创建，要么日志段已被删除。</translation>
+    </message>
+    <message>
+        <source>The partition directory has no .log file.</source>
+        <translation>分区目录中没有 .log 文件。</translation>
+    </message>
+    <message>
+        <source>The partition was just created, or its files were deleted or not copied.</source>
+        <translation>分区刚刚创建，或其文件已被删除或未被复制。</translation>
+    </message>
+    <message>
+        <source>The replica continues with an empty log at offset {logStart}.</source>
+        <translation>该副本从偏移量 {logStart} 处的空日志继续。</translation>
+    </message>
+    <message>
+        <source>If the partition had data, restore it before startup.</source>
+        <translation>如果该分区原有数据，在启动前恢复。</translation>
+    </message>
+    <message>
+        <source>All .log files are missing. The remaining files show that the log held offsets {firstMissing} to at least {lastMissing}.</source>
+        <translation>所有 .log 文件均缺失。其余文件表明日志曾包含从 {firstMissing} 到至少 {lastMissing} 的偏移量。</translation>
+    </message>
+    <message>
+        <source>If this is a copy, copy it again with the .log files. Otherwise restore them from a replica or a backup before starting the broker.</source>
+        <translation>如果这是复制的目录，请连同 .log 文件重新复制。否则请在启动 broker 前从副本或备份恢复。</translation>
+    </message>
+    <message>
+        <source>All records of {dir} are missing from this replica.</source>
+        <translation>此副本缺少 {dir} 的全部记录。</translation>
+    </message>
+    <message>
+        <source>No partition here has a .log file: they were left out of the copy, or deleted.</source>
+        <translation>这里没有任何分区有 .log 文件：它们在复制时被遗漏，或已被删除。</translation>
+    </message>
+    <message>
+        <source>If this is a copy, copy it again with the .log files, which hold the records.</source>
+        <translation>如果这是一份拷贝，请连同保存记录的 .log 文件重新复制。</translation>
+    </message>
+    <message>
+        <source>If the broker lacks them too, keep it stopped and restore them from a backup, or from other replicas if there are any.</source>
+        <translation>如果 broker 上也没有这些文件，请保持其停止，并从备份恢复；如有其他副本，也可从副本恢复。</translation>
+    </message>
+    <message>
+        <source>All .log files were compressed, as {example}. The broker does not read such files.</source>
+        <translation>所有 .log 文件都被压缩了，例如 {example}。broker 不读取这类文件。</translation>
+    </message>
+    <message>
+        <source>The broker cannot read any record of {dir}.</source>
+        <translation>broker 无法读取 {dir} 的任何记录。</translation>
+    </message>
+    <message>
+        <source>Log segment replaced by a compressed file</source>
+        <translation>日志段被压缩文件取代</translation>
+    </message>
+    <message>
+        <source>The broker ignores files such as .log.gz. Their records are missing from the log.</source>
+        <translation>broker 忽略 .log.gz 之类的文件，因此日志中缺少其中的记录。</translation>
+    </message>
+    <message>
+        <source>A segment was compressed to {file}. The broker does not read such files.</source>
+        <translation>一个日志段被压缩为 {file}。broker 不读取这类文件。</translation>
+    </message>
+    <message>
+        <source>Consumers skip the records in these files.</source>
+        <translation>消费者会跳过这些文件中的记录。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} skip the records of a whole segment.</source>
+        <translation>{dir} 的消费者会跳过整个日志段的记录。</translation>
+    </message>
+    <message>
+        <source>Timestamp in the entry</source>
+        <translation>索引项中的时间戳</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log before the broker starts.</source>
+        <translation>在 broker 启动前根据日志重建索引。</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use the index without validating it and can return wrong offsets.</source>
+        <translation>按时间戳查找时直接使用该索引，不做校验，可能返回错误的偏移量。</translation>
+    </message>
+    <message>
+        <source>Retention and timestamp lookups use the modification time of the .log file as the segment&apos;s largest timestamp.</source>
+        <translation>保留策略和按时间戳查找会把 .log 文件的修改时间当作该日志段的最大时间戳。</translation>
+    </message>
+    <message>
+        <source>A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or mixed files from two replicas.</source>
+        <translation>Kafka 4.0.1 和 4.1.0 已修复的竞态条件（KAFKA-19407），或混用了两个副本的文件。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Timestamp lookups can skip the segment.</source>
+        <translation>日志段 {segment} 的时间索引以零结尾，broker 会将其读作 1970 年。按时间戳查找可能跳过该日志段。</translation>
+    </message>
+    <message>
+        <source>The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
+        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
+    </message>
+    <message>
+        <source>The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
+        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}（默认值）。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的记录。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Retention can delete the segment at its next check.</source>
+        <translation>日志段 {segment} 的时间索引以零结尾，broker 会将其读作 1970 年。保留策略可能在下次检查时删除该日志段。</translation>
+    </message>
+    <message>
+        <source>Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.</source>
+        <translation>若不重建索引，该日志段一旦成为最旧的日志段就会被保留策略删除。</translation>
+    </message>
+    <message>
+        <source>Retention counts the segment&apos;s age from {entryTimestamp} and can delete it too early.</source>
+        <translation>保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能过早将其删除。</translation>
+    </message>
+    <message>
+        <source>Time-based retention counts the segment&apos;s age from {entryTimestamp}, so it can keep this and all later segments too long.</source>
+        <translation>基于时间的保留策略从 {entryTimestamp} 起计算该日志段的存活时间，可能使它及之后的所有日志段保留过久。</translation>
+    </message>
+    <message>
+        <source>Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.</source>
+        <translation>时间索引有误：它止于 {entryTimestamp}，但日志段 {segment} 的有效批次都没有时间戳。</translation>
+    </message>
+    <message>
+        <source>Missing time index</source>
+        <translation>缺少时间索引</translation>
+    </message>
+    <message>
+        <source>Outside log recovery the broker replaces a missing .timeindex with an empty file. Retention then uses the modification time of the .log file, which copying can change.</source>
+        <translation>若不执行日志恢复，broker 只会用空文件代替缺失的 .timeindex。此后保留策略依据 .log 文件的修改时间，而复制可能改变该时间。</translation>
+    </message>
+    <message>
+        <source>Missing time index: segment {segment} has no .timeindex file, although it has a record from {maxTimestamp}.</source>
+        <translation>缺少时间索引：日志段 {segment} 有 {maxTimestamp} 的记录，却没有 .timeindex 文件。</translation>
+    </message>
+    <message>
+        <source>Index files were deleted or not copied.</source>
+        <translation>索引文件被删除或未被复制。</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log, preserving the modification time of the .log file.</source>
+        <translation>根据日志重建索引，并保持 .log 文件的修改时间不变。</translation>
+    </message>
+    <message>
+        <source>Normal: the empty active segment {segment} has no .timeindex file.</source>
+        <translation>正常：空的活跃段 {segment} 没有 .timeindex 文件。</translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.</source>
+        <translation>正常：日志段 {segment} 没有 .timeindex 文件，其中也未发现时间戳。</translation>
+    </message>
+    <message>
+        <source>The segment predates Kafka 0.10.1, or its empty time index was not copied.</source>
+        <translation>该日志段写于 Kafka 0.10.1 之前，或其空的时间索引未被复制。</translation>
+    </message>
+    <message>
+        <source>Empty time index</source>
+        <translation>时间索引为空</translation>
+    </message>
+    <message>
+        <source>A rolled segment&apos;s time index ends with its largest timestamp. If the index is empty, retention uses the modification time of the .log file instead.</source>
+        <translation>已滚动日志段的时间索引以其最大时间戳结尾。若索引为空，保留策略会改用 .log 文件的修改时间。</translation>
+    </message>
+    <message>
+        <source>Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.</source>
+        <translation>时间索引为空：日志段 {segment} 的时间戳最大为 {maxTimestamp}，却没有索引项。</translation>
+    </message>
+    <message>
+        <source>The broker recreated a missing .timeindex as an empty file.</source>
+        <translation>broker 把缺失的 .timeindex 重新创建成了空文件。</translation>
+    </message>
+    <message>
+        <source>Incomplete time index</source>
+        <translation>时间索引不完整</translation>
+    </message>
+    <message>
+        <source>Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, so the last entry, which retention relies on, may be missing.</source>
+        <translation>时间索引的每项为 12 字节。末尾有多余字节说明写入被中断，保留策略所依据的最后一项可能缺失。</translation>
+    </message>
+    <message>
+        <source>Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.</source>
+        <translation>日志段 {segment} 的时间索引不完整：大小为 {fileSize}，不是 12 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>A full disk or an interrupted copy.</source>
+        <translation>磁盘已满或复制被中断。</translation>
+    </message>
+    <message>
+        <source>Preallocated time index of the active segment</source>
+        <translation>活跃段的预分配时间索引</translation>
+    </message>
+    <message>
+        <source>The active segment&apos;s time index is preallocated with zeros and trimmed at a clean shutdown. If the clean shutdown file exists and the zeros remain, the broker dates the segment to 1970 and retention can delete it.</source>
+        <translation>活跃段的时间索引以零预分配，并在正常关闭时裁剪。若存在正常关闭标记文件而这些零仍在，broker 会认为该日志段属于 1970 年，保留策略可能将其删除。</translation>
+    </message>
+    <message>
+        <source>Rebuild the index and force log recovery at the next startup.</source>
+        <translation>重建索引，并在下次启动时强制执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.</source>
+        <translation>正常：活跃段的时间索引是预分配的（{indexSize}），以零结尾。</translation>
+    </message>
+    <message>
+        <source>Time index ends in zeros</source>
+        <translation>时间索引以零结尾</translation>
+    </message>
+    <message>
+        <source>The broker takes a segment&apos;s largest timestamp from its last time index entry. Zeros mean 1970, so time-based retention treats the segment as expired, however new its records are.</source>
+        <translation>broker 从时间索引的最后一项获取日志段的最大时间戳。零表示 1970 年，因此无论记录多新，基于时间的保留策略都会认为该日志段已过期。</translation>
+    </message>
+    <message>
+        <source>A manually created clean shutdown file, an interrupted segment swap, or a crash after the recovery point had passed the segment.</source>
+        <translation>手动创建了正常关闭标记文件、日志段替换被中断，或在恢复点越过该日志段后发生崩溃。</translation>
+    </message>
+    <message>
+        <source>Time index ends before its first timestamp</source>
+        <translation>时间索引末项早于首项</translation>
+    </message>
+    <message>
+        <source>Timestamps in a time index must increase. Retention and timestamp lookups treat the last one as the segment&apos;s largest.</source>
+        <translation>时间索引中的时间戳必须递增。保留策略和按时间戳查找都把最后一个当作日志段的最大时间戳。</translation>
+    </message>
+    <message>
+        <source>Corrupt time index in segment {segment}: its last timestamp, {entryTimestamp}, is earlier than its first, {firstTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引损坏：最后一个时间戳 {entryTimestamp} 早于第一个时间戳 {firstTimestamp}。</translation>
+    </message>
+    <message>
+        <source>Timestamps out of order in the time index</source>
+        <translation>时间索引中的时间戳乱序</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return wrong offsets.</source>
+        <translation>按时间戳查找使用二分查找，要求时间戳递增，否则可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, is out of order. %n entries are affected.</source>
+        <translation>
+            <numerusform>时间索引损坏：时间戳 {entryTimestamp} 乱序（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Offsets out of order in the time index</source>
+        <translation>时间索引中的偏移量乱序</translation>
+    </message>
+    <message>
+        <source>Offsets in a time index must not decrease. Appends to the active segment can fail if the offset of its last entry is too high.</source>
+        <translation>时间索引中的偏移量不得减小。若活跃段最后一项的偏移量过大，追加可能失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} to {offsetAfter}. %n entries are affected.</source>
+        <translation>
+            <numerusform>时间索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The last entry is beyond the log end offset, so appends and replication can fail.</source>
+        <translation>最后一个索引项超出了日志末端偏移量，追加和复制可能失败。</translation>
+    </message>
+    <message>
+        <source>Time index entry below the base offset</source>
+        <translation>时间索引项小于基准偏移量</translation>
+    </message>
+    <message>
+        <source>A segment has no offsets below its base offset. Timestamp lookups that use such an entry can return wrong offsets.</source>
+        <translation>日志段中不存在小于基准偏移量的偏移量。用到这类索引项的时间戳查找可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt time index: entry {entry} has offset {entryOffset}, but the segment starts at {segment}. %n entries are affected.</source>
+        <translation>
+            <numerusform>时间索引损坏：偏移量 {entryOffset} 小于基准偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Time index refers to a missing offset</source>
+        <translation>时间索引指向不存在的偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry records the offset at which a timestamp was first reached. If no batch contains that offset, the index is from another version of the segment.</source>
+        <translation>每个索引项记录首次达到某时间戳时的偏移量。若没有批次包含该偏移量，说明索引属于该日志段的另一个版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale time index: entry {entry} has offset {entryOffset}, which is not in segment {segment}. %n entries are affected.</source>
+        <translation>
+            <numerusform>时间索引已过时：偏移量 {entryOffset} 不在日志段 {segment} 中（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The index predates a truncation or log compaction.</source>
+        <translation>该索引生成于截断或日志压实之前。</translation>
+    </message>
+    <message>
+        <source>Time index does not match the log</source>
+        <translation>时间索引与日志不一致</translation>
+    </message>
+    <message>
+        <source>Each entry holds the largest timestamp so far and an offset in the batch that reached it. If the log disagrees, timestamp lookups can return wrong offsets.</source>
+        <translation>每个索引项记录到目前为止的最大时间戳，以及达到该时间戳的批次中的偏移量。若与日志不一致，按时间戳查找可能返回错误的偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Time index mismatch: entry {entry} has {entryTimestamp} for offset {entryOffset}, but the largest timestamp up to there is {logTimestamp}. %n entries are affected.</source>
+        <translation>
+            <numerusform>时间索引不匹配：{entryTimestamp} 与偏移量 {entryOffset} 不对应（索引项 {entry}，共 %n 项异常）。截至该批次的最大时间戳为 {logTimestamp}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A stale index from another version of the segment, or an edited log.</source>
+        <translation>索引已过时（属于该日志段的另一个版本），或日志被修改过。</translation>
+    </message>
+    <message>
+        <source>Time index ends too early</source>
+        <translation>时间索引末项过早</translation>
+    </message>
+    <message>
+        <source>Time-based retention uses a rolled segment&apos;s last time index entry. If that is older than the newest record, the segment can be deleted too early.</source>
+        <translation>基于时间的保留策略依据已滚动日志段的最后一个时间索引项。若它早于最新的记录，日志段可能被过早删除。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends too early: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引末项过早：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>The last entry was lost in a crash, or the index is older than the log.</source>
+        <translation>最后一个索引项在崩溃中丢失，或索引比日志旧。</translation>
+    </message>
+    <message>
+        <source>Time index ends too late</source>
+        <translation>时间索引末项过晚</translation>
+    </message>
+    <message>
+        <source>Time-based retention uses a segment&apos;s last time index entry. If that is newer than every record, this and all later segments can be kept too long.</source>
+        <translation>基于时间的保留策略依据日志段的最后一个时间索引项。若它晚于所有记录，该日志段及之后的所有日志段都可能保留过久。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} ends too late: at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
+        <translation>日志段 {segment} 的时间索引末项过晚：止于 {entryTimestamp}，而记录的最大时间戳为 {maxTimestamp}。</translation>
+    </message>
+    <message>
+        <source>The log was truncated without its index, or the index is corrupt.</source>
+        <translation>日志被截断而索引没有，或索引已损坏。</translation>
+    </message>
+    <message>
+        <source>Rebuild the transaction index from the log.</source>
+        <translation>根据日志重建事务索引。</translation>
+    </message>
+    <message>
+        <source>The broker uses the index to tell read_committed consumers which records to skip, without comparing it with the log.</source>
+        <translation>broker 依据该索引告知 read_committed 消费者应跳过哪些记录，不会与日志核对。</translation>
+    </message>
+    <message>
+        <source>Incomplete transaction index</source>
+        <translation>事务索引不完整</translation>
+    </message>
+    <message>
+        <source>Transaction index entries are 34 bytes long. An incomplete entry hides an aborted transaction from consumers and misaligns any entries appended after it.</source>
+        <translation>事务索引的每项为 34 字节。不完整的索引项会使消费者无从得知某个已中止的事务，并使之后追加的索引项错位。</translation>
+    </message>
+    <message>
+        <source>Incomplete transaction index in segment {segment}: its size, {fileSize}, is not a multiple of 34.</source>
+        <translation>日志段 {segment} 的事务索引不完整：大小为 {fileSize}，不是 34 字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>The broker appends the next aborted transaction after the trailing bytes, so all new entries are misread.</source>
+        <translation>broker 会把下一个已中止的事务追加在多余字节之后，导致所有新索引项被错误解析。</translation>
+    </message>
+    <message>
+        <source>Unknown transaction index version</source>
+        <translation>未知的事务索引版本</translation>
+    </message>
+    <message>
+        <source>Every entry must have version 0. The broker reads all entries at startup, and another version can make startup fail.</source>
+        <translation>每个索引项的版本都必须为 0。broker 启动时会读取所有索引项，其他版本可能导致启动失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: entry {entry} has version {version} instead of 0. %n entries are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：版本为 {version}，应为 0（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk corruption, or entries appended after an incomplete entry.</source>
+        <translation>磁盘数据损坏，或在不完整的索引项之后追加了索引项。</translation>
+    </message>
+    <message>
+        <source>Transaction index entry below the base offset</source>
+        <translation>事务索引项小于基准偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry refers to an ABORT marker in its own segment. An entry below the base offset triggers log recovery of the segment, which also deletes later producer snapshots.</source>
+        <translation>每个索引项对应本日志段中的一个 ABORT 标记。小于基准偏移量的索引项会触发该日志段的日志恢复，并删除之后的生产者快照。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index: entry {entry} ends at offset {lastOffset}, but the segment starts at {segment}. %n entries are affected.</source>
+        <translation>
+            <numerusform>事务索引损坏：最后偏移量 {lastOffset} 小于基准偏移量 {segment}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Transaction index out of order</source>
+        <translation>事务索引乱序</translation>
+    </message>
+    <message>
+        <source>Entries are sorted by the offset of their ABORT marker. An entry that is out of order is wrong or duplicated.</source>
+        <translation>索引项按 ABORT 标记的偏移量排序。乱序的索引项要么有误，要么重复。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：最后偏移量 {offsetAfter} 出现在最后偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Interrupted log recovery, or disk corruption.</source>
+        <translation>日志恢复被中断，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Invalid offset range in the transaction index</source>
+        <translation>事务索引中的偏移量范围无效</translation>
+    </message>
+    <message>
+        <source>A transaction cannot start after its ABORT marker. With such an entry, read_committed consumers can see aborted records.</source>
+        <translation>事务不可能在其 ABORT 标记之后才开始。存在这样的索引项时，read_committed 消费者可能读到已中止的记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt transaction index in segment {segment}: entry {entry} starts at offset {firstOffset}, after it ends at {lastOffset}. %n entries are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引损坏：第一个偏移量 {firstOffset} 大于最后偏移量 {lastOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Transaction index does not match the log</source>
+        <translation>事务索引与日志不一致</translation>
+    </message>
+    <message>
+        <source>read_committed consumers skip the records that the transaction index lists as aborted. A wrong entry can make them skip committed records.</source>
+        <translation>read_committed 消费者会跳过事务索引列为已中止的记录。错误的索引项可能使其跳过已提交的记录。</translation>
+    </message>
+    <message>
+        <source>First offset according to the log</source>
+        <translation>根据日志得出的第一个偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer {producerId} has no ABORT marker there. %n entries are affected. read_committed consumers can skip committed records.</source>
+        <translation>
+            <numerusform>事务索引有误：生产者 {producerId} 在偏移量 {lastOffset} 处没有 ABORT 标记（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The index predates a truncation or belongs to another log.</source>
+        <translation>该索引生成于截断之前，或属于其他日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: entry {entry} says that an aborted transaction starts at offset {firstOffset}, but it starts at {expectedFirstOffset}. %n entries are affected. read_committed consumers can skip committed records.</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {expectedFirstOffset}，而非 {firstOffset}（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Aborted transaction missing from the index</source>
+        <translation>索引中缺少已中止的事务</translation>
+    </message>
+    <message>
+        <source>Consumers learn about aborted transactions only from the transaction index. They read a transaction that is missing there as committed, without any error.</source>
+        <translation>消费者只能通过事务索引得知已中止的事务。索引中缺少的事务会被当作已提交读取，且不会报错。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The transaction index of segment {segment} lacks %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引缺少 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction.</source>
+        <translation>.txnindex 文件被删除、未被复制，或被日志压实错误地重写。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing transaction index: segment {segment} has %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>缺少事务索引：日志段 {segment} 有 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset} (%n entries affected). read_committed consumers see aborted records.</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {firstOffset}，而非 {indexedOffset}（共 %n 项异常）。read_committed 消费者会读到已中止的记录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Wrong last stable offset in the transaction index</source>
+        <translation>事务索引中的最后稳定偏移量有误</translation>
+    </message>
+    <message>
+        <source>An entry&apos;s last stable offset tells the broker when to stop searching for aborted transactions. If it is too high, some can be missed; if it is too low, the search only takes longer.</source>
+        <translation>broker 根据索引项的最后稳定偏移量决定何时停止查找已中止的事务。该值过大可能漏掉事务；过小只会使查找变慢。</translation>
+    </message>
+    <message>
+        <source>Last stable offset according to the log</source>
+        <translation>根据日志得出的最后稳定偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index in segment {segment}: entry {entry} has last stable offset {lastStableOffset} instead of {expectedLastStableOffset}. %n entries are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引有误：最后稳定偏移量为 {lastStableOffset}，应为 {expectedLastStableOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bug in an old Kafka version, or disk corruption.</source>
+        <translation>旧版 Kafka 的缺陷，或磁盘数据损坏。</translation>
+    </message>
+    <message>
+        <source>Transaction index entry beyond the last offset</source>
+        <translation>事务索引项超出最后偏移量</translation>
+    </message>
+    <message>
+        <source>Each entry refers to an ABORT marker in its own segment. An entry beyond the last offset is from another version of the segment.</source>
+        <translation>每个索引项对应本日志段中的一个 ABORT 标记。超出最后偏移量的索引项属于该日志段的另一个版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stale transaction index: entry {entry} has offset {lastOffset}, but segment {segment} has no offset above {segmentLastOffset}. %n entries are affected.</source>
+        <translation>
+            <numerusform>事务索引已过时：它指向偏移量 {lastOffset}，但日志段 {segment} 没有大于 {segmentLastOffset} 的偏移量（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Empty transaction index</source>
+        <translation>事务索引为空</translation>
+    </message>
+    <message>
+        <source>A segment without aborted transactions needs no transaction index. An empty file is harmless.</source>
+        <translation>没有已中止事务的日志段不需要事务索引，空文件无害。</translation>
+    </message>
+    <message>
+        <source>Normal: the transaction index of segment {segment} is empty.</source>
+        <translation>正常：日志段 {segment} 的事务索引为空。</translation>
+    </message>
+    <message>
+        <source>Log recovery found no aborted transactions.</source>
+        <translation>日志恢复未发现已中止的事务。</translation>
+    </message>
+    <message>
+        <source>To be deleted locally: it is in tiered storage and exceeds %1.</source>
+        <translation>从本地删除：已在分层存储中，且超出 %1。</translation>
+    </message>
+    <message>
+        <source>Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes.</source>
+        <translation>保留，直到上传完成且超出 local.retention.ms 或 local.retention.bytes。</translation>
+    </message>
+    <message>
+        <source>To be deleted: it ends below the log start offset %1.</source>
+        <translation>将删除：其所有偏移量都小于日志起始偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>To be deleted: the log has at least %1 (retention.bytes) without it.</source>
+        <translation>将删除：删除后日志大小仍不低于 retention.bytes %1。</translation>
+    </message>
+    <message>
+        <source>To be deleted: it has no timestamps, and its .log file was last modified at %1, more than %2 ago (retention.ms).</source>
+        <translation>将删除：没有时间戳，其 .log 文件最后修改于 %1，已超过 retention.ms %2。</translation>
+    </message>
+    <message>
+        <source>To be deleted: its largest timestamp is %1, more than %2 ago (retention.ms).</source>
+        <translation>将删除：最大时间戳为 %1，已超过 retention.ms %2。</translation>
+    </message>
+    <message>
+        <source>Retained: an empty active segment is never deleted.</source>
+        <translation>不删除：空的活跃段从不删除。</translation>
+    </message>
+    <message>
+        <source>Retained: it is due for deletion, but extends beyond the high watermark %1.</source>
+        <translation>保留：已满足删除条件，但超出了高水位 %1。</translation>
+    </message>
+    <message>
+        <source>Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.</source>
+        <translation>不删除：之前的日志段 %1 被保留，而删除在第一个被保留的日志段处停止。</translation>
+    </message>
+    <message>
+        <source>Retained until the next upload: it exceeds local retention, but is not completely in tiered storage.</source>
+        <translation>保留到下次上传：已超出本地保留限制，但尚未完整上传到分层存储。</translation>
+    </message>
+    <message>
+        <source>Exceeds local retention, so it is deleted once uploaded. This log dir has no readable record of its uploads.</source>
+        <translation>已超出本地保留限制，上传后即被删除。此日志目录中没有可读的上传记录。</translation>
+    </message>
+    <message>
+        <source>Retained: cleanup.policy is empty, so nothing is deleted by time or size.</source>
+        <translation>保留：cleanup.policy 为空，不会按时间或大小删除。</translation>
+    </message>
+    <message>
+        <source>Retained: there is no time or size limit.</source>
+        <translation>不删除：时间和大小都没有限制。</translation>
+    </message>
+    <message>
+        <source>Retained: the cleanup policy is compact only, so only segments below the log start offset are deleted.</source>
+        <translation>不删除：只启用了压实；只有在日志起始偏移量之前结束的日志段才会删除。</translation>
+    </message>
+    <message>
+        <source>Retained: retention does not apply to a stray partition.</source>
+        <translation>保留：保留策略不作用于 stray 分区。</translation>
+    </message>
+    <message>
+        <source>Topic retention does not apply to the metadata log; its segments are deleted based on snapshots.</source>
+        <translation>主题的保留策略不适用于元数据日志；其日志段依据快照删除。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: it has no timestamps, and its .log file was last modified at %2.</source>
+        <translation>%1 之前不删除：它不含时间信息，其 .log 最后写入于 %2。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: its largest timestamp, %2, is in the future and blocks the deletion of all later segments.</source>
+        <translation>%1 之前不删除：其最新记录的时间 %2 在未来，并使其后的所有日志段都无法删除。</translation>
+    </message>
+    <message>
+        <source>Retained until %1: its largest timestamp is %2.</source>
+        <translation>%1 之前不删除：其最新记录的时间为 %2。</translation>
+    </message>
+    <message>
+        <source>Retained for an unknown time: this segment or an earlier one has no timestamp.</source>
+        <translation>不删除，期限未知：此日志段或之前的某个日志段没有时间戳。</translation>
+    </message>
+    <message>
+        <source>Retained: without it the log would be smaller than %1 (retention.bytes).</source>
+        <translation>不删除：删除后日志大小将低于 retention.bytes %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>As of %1, retention deletes nothing: all %n segments are retained.</source>
+        <translation>
+            <numerusform>在 %1，保留策略不删除任何内容：全部 %n 个日志段都保留。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %).</source>
+        <translation>
+            <numerusform>在 %1，保留策略会删除 %n 个日志段中的 %2 个，即 %4 字节中的 %3 字节（%5 %）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The active segment rolls at the next write once it has grown by %1, segment.ms (%2) has passed, or an index is full.</source>
+        <translation>活跃段在追加时滚动：再写入 %1、超过 segment.ms（%2）或索引已满。</translation>
+    </message>
+    <message>
+        <source>The active segment rolls at the next write once it has grown by %1, a timestamp is after %2, or an index is full.</source>
+        <translation>活跃段在追加时滚动：再写入 %1、时间戳晚于 %2 或索引已满。</translation>
+    </message>
+    <message>
+        <source>Rolled by size: it had %1 bytes, and %2 more would have exceeded segment.bytes (%3).</source>
+        <translation>按大小滚动：已有 %1 字节，再加 %2 字节会超过 segment.bytes %3。</translation>
+    </message>
+    <message>
+        <source>Rolled by time: the next batch was %1 newer than the first one, more than segment.ms (%2).</source>
+        <translation>按时间滚动：下一个批次比第一个批次新 %1，超过 segment.ms %2。</translation>
+    </message>
+    <message>
+        <source>Rolled because an index was full: %1 entries in the offset index, %2 in the time index, with segment.index.bytes %3.</source>
+        <translation>因索引已满而滚动：偏移量索引有 %1 个索引项，时间索引有 %2 个，segment.index.bytes 为 %3。</translation>
+    </message>
+    <message>
+        <source>Rolled because the next offset was more than 2147483647 above the base offset.</source>
+        <translation>因下一个偏移量比基准偏移量大 2147483647 以上而滚动。</translation>
+    </message>
+    <message>
+        <source>Log compaction has rewritten this segment, so the reason for the roll is unknown.</source>
+        <translation>日志压实已重写此日志段，因此滚动原因未知。</translation>
+    </message>
+    <message>
+        <source>These settings do not explain the roll; segment.bytes below %1 or segment.ms below %2 would.</source>
+        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 或 segment.ms 低于 %2 才能解释。</translation>
+    </message>
+    <message>
+        <source>These settings do not explain the roll; segment.bytes below %1 would.</source>
+        <translation>按这些设置，没有规则能解释这次滚动；segment.bytes 低于 %1 才能解释。</translation>
+    </message>
+    <message>
+        <source>Nothing was appended after the roll, so its reason is not known.</source>
+        <translation>滚动之后没有追加任何内容，因此原因未知。</translation>
+    </message>
+    <message>
+        <source>There is no %1, so reading starts at position 0.</source>
+        <translation>没有 %1，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message>
+        <source>%1 has no entries, so reading starts at position 0.</source>
+        <translation>%1 没有索引项，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message>
+        <source>The first entry of %1 is already above offset %2, so reading starts at position 0.</source>
+        <translation>%1 的第一个索引项已大于偏移量 %2，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at position %5. The search took %n comparisons.</source>
+        <translation>
+            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不大于偏移量 %3 的最后一项：偏移量 %4，物理位置 %5。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker selects entry %1 of %2, which has a negative position, so the lookup fails.</source>
+        <translation>broker 选中 %2 的索引项 %1，其物理位置为负，因此查找失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker reads from position %1, skips %n batches and finds the target in the batch at position %2.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次；物理位置 %2 处的批次达到目标。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Scanning from position %1, the broker skips %n batches and fails at position %2, where there is no valid batch.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，在物理位置 %2 处失败：该处没有有效批次。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Scanning from position %1, the broker skips %n batches and reaches the end of the data at position %2 without a match.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，直到物理位置 %2 处的数据末尾仍未找到目标。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The batch at position %1 should contain the target, but its records cannot be read.</source>
+        <translation>目标应在物理位置 %1 处的批次中，但无法读取该批次的记录。</translation>
+    </message>
+    <message>
+        <source>Its first record at or after %1 has offset %2 and timestamp %3.</source>
+        <translation>其中不早于 %1 的第一条记录的偏移量是 %2，时间戳是 %3。</translation>
+    </message>
+    <message>
+        <source>The record with offset %1 is in the batch at position %2.</source>
+        <translation>偏移量 %1 的记录在物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>There is no record with offset %1; the next one is offset %2, in the batch at position %3.</source>
+        <translation>没有偏移量 %1 的记录；下一条是偏移量 %2，在物理位置 %3 处的批次中。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is below the log start offset %2, so the broker reports it as out of range.</source>
+        <translation>偏移量 %1 低于日志起始偏移量 %2：broker 会报告偏移量超出范围。</translation>
+    </message>
+    <message>
+        <source>That segment ends before offset %1, so the broker continues with segment %2.</source>
+        <translation>该日志段中没有批次达到偏移量 %1，因此 broker 继续查找日志段 %2。</translation>
+    </message>
+    <message>
+        <source>No segment has a timestamp of %1 or later, so the broker finds nothing.</source>
+        <translation>没有日志段的最大时间戳达到 %1，因此 broker 什么也找不到。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment %1 is the first that reaches %3: its largest timestamp is %2. The broker skips %n earlier segments.</source>
+        <translation>
+            <numerusform>日志段 %1 是最大时间戳 %2 不早于 %3 的第一个日志段；跳过 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment %1 is the first that reaches %3. Its time index has no timestamp, so the broker uses the modification time of its .log file, %2. It skips %n earlier segments.</source>
+        <translation>
+            <numerusform>日志段 %1 的时间索引没有时间戳，因此以 .log 的修改时间为准：%2，不早于 %3；跳过 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has no entries, so the segment is searched from its start.</source>
+        <translation>%1 没有索引项，因此从日志段的开头查找。</translation>
+    </message>
+    <message>
+        <source>There is no %1, so the segment is searched from its start.</source>
+        <translation>没有 %1，因此从日志段的开头查找。</translation>
+    </message>
+    <message>
+        <source>The first entry of %1 is already later than %2, so the segment is searched from its start.</source>
+        <translation>%1 的第一个索引项已晚于 %2，因此从日志段的开头查找。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset %5. The search took %n comparisons.</source>
+        <translation>
+            <numerusform>经过 %n 次比较，broker 选中 %2 的索引项 %1，即不晚于 %3 的最后一项：时间戳 %4，偏移量 %5。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log has no such record, so an index gives the broker a wrong result.</source>
+        <translation>完整扫描未找到这样的记录：索引使 broker 得到错误结果。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is in the batch at position %2 of segment %3, beyond the point where the broker fails.</source>
+        <translation>越过 broker 失败之处继续扫描，可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>An index misleads the broker. The right answer is offset %1, in the batch at position %2 of segment %3.</source>
+        <translation>完整扫描可找到偏移量 %1，在日志段 %3 物理位置 %2 处的批次中：索引使 broker 得到错误结果。</translation>
+    </message>
+    <message>
+        <source>The files still contain offset %1, in the batch at position %2 of segment %3.</source>
+        <translation>文件中仍有偏移量 %1，在日志段 %3 物理位置 %2 处的批次中。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.</source>
+        <translation>偏移量 %1 是控制记录 %2，在物理位置 %3 处的批次中；消费者永远不会收到它。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it occupies an offset, but consumers never receive it.</source>
+        <translation>偏移量 %1 是生产者 %3（Epoch %4）的 %2 标记，在物理位置 %5 处的批次中；它占用一个偏移量，但消费者永远不会收到它。</translation>
+    </message>
+    <message>
+        <source>The segment file is named %1, but its records start at offset %2.</source>
+        <translation>日志段文件名为 %1，但其记录从偏移量 %2 开始。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has offsets that do not fit its file name, and the broker cannot fix that by splitting it.</source>
+        <translation>日志段 %1 中有与其文件名不符的偏移量，broker 无法通过拆分来解决。</translation>
+    </message>
+    <message>
+        <source>Splitting segment %1 fails at position %2, where there is no valid batch.</source>
+        <translation>拆分日志段 %1 在物理位置 %2 处失败，该处没有有效批次。</translation>
+    </message>
+    <message>
+        <source>Segment %1 is split because its relative offsets overflow.</source>
+        <translation>日志段 %1 的相对偏移量溢出，因此被拆分。</translation>
     </message>
 </context>
 <context>
@@ -21552,7 +23464,7 @@
     </message>
     <message>
         <source>not a Kafka file</source>
-        <translation>不是 Kafka 文件</translation>
+        <translation>不是 Kafka 的文件</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -21584,7 +23496,7 @@
     </message>
     <message>
         <source>entry</source>
-        <translation>表项</translation>
+        <translation>索引项</translation>
     </message>
     <message>
         <source>file</source>
@@ -21604,7 +23516,7 @@
     </message>
     <message>
         <source>no batch</source>
-        <translation>非批次数据</translation>
+        <translation>不是批次</translation>
     </message>
     <message>
         <source>offset index</source>
@@ -21648,7 +23560,7 @@
     </message>
     <message>
         <source>zeros</source>
-        <translation>全零字节</translation>
+        <translation>全是零</translation>
     </message>
 </context>
 <context>
@@ -22321,7 +24233,7 @@
     </message>
     <message>
         <source>Wrong results</source>
-        <translation>结果错误</translation>
+        <translation>返回错误数据</translation>
     </message>
     <message>
         <source>Degraded</source>
@@ -22596,7 +24508,7 @@
     </message>
     <message>
         <source>WRONG RESULTS</source>
-        <translation>结果错误</translation>
+        <translation>返回错误数据</translation>
     </message>
     <message>
         <source>DEGRADED</source>
@@ -24935,7 +26847,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>control</source>
-        <translation>控制</translation>
+        <translation>控制批次</translation>
     </message>
     <message numerus="yes">
         <source>%Ln record(s), %1</source>
@@ -26410,7 +28322,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>wrong results</source>
-        <translation>结果错误</translation>
+        <translation>返回错误数据</translation>
     </message>
     <message>
         <source>degraded</source>

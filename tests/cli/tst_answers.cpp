@@ -33,7 +33,8 @@ private Q_SLOTS:
         table.add({{words("longer"), {}, {}}});
         table.add({{words("c"), words("x"), count(3)}});
         table.keepFirst(2);
-        QCOMPARE(core::sheetText({.answer = {core::sentence("Yes.")}, .tables = {table, {}}}, false, "ask for more"),
+        QCOMPARE(core::sheetText({.answer = {core::sentence("Yes.")}, .tables = {table, {}}}, false,
+                                 core::sentence("ask for more")),
                  std::string("Yes.\n\nNAME    RECORDS\na         1,500\nlonger        -\nand 1 more; ask for more\n"));
     }
 
@@ -78,7 +79,7 @@ private Q_SLOTS:
             QVERIFY2(std::ranges::count(out, '\n') <= 15 && !holds(out, "events-1"), out.c_str());
             QVERIFY(holds(output({command, dir + "/events-1"}), "egment 0"));
         }
-        QVERIFY(holds(output({"preview", dir}), "29 partitions load without a loss"));
+        QVERIFY(holds(output({"preview", dir}), "29 partitions load without loss"));
     }
 
     void aShareGroupIsListedOnce()

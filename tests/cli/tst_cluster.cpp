@@ -273,7 +273,7 @@ private Q_SLOTS:
         const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});
         QString report = QString::fromStdString(
             merged({}, {"--json", stored + "/host1.jsonl", stored + "/host2.jsonl", stored + "/host3.jsonl"}).out);
-        QVERIFY(report.contains(u"do not show whether a transaction changes its outcome"));
+        QVERIFY(report.contains(u"will say whether this changes the outcome of a transaction"));
         report.replace(u"/tmp/seglens-0.2"_s, u"hosts"_s);
         QCOMPARE(HostBench::followRepairs(test::Json::parse(report.toStdString())["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(HostBench::run("check --json files").json()["steps"]), std::string());

@@ -86,7 +86,7 @@ private Q_SLOTS:
     {
         const std::string file = littleLog("clean") + "/log-0/00000000000000000020.log";
         QVERIFY(mentions(check({file}).out, "No problems found in the selected files."));
-        QVERIFY(mentions(check({file, "--depth", "glance"}).out, "Batches were not read"));
+        QVERIFY(mentions(check({file, "--depth", "glance"}).out, "were read, not the batches"));
     }
 
     void infoReadsTheCheckpointsOfEachBroker()

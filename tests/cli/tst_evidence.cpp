@@ -111,13 +111,13 @@ private Q_SLOTS:
         const auto row = [](const char* name, const char* problems, const char* words) {
             QTest::newRow(name) << QByteArray(problems) << QByteArray(words);
         };
-        row("probe-kills-the-recovery", "fatal killed-in-recovery", "2 starts in a row were stopped from outside");
+        row("probe-kills-the-recovery", "fatal killed-in-recovery", "stopped from outside during 2 startups in a row");
         row("tmp-cleaner-took-a-segment", "fatal removed-below-tmp", "move the log directory out of /tmp");
         row("static-quorum-without-voters", "fatal quorum-voters-missing", "controller.quorum.voters=1@HOST:PORT");
         row("follower-ahead-of-its-leader", "fatal truncation-refused", "2051 to 2390, which are up to 340 records");
         row("cleaner-died-offsets-topic-huge", "degraded cleaner-buffer-too-small", "18,012 records for 120 keys");
         row("min-isr-above-replicas", "degraded topic-min-isr-unreachable", "No group can join or commit");
-        row("corrupt-index-found", "", "the index ends in zeros, which read as the base offset 254473");
+        row("corrupt-index-found", "", "the index of segment 254473 still ends in preallocated zeros");
     }
 
     void publicReports()
@@ -139,7 +139,7 @@ private Q_SLOTS:
              {std::vector{top + "/dir", top + "/server.log"}, {top + "/server.log", top + "/dir"}, {top}, {archive}}) {
             const Told told(paths);
             QCOMPARE(told.problems.c_str(), "fatal removed-below-tmp");
-            QVERIFY2(mentions(told.screen, "Kafka 3.9.2") && mentions(told.screen, "The files agree"),
+            QVERIFY2(mentions(told.screen, "Kafka 3.9.2") && mentions(told.screen, "The files confirm this"),
                      told.screen.c_str());
             std::vector<std::string> report = {"report", "-o", "-"};
             report.insert(report.end(), paths.begin(), paths.end());
@@ -974,7 +974,7 @@ private Q_SLOTS:
                     "offset 254473",
                     reported("corrupt-index-found")})
                 .out;
-        QVERIFY2(mentions(out, "rebuild the index themselves") && mentions(out, "it is not corruption") &&
+        QVERIFY2(mentions(out, "rebuild the index themselves") && mentions(out, "it does not mean corruption") &&
                      mentions(out, "idx-zero-tail-active"),
                  out.c_str());
     }

@@ -232,7 +232,7 @@ private Q_SLOTS:
         QVERIFY(mentions(with("retention.ms=-1"), "The largest topic is orders"));
         QVERIFY(mentions(with("retention.ms=-1"), "so nothing is deleted"));
         QVERIFY(mentions(with("retention.bytes=1048576"), "lets each partition keep 1.0 MiB"));
-        QVERIFY(mentions(with("cleanup.policy=compact"), "neither time nor size"));
+        QVERIFY(mentions(with("cleanup.policy=compact"), "retention does not limit it"));
     }
 
     void aDeletionBetweenTwoRenames()

@@ -106,7 +106,7 @@ private Q_SLOTS:
     {
         take("controllers", "nodes");
         QCOMPARE(run("check nodes/healthy").exitCode, 0);
-        QVERIFY(mentions(onlyTitle("nodes/started"), "All topics will be gone"));
+        QVERIFY(mentions(onlyTitle("nodes/started"), "All topics will be lost"));
         QCOMPARE(follow(problems("nodes/started").at(0)), "");
         const std::string log = "/__cluster_metadata-0/00000000000000000000.log";
         QVERIFY(readFile("nodes/started/controller" + log) == readFile("nodes/healthy/controller" + log));

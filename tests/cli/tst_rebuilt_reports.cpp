@@ -37,7 +37,7 @@ private Q_SLOTS:
         };
         row("tombstones-stay", "info deleted-keys-stay", "although delete.retention.ms is 100 ms");
         row("empty-value-is-no-tombstone", "info deleted-keys-stay", "send a real null value");
-        row("compaction-ate-the-queue", "info group-behind-cleaner", "its commit of offset 500 and offset 11700");
+        row("compaction-ate-the-queue", "info group-behind-cleaner", "its committed offset 500 and offset 11700");
         row("deleted-topic-returns", "info topic-came-back", "auto.create.topics.enable=false");
         row("delete-topic-disabled", "info topic-deletion-disabled", "delete.topic.enable=true");
         row("long-name-delete", "fatal file-name-too-long", "move the directories of that topic");
@@ -99,8 +99,7 @@ private Q_SLOTS:
             const std::string_view name = path;
             const CliRun run = runCli({"check", fixture("reports/healthy-control-" + std::string(name.substr(0, 1))) +
                                                     std::string(name.substr(1))});
-            QVERIFY2(run.exitCode == 0 && !mentions(run.out, "may still explain") &&
-                         std::ranges::count(run.out, '\n') <= 5,
+            QVERIFY2(run.exitCode == 0 && !mentions(run.out, "may explain") && std::ranges::count(run.out, '\n') <= 5,
                      run.out.c_str());
         }
     }

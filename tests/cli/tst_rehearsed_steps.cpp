@@ -358,7 +358,7 @@ private Q_SLOTS:
         const ClusterBench bench("healthy-base", {"tx-0"});
         overwrite(logOf(replicaOf(3, "tx-0"), 0), 4096, healthyBytes(3, "tx-3").substr(4096, 4096));
         fs::remove(logOf(replicaOf(1, "tx-0"), 0));
-        VERIFY_SAYS(bench.screen(), "different records at offset 20, and no third one decides");
+        VERIFY_SAYS(bench.screen(), "different records at offset 20, and there is no third replica to decide");
         QCOMPARE(bench.run(std::string("repair --yes ") + kPaths).exitCode, 4);
         QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
     }

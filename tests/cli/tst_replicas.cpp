@@ -192,7 +192,7 @@ private Q_SLOTS:
             "3000 to 3019 on broker 1|intact on brokers 2 and 3");
         add("b2-moved-aside-cold", "orders-0", "replica-absent loss;",
             "can discard|200 acknowledged|broker 2 can be elected");
-        add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "Together the replicas are whole");
+        add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "intact on at least one replica");
         add("d-torn-tails", "orders-0", "replica-incomplete loss;", "can discard 300 acknowledged|intact on broker 3");
         add("e-offsets-flip", "__consumer_offsets-1", "replica-incomplete wrong;",
             "billing and shipping|NOT_COORDINATOR");
@@ -593,10 +593,10 @@ private Q_SLOTS:
             const CliRun run = with(drill + "/kafka-3");
             QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) &&
                          mentions(run.out, "replicas of broker 3 are absent") &&
-                         !mentions(run.out + run.err, "holds no Kafka data"),
+                         !mentions(run.out + run.err, "contains no Kafka data"),
                      (run.out + run.err).c_str());
             const CliRun other = with(unmounted.path().toStdString());
-            QVERIFY2(other.exitCode == 3 && mentions(other.out + other.err, "holds no Kafka data"),
+            QVERIFY2(other.exitCode == 3 && mentions(other.out + other.err, "contains no Kafka data"),
                      (other.out + other.err).c_str());
         }
     }

@@ -138,7 +138,7 @@ private Q_SLOTS:
             const std::string page = test::asText(test::readFile(root + name));
             std::size_t at = 0;
             for (const char* const part : {">300 missing<", ">100 missing<", ">200 at risk<", ">300 at risk<",
-                                           "orders-0, 8500 to 8799", "All saved", "seglens repair "}) {
+                                           "orders-0, 8500 to 8799", "The repair fixes this", "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }

@@ -198,14 +198,14 @@ private Q_SLOTS:
         };
         copy("d/orders-0", "fix");
         QCOMPARE(refused("fix d/prices-0", "its topic_id is"), "");
-        QCOMPARE(refused("d/orders-0 fix", "is a partition of a log dir"), "");
+        QCOMPARE(refused("d/orders-0 fix", "is inside a log dir"), "");
         fs::remove("fix/partition.metadata");
         QCOMPARE(refused("fix d/prices-0", "no batch in common"), "");
         fs::rename("fix", "orders-1");
         QCOMPARE(refused("orders-1 d/orders-0", "its partition is orders-1"), "");
 
         copy("d", "e");
-        QCOMPARE(refused("e/orders-0 d/orders-0", "is a partition of a log dir"), "");
+        QCOMPARE(refused("e/orders-0 d/orders-0", "is inside a log dir"), "");
         for (const std::string key : {"cluster.id=", "node.id=", "directory.id="}) {
             replaceIn("e/meta.properties", key, key + "7");
             QCOMPARE(refused("e d", key.substr(0, key.size() - 1).c_str()), "");

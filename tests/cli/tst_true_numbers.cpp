@@ -79,7 +79,7 @@ private Q_SLOTS:
         }
         const OnDisk disk(files);
         std::vector<std::string> command = {"salvage", disk.orders, "--output", disk.home + "/copy", "--dry-run"};
-        VERIFY_SAYS(runCli(command).out, "lost: 40 records of batches that repeat offsets before 100");
+        VERIFY_SAYS(runCli(command).out, "lost: 40 records in batches that repeat offsets before 100");
         command.emplace_back("--json");
         VERIFY_SAYS(runCli(command).out, "\"records\":40");
         VERIFY_SAYS(runCli({"check", disk.logs}).out, "       seglens ");
@@ -199,8 +199,10 @@ private Q_SLOTS:
         const std::string out = runCli({"check", OnDisk(files).logs, "--config", "retention.bytes=10240", "--config",
                                         "segment.bytes=10240", "--json"})
                                     .out;
-        VERIFY_SAYS(out, "Each of its 3 partitions may hold that limit plus a segment of 10240 bytes, which makes "
-                         "61440 bytes. The largest is orders-1.");
+        VERIFY_SAYS(
+            out,
+            "That limit applies to each of its 3 partitions, plus a segment of 10240 bytes, so the topic can reach "
+            "61440 bytes. The largest partition is orders-1.");
         QCOMPARE(out.find("\"id\":\"retention-size-exceeded\""), out.rfind("\"id\":\"retention-size-exceeded\""));
     }
 

@@ -158,7 +158,7 @@ std::vector<Question> aboutIndexes()
          timeIndexThatFalls,
          check(),
          finding("wrong", "tidx-offset-decreasing", at("0", ".timeindex") + " position 24"),
-         {"Corrupt time index: offset 9 follows offset 14"}},
+         {"the offsets go back from 14 to 9"}},
         {{22},
          "an empty active segment without index",
          emptySegmentWithoutIndex,
@@ -182,7 +182,7 @@ std::vector<Question> aboutIndexes()
          timesOutOfOrder,
          byTime,
          {},
-         {"1  Segment 0 is the first whose largest timestamp",
+         {"1  Segment 0 is the first that reaches",
           "has offset 12 and timestamp 2023-11-14 22:14:22.000 UTC"}},
         {{26},
          "offsets of the largest timestamp by two rules",
@@ -212,7 +212,7 @@ std::vector<Question> aboutDamage()
          garbageRecoveryPoints,
          check(),
          finding("degraded", "ck-malformed", "recovery-point-offset-checkpoint position "),
-         {"Malformed line 3 in recovery-point-offset-checkpoint: ", "1#7"}},
+         {"recovery-point-offset-checkpoint is malformed at line 3. ", "1#7"}},
         {{32},
          "partition.metadata is gone",
          missingTopicId,
@@ -423,7 +423,7 @@ void TestUserCases::answers()
         }
     }
     if (std::ranges::count(kNormalStates, question.cases.front()) > 0) {
-        QVERIFY(runCli(command).out.find(" normal state") != std::string::npos);
+        QVERIFY(runCli(command).out.find(" minor detail") != std::string::npos);
     }
     if (question.first == "No problems found.") {
         QVERIFY(runCli(command).out.find("\nNo problems found.") != std::string::npos);

@@ -449,7 +449,7 @@ private Q_SLOTS:
         QCOMPARE(comparisons.size(), 8U);
         page.click(page.diagram(), comparisons[1].box.center());
         QCOMPARE(page.shown(), u"1209 .index 66"_s);
-        VERIFY_SAYS(page.effect(), "comparison 2: entry 66 has 1814, not below the target");
+        VERIFY_SAYS(page.effect(), "step 2: entry 66 has 1814, which is at or above the target");
         QVERIFY(page.diagram()->notes().isEmpty());
         page.press(page.child<QLineEdit>(), Qt::Key_Down);
         QCOMPARE(page.shown(), u"1209 .index 33"_s);
@@ -460,7 +460,7 @@ private Q_SLOTS:
         page.lookUp(u"1325"_s);
         VERIFY_SAYS(page.diagram()->notes().value(0), "skips 2 batch");
         QCOMPARE(page.diagram()->notes().value(1), u"1325 is here"_s);
-        VERIFY_SAYS(page.effect(), "A scan without indexes gives the same result");
+        VERIFY_SAYS(page.effect(), "Reading the log without its indexes gives the same result");
         QCOMPARE(page.selected().offset, core::Offset{1325});
         page.lookUp(u"2409"_s);
         VERIFY_SAYS(page.effect(), "Its transaction was aborted");

@@ -9,7 +9,7 @@ constexpr const char* kCopiedFromOldCluster = CORE_TEXT("core", "These files wer
 constexpr FixSpec kPrepareFirst{
     RepairVerb::Propose, false,
     CORE_TEXT("core", "Prepare the new cluster before it starts on the old files. seglens check lists the steps.")};
-constexpr StepSpec kCheckAdoption{CORE_TEXT("core", "Check again, for the next steps."), "{check}"};
+constexpr StepSpec kCheckAdoption{CORE_TEXT("core", "Check again to get the next steps."), "{check}"};
 constexpr StepSpec kStopNewCluster{CORE_TEXT("core", "Stop all brokers of the new cluster, or keep them stopped.")};
 
 const std::initializer_list<FactSpec> kAdoptionFacts = {
@@ -49,19 +49,19 @@ const CheckRow kAdoptionRows[] = {
                                     "The partition.metadata of {partition} has the topic ID of the old cluster.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The broker sets the directory aside, and the topic is empty."),
+              .inService = CORE_TEXT("core", "The broker renames the directory to -stray, and the topic is empty."),
               .fix = kPrepareFirst,
               .consequence = {CORE_TEXT("core", "The new cluster would not serve the old records of {partition}.")}},
      .variants = {{.variant = "missing",
                    .message = {CORE_TEXT("core", "The metadata of the new cluster has no partition {partition}.")}}}},
-    {.info = {"adopt-producer-id", Depth::Walk, CORE_TEXT("core", "Old producer IDs will be given out again"),
-              CORE_TEXT("core", "A new cluster counts producer IDs from 0. The broker takes the batches of a new "
-                                "producer for duplicates of the old producer with that ID."),
+    {.info = {"adopt-producer-id", Depth::Walk, CORE_TEXT("core", "Old producer IDs will be reused"),
+              CORE_TEXT("core", "A new cluster assigns producer IDs from 0 again. The broker then mistakes a new "
+                                "producer's batches for duplicates from the old producer with that ID."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have producer IDs up to {producerId}, and "
-                                            "the new cluster gives out {nextProducerId} next.")},
+     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have producer IDs up to {producerId}, but "
+                                            "the new cluster will assign ID {nextProducerId} next.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker acknowledges new batches and drops them as duplicates."),
@@ -122,7 +122,7 @@ const CheckRow kAdoptionRows[] = {
                                             "incomplete or unreadable.")},
               .consequence = {CORE_TEXT("core", "The new cluster would lack records of {partition} where the old files "
                                                 "are not intact.")},
-              .steps = {{CORE_TEXT("core", "Repair the old files first, as their own check says."), "{checkOld}"},
+              .steps = {{CORE_TEXT("core", "First run seglens check on the old files, and repair them."), "{checkOld}"},
                         kCheckAdoption}},
              {.variant = "scrubbed",
               .message = {CORE_TEXT("core", "{source} was scrubbed, so its records are filler.")},
@@ -138,8 +138,9 @@ const CheckRow kAdoptionRows[] = {
              {.variant = "occupied",
               .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Keep the clients away. Save the new records if you need them, then delete the "
-                                        "new topic and check again. Or adopt the old files into an unused cluster.")},
+                      CORE_TEXT("core",
+                                "Do not let clients connect. Save the new records if you need them, then delete the "
+                                "new topic and check again. Or adopt the old files into an unused cluster.")},
               .consequence = {CORE_TEXT("core",
                                         "Adopting the old files would overwrite new records of {partition}.")}}}},
     {.info = {"adopt-transactions", Depth::Walk, CORE_TEXT("core", "Old transactions have no coordinator"),
@@ -148,24 +149,27 @@ const CheckRow kAdoptionRows[] = {
                         "it stays open until it is aborted by hand."),
               kAdoptionSection},
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "Producer {producerId} has an open transaction in {partition}, and the old "
-                                            "__transaction_state is missing.")},
-              .cause = kCopiedFromOldCluster,
-              .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::None, false,
-                      CORE_TEXT("core",
-                                "Adopt the old __transaction_state too, and the transaction times out. Without "
-                                "it, check again after the start, for the command that aborts the transaction.")},
-              .consequence = {CORE_TEXT("core", "read_committed consumers of {partition} would stop at an old "
-                                                "transaction that nobody ends.")}}},
+     .text =
+         {.message = {CORE_TEXT("core", "Producer {producerId} has an open transaction in {partition}, and the old "
+                                        "__transaction_state is missing.")},
+          .cause = kCopiedFromOldCluster,
+          .effect = BrokerEffect::LeavesIt,
+          .fix =
+              {RepairVerb::None, false,
+               CORE_TEXT(
+                   "core",
+                   "Adopt the old __transaction_state too, so that the transaction times out. If you do not have it, "
+                   "check again after the cluster has started to get the command that aborts the transaction.")},
+          .consequence = {CORE_TEXT("core", "read_committed consumers of {partition} would stop at an old "
+                                            "transaction that nobody ends.")}}},
     {.info = {"adopt-log-start", Depth::Walk, CORE_TEXT("core", "Log start offset was not carried over"),
               CORE_TEXT("core", "Deleting records only raises the log start offset, which is stored outside the "
                                 "partition directory. Without it, the broker serves them again."),
               kAdoptionSection},
      .explains = {{Explains::SamePartition, {{}, "lepoch-mismatch-batches"}}},
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "{partition} began at offset {logStart} in the old cluster, and "
-                                            "log-start-offset-checkpoint does not say so here.")},
+     .text = {.message = {CORE_TEXT("core", "{partition} began at offset {logStart} in the old cluster, but "
+                                            "log-start-offset-checkpoint here lacks that offset.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
@@ -175,15 +179,16 @@ const CheckRow kAdoptionRows[] = {
               .steps = {kStopNewCluster,
                         {CORE_TEXT("core", "Carry over the old log start offsets. This can be undone."), "{place}"},
                         kCheckStep}},
-     .variants = {{.variant = "inferred",
-                   .message = {CORE_TEXT("core", "The leader epochs of {partition} begin at offset {logStart}, after "
-                                                 "its first record, and no log start offset says so.")},
-                   .fix = {RepairVerb::None, false,
-                           CORE_TEXT("core", "Without the old log dir: if these records had been deleted, delete them "
-                                             "again with kafka-delete-records.sh after the start.")},
-                   .confirm = {CORE_TEXT("core", "Check together with the old log dir, whose checkpoint has the log "
-                                                 "start offset."),
-                               "{check}"}}}},
+     .variants =
+         {{.variant = "inferred",
+           .message = {CORE_TEXT("core", "The leader epochs of {partition} begin at offset {logStart}, so the records "
+                                         "before that may have been deleted. No log start offset hides them here.")},
+           .fix = {RepairVerb::None, false,
+                   CORE_TEXT("core", "If you no longer have the old log dir and these records had been deleted, delete "
+                                     "them again with kafka-delete-records.sh after the start.")},
+           .confirm = {CORE_TEXT("core", "Check together with the old log dir, whose checkpoint has the log "
+                                         "start offset."),
+                       "{check}"}}}},
     {.info = {"adopt-group-commits", Depth::Walk, CORE_TEXT("core", "Commits name the old topic ID"),
               CORE_TEXT("core", "Since Kafka 4.1 a committed offset has the topic ID. Consumers with "
                                 "group.protocol=consumer ignore a commit with another ID."),
@@ -217,10 +222,11 @@ const FindingText kMoveAdoptedOut{
 
 const FindingText kPrepareForAdoption{
     .steps = {
-        {CORE_TEXT("core", "Start the new cluster, and keep all clients away until the old records are in it.")},
-        {CORE_TEXT("core", "Create the old topics. The partition counts are those of the given files."), "{create}"},
+        {CORE_TEXT("core", "Start the new cluster. Do not let clients connect until the old records are in it.")},
+        {CORE_TEXT("core", "Create the old topics again. Their partition counts come from the files that you gave."),
+         "{create}"},
         {CORE_TEXT("core", "Turn off retention."), "{keep}"},
-        {CORE_TEXT("core", "Raise the leader epochs above the old ones, by one election after the other."),
+        {CORE_TEXT("core", "Raise the leader epochs above the old ones by running repeated elections."),
          "{raiseEpochs}"},
         {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
         kCheckAdoption}};

@@ -37,13 +37,13 @@ const CheckRow kClusterRows[] = {
               .fix = {.how = CORE_TEXT(
                           "core", "Start broker {needed} with its data; its log says why it is down. An unclean "
                                   "election is the last resort: it discards the records that the new leader lacks.")},
-              .consequence = {CORE_TEXT("core",
-                                        "{partition} can be neither read nor written, because it has no leader.")}},
+              .consequence = {CORE_TEXT(
+                  "core", "Clients cannot read from or write to {partition}, because it has no leader.")}},
      .variants =
          {{.variant = "symptom", .traits = Trait::Symptom},
           {.variant = "only-replica",
-           .fix = {.how = CORE_TEXT("core", "Start broker {needed} with its data, since no other has a replica. "
-                                            "Reassign its partitions before you remove a broker.")}},
+           .fix = {.how = CORE_TEXT("core", "Start broker {needed} with its data, because no other broker has a "
+                                            "replica. Before you remove a broker, reassign its partitions.")}},
           {.variant = "groups",
            .consequence = {CORE_TEXT("core", "Some groups cannot join or commit, because {partition} has no leader.")}},
           {.variant = "under-min-isr",

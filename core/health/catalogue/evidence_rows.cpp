@@ -40,8 +40,8 @@ constexpr const char* kLoggedFix = CORE_TEXT("core", "{fix}");
 constexpr const char* kLoggedWithTitle = CORE_TEXT("core", "{problem}. {proof}");
 constexpr FindingText kNoLongerShown{
     .variant = "not-in-files",
-    .confirm = {CORE_TEXT("core", "If the files were repaired after this was logged, start the broker and check again "
-                                  "with its new log. The next steps apply only if the error returns.")}};
+    .confirm = {CORE_TEXT("core", "If you have repaired the files since this was logged, start the broker and check "
+                                  "again with its new log. Follow the next steps only if the error returns.")}};
 constexpr StepSpec kStartAndCheckStep = {CORE_TEXT("core", "Start the broker, and check again with its new log."),
                                          "seglens check {inputs}", "", StepSpec::Recheck};
 
@@ -60,31 +60,33 @@ const CheckRow kEvidenceRows[] = {
               .fix = {RepairVerb::Propose, false, kLoggedFix},
               .consequence = {CORE_TEXT("core", "{broker} does not start. {problem}.")},
               .steps = {{kLoggedFix}, kStartAndCheckStep}},
-     .variants = {kNoLongerShown,
-                  {.variant = "not-ready",
-                   .effect = BrokerEffect::LeavesIt,
-                   .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
-                  {.variant = "stopped",
-                   .effect = BrokerEffect::LeavesIt,
-                   .consequence = {CORE_TEXT("core", "{broker} has stopped. {problem}.")}},
-                  {.variant = "dir-offline",
-                   .effect = BrokerEffect::LeavesIt,
-                   .consequence = {CORE_TEXT("core", "{broker} has taken a log dir offline. {problem}.")},
-                   .steps = {{kLoggedFix},
-                             {CORE_TEXT("core", "Restart the broker, since only that brings a log dir back. Check "
-                                                "again with its new log."),
-                              "seglens check {inputs}", "", StepSpec::Recheck}}},
-                  {.variant = "restarted",
-                   .effect = BrokerEffect::LeavesIt,
-                   .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},
-                   .steps = {{kLoggedFix}}}}},
+     .variants =
+         {kNoLongerShown,
+          {.variant = "not-ready",
+           .effect = BrokerEffect::LeavesIt,
+           .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
+          {.variant = "stopped",
+           .effect = BrokerEffect::LeavesIt,
+           .consequence = {CORE_TEXT("core", "{broker} has stopped. {problem}.")}},
+          {.variant = "dir-offline",
+           .effect = BrokerEffect::LeavesIt,
+           .consequence = {CORE_TEXT("core", "{broker} has taken a log dir offline. {problem}.")},
+           .steps = {{kLoggedFix},
+                     {CORE_TEXT(
+                          "core",
+                          "Restart the broker to bring the log dir back online. Then check again with its new log."),
+                      "seglens check {inputs}", "", StepSpec::Recheck}}},
+          {.variant = "restarted",
+           .effect = BrokerEffect::LeavesIt,
+           .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},
+           .steps = {{kLoggedFix}}}}},
     {.info = {"logged-error", Depth::Glance, CORE_TEXT("core", "Error in the log"),
               CORE_TEXT("core", "The broker logged an error that did not end its run. It counts as a problem if it "
                                 "occurred in the last hour of the log, or if its effect lasts until a restart."),
               kEvidenceSection},
      .traits = Trait::Logged,
      .facts = kLoggedFacts,
-     .verify = {CORE_TEXT("core", "Verify that this is not logged again.")},
+     .verify = {CORE_TEXT("core", "Verify that the broker does not log this error again.")},
      .text = {.message = {kLoggedProof},
               .cause = kLoggedMeaning,
               .effect = BrokerEffect::LeavesIt,
@@ -102,9 +104,9 @@ const CheckRow kEvidenceRows[] = {
                                              "are rejected. {problem}.")}},
           {.variant = "reads", .consequence = {CORE_TEXT("core", "Reads from {where} fail. {problem}.")}},
           {.variant = "replication",
-           .consequence = {CORE_TEXT("core", "The replication of {where} is disturbed. {problem}.")}},
+           .consequence = {CORE_TEXT("core", "Replication of {where} is impaired. {problem}.")}},
           {.variant = "compaction",
-           .consequence = {CORE_TEXT("core", "Log compaction has stopped, so the disk fills. {problem}.")}},
+           .consequence = {CORE_TEXT("core", "Log compaction has stopped, so the disk will fill up. {problem}.")}},
           {.variant = "symptom", .traits = Trait::Symptom},
           {.variant = "past",
            .message = {CORE_TEXT("core", "Earlier in the log: {problem}. {proof}")},
@@ -127,9 +129,9 @@ const CheckRow kEvidenceRows[] = {
                                 "shutdown trims it. Kafka up to 2.2 reads those zeros as a last entry at the base "
                                 "offset, and logs \"Corrupt index found\"."),
               kEvidenceSection},
-     .text = {.message = {CORE_TEXT("core", "Kafka up to 2.2 logs \"Corrupt index found\" for {dir}: the broker was "
-                                            "killed, so the index ends in zeros, which read as the base offset "
-                                            "{segment}.")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Kafka 2.2 and older log \"Corrupt index found\" for {dir}, but that is harmless: the broker "
+                          "was killed, so the index of segment {segment} still ends in preallocated zeros.")},
               .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::None, false,
@@ -141,9 +143,9 @@ const CheckRow kEvidenceRows[] = {
               kEvidenceSection},
      .explains = {{Explains::SameLogDir, {.ids = "marker-present-but-dirty ck-missing-line ck-hw-zero"}}},
      .facts = {{"source", FactKind::Name, CORE_TEXT("core", "File")}, {"voters", FactKind::Name}},
-     .text = {.message = {CORE_TEXT("core", "The metadata log is that of a static quorum, but {source} shows no "
-                                            "controller.quorum.voters. Empty checkpoints are only a trace of the "
-                                            "failed start.")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "{source} does not set controller.quorum.voters, which this cluster's static quorum needs. "
+                          "Any empty checkpoint files are a result of the failed start, not its cause.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Set controller.quorum.voters={voters} on every node, with the address of each "
@@ -194,19 +196,16 @@ const CheckRow kEvidenceRows[] = {
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT("core", "In {source}, move the comment after {name} to a line of its own.")}}}},
     {.info = {"setting-ignored", Depth::Glance, CORE_TEXT("core", "A setting has no effect"),
-              CORE_TEXT("core", "A broker silently ignores a name that it does not know. Of two settings for one "
-                                "purpose only one counts, and a changed file takes effect only at the next startup."),
+              CORE_TEXT("core", "A broker silently ignores a setting that it does not know. If two settings have the "
+                                "same purpose, only one counts. A changed file takes effect only at the next startup."),
               kEvidenceSection},
      .traits = kSettingMistake,
      .facts = kSettingFacts,
-     .text =
-         {.message = {CORE_TEXT("core",
-                                "{source} sets {name}, which a broker ignores. Its setting is called {other}.")},
-          .effect = BrokerEffect::LeavesIt,
-          .fix =
-              {.how = CORE_TEXT(
-                   "core",
-                   "Remove it. If you set {other} instead, mind its unit, and that it affects the existing records.")}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "{source} sets {name}, which a broker ignores. The broker setting is called {other}.")},
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {.how = CORE_TEXT("core", "Remove it. If you set {other} instead, check its unit, and note that "
+                                               "it also affects existing records.")}},
      .variants =
          {{.variant = "repeated",
            .message = {CORE_TEXT("core", "{source} sets {name} more than once, and only the last value counts.")},
@@ -226,7 +225,7 @@ const CheckRow kEvidenceRows[] = {
                "core", "{name}={value} deletes nothing from {topic}, because its cleanup.policy is compact.")},
            .fix = {.how = CORE_TEXT(
                        "core",
-                       "Only if the last record of a key may expire too, set cleanup.policy=compact,delete.")}}}},
+                       "If the latest record of a key may expire too, set cleanup.policy=compact,delete.")}}}},
     {.info = {"setting-cleaner-off", Depth::Glance, CORE_TEXT("core", "The log cleaner is switched off"),
               CORE_TEXT("core", "Without the log cleaner no topic is compacted. That includes __consumer_offsets, "
                                 "which then grows with every commit."),
@@ -237,10 +236,10 @@ const CheckRow kEvidenceRows[] = {
                   "core", "{name}={value}, so no topic is compacted, and __consumer_offsets grows with every commit.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Remove {name}, and restart the broker.")},
-              .consequence = {CORE_TEXT("core", "Log compaction is switched off, so the disk fills.")}}},
+              .consequence = {CORE_TEXT("core", "Log compaction is switched off, so the disk will fill up.")}}},
     {.info = {"setting-deletes-early", Depth::Glance, CORE_TEXT("core", "A setting removes records or offsets early"),
-              CORE_TEXT("core", "Retention and log compaction do not wait for consumers. A broker's setting holds for "
-                                "every topic that has none of its own."),
+              CORE_TEXT("core", "Retention and log compaction do not wait for consumers. A broker setting applies to "
+                                "every topic that does not override it."),
               kEvidenceSection},
      .traits = kSettingChoice,
      .facts = kSettingFacts,
@@ -344,9 +343,9 @@ const CheckRow kEvidenceRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Advertise an address that those clients can reach.")}},
      .variants = {{.variant = "generated-id",
-                   .message = {CORE_TEXT("core",
-                                         "broker.id is not set, and this broker started empty with the ID {value}. If "
-                                         "it replaces another, that one's partitions have no leader.")},
+                   .message = {CORE_TEXT(
+                       "core", "broker.id is not set, so this broker started empty with the generated ID {value}. If "
+                               "it replaces another broker, the partitions of that broker have no leader.")},
                    .fix = {.how = CORE_TEXT("core", "Set broker.id, and keep log.dirs on a persistent volume.")}}}},
     {.info = {"setting-voters-share-address", Depth::Glance, CORE_TEXT("core", "Two voters have one address"),
               CORE_TEXT("core", "Each controller must be reachable at its own address in controller.quorum.voters. "

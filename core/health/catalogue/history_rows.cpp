@@ -9,8 +9,8 @@ constexpr StepSpec kResumeChange{CORE_TEXT("core", "Complete the change as it wa
 
 const CheckRow kHistoryRows[] = {
     {.info = {"change-interrupted", Depth::Glance, CORE_TEXT("core", "A change by Seglens was interrupted"),
-              CORE_TEXT("core", "Until it is resumed or undone, some files or brokers have the change and others do "
-                                "not. No other repair runs there."),
+              CORE_TEXT("core", "Until you resume or undo the change, some files or brokers have it and others do not. "
+                                "Other repairs are refused there."),
               "health checks 10"},
      .traits = Trait::ComesFirst | Trait::ConcernsBroker | Trait::BeyondPrediction | Trait::Transient,
      .facts = {{"journal", FactKind::Name, CORE_TEXT("core", "Journal")},
@@ -40,7 +40,7 @@ const CheckRow kHistoryRows[] = {
           {.variant = "overtaken",
            .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
                                          "changed since, so it can be neither resumed nor undone.")},
-           .fix = {.how = CORE_TEXT("core", "Its backups are beside {journal}.")}}}},
+           .fix = {.how = CORE_TEXT("core", "Its backups are in the same folder as {journal}.")}}}},
 };
 
 } // namespace

@@ -22,19 +22,19 @@ const CheckRow kLeaderEpochRows[] = {
                         "newer one, so replicas that compare epochs can truncate to the wrong offset."),
               "health checks 5"},
      .facts = {kLogEpoch, kLogEpochBefore, {"offset", FactKind::LogOffset}, {"offsetBefore", FactKind::LogOffset}},
-     .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "The leader epoch decreases %n times in segment {segment}, first at offset {offset}: "
-                                  "epoch {leaderEpoch} follows epoch {leaderEpochBefore} (offset {offsetBefore})."),
-                      "The leader epoch decreases in segment {segment} at offset {offset}: epoch {leaderEpoch} follows "
-                      "epoch {leaderEpochBefore} (offset {offsetBefore})."},
-          .cause = CORE_TEXT("core", "Mixed files from two replicas, segments restored from a backup, or a bit flip."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kEpochDivergence,
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT("core", "Copy the partition from a replica that has these "
-                                    "offsets and all later ones intact."),
-                  CORE_TEXT("core", "Records that exist only on this replica.")}}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "The leader epoch decreases %n times in segment {segment}, first at offset "
+                                      "{offset}: from {leaderEpochBefore} at offset {offsetBefore} to {leaderEpoch}."),
+                          "The leader epoch decreases in segment {segment} at offset {offset}: from "
+                          "{leaderEpochBefore} at offset {offsetBefore} to {leaderEpoch}."},
+              .cause =
+                  CORE_TEXT("core", "Mixed files from two replicas, segments restored from a backup, or a bit flip."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kEpochDivergence,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Copy the partition from a replica that has these "
+                                        "offsets and all later ones intact."),
+                      CORE_TEXT("core", "Records that exist only on this replica.")}}},
     {.info = {"epoch-absurd", Depth::Walk, CORE_TEXT("core", "Implausible leader epoch"),
               CORE_TEXT("core",
                         "The CRC does not cover the leader epoch of a batch. Log recovery copies a corrupt value into "
@@ -60,7 +60,7 @@ const CheckRow kLeaderEpochRows[] = {
      .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
                {"position", FactKind::Byte, CORE_TEXT("core", "Position")},
                {"reason", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "Malformed line {line} in leader-epoch-checkpoint: {reason}")},
+     .text = {.message = {CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line {line}. {reason}")},
               .cause = CORE_TEXT("core",
                                  "A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit."),
               .effect = BrokerEffect::DirOffline,

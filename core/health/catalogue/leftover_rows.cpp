@@ -158,7 +158,7 @@ const CheckRow kLeftoverRows[] = {
                "The broker's user (uid {user}) cannot create files in the log dir, which is "
                "owned by uid {logDirOwner}.")},
            .steps = {kStopStep,
-                     {CORE_TEXT("core", "As root, give the log dir to the broker's user."),
+                     {CORE_TEXT("core", "As root, make the broker's user the owner of the log dir."),
                       "chown -R {user} {logDir} && chmod -R u+rwX {logDir}"},
                      kCheckStep}},
           {.variant = "empties-segment",

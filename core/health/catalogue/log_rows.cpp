@@ -395,7 +395,8 @@ const CheckRow kLogRows[] = {
      .facts = {{"baseOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset in the file name")},
                {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the first batch")},
                {"previousLastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the previous segment")}},
-     .text = {.message = {CORE_TEXT("core", "Wrong segment name: segment {segment} starts at offset {firstOffset}.")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The segment file is named {segment}, but its records start at offset {firstOffset}.")},
               .cause = CORE_TEXT("core", "Files were renamed manually or copied from another partition."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService =

@@ -92,8 +92,8 @@ const CheckRow kOffsetIndexRows[] = {
                                 "lookups, so consumers can skip records."),
               kOffsetIndexSection},
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
-     .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last offset, {entryOffset}, is below base "
-                                            "offset {baseOffset}. Consumers can skip records.")},
+     .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last entry has offset {entryOffset}, but the "
+                                            "segment starts at {baseOffset}. Consumers can skip records.")},
               .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
@@ -178,11 +178,13 @@ const CheckRow kOffsetIndexRows[] = {
               kOffsetIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kIdxEntry, kIdxOffsetBefore, kIdxOffsetAfter, kIdxPositionBefore, kIdxPositionAfter},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry "
-                                      "{entry}; %n entries affected). Consumers can skip records."),
-                          "Corrupt offset index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry}). "
-                          "Consumers can skip records."},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} "
+                       "instead of increasing. %n entries are affected. Consumers can skip records."),
+                   "Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} "
+                   "instead of increasing. Consumers can skip records."},
               .cause = CORE_TEXT(
                   "core", "Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
@@ -195,16 +197,16 @@ const CheckRow kOffsetIndexRows[] = {
               kOffsetIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kIdxEntry, kIdxOffsetBefore, kIdxOffsetAfter, kIdxPositionBefore, kIdxPositionAfter},
-     .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Corrupt offset index: position {positionAfter} follows position {positionBefore} "
-                                  "(entry {entry}; %n entries affected). Consumers can skip records."),
-                      "Corrupt offset index: position {positionAfter} follows position {positionBefore} (entry "
-                      "{entry}). Consumers can skip records."},
-          .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kIdxTrusted,
-          .fix = kIdxRebuild}},
+     .text = {.message =
+                  {CORE_TEXT_N("core", "Corrupt offset index at entry {entry}: offset {offsetBefore} points to "
+                                       "position {positionBefore}, beyond the later offset {offsetAfter} (position "
+                                       "{positionAfter}). %n entries are affected. Consumers can skip records."),
+                   "Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, "
+                   "beyond the later offset {offsetAfter} (position {positionAfter}). Consumers can skip records."},
+              .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
     {.info = {"idx-position-beyond-log", Depth::Walk, CORE_TEXT("core", "Offset index points past the end of the log"),
               CORE_TEXT("core", "The index refers to data that is not in the log. In the active segment this can reset "
                                 "the log end offset to the base offset, so offsets are reused. In a rolled segment, "
@@ -238,15 +240,16 @@ const CheckRow kOffsetIndexRows[] = {
                kIdxEntryOffset,
                kIdxEntryPosition,
                {"batchPosition", FactKind::Byte, CORE_TEXT("core", "Position of the enclosing batch")}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Corrupt offset index: no batch starts at position {entryPosition} of segment "
-                                      "{segment} (entry {entry}; %n entries affected). Fetches can fail."),
-                          "Corrupt offset index: no batch starts at position {entryPosition} of segment {segment} "
-                          "(entry {entry}). Fetches can fail."},
-              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or disk corruption."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kIdxTrusted,
-              .fix = kIdxRebuild}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Corrupt offset index: entry {entry} points to position {entryPosition} of segment "
+                                  "{segment}, where no batch starts. %n entries are affected. Fetches can fail."),
+                      "Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, "
+                      "where no batch starts. Fetches can fail."},
+          .cause = CORE_TEXT("core", "A stale index from another version of the segment, or disk corruption."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kIdxTrusted,
+          .fix = kIdxRebuild}},
     {.info = {"idx-entry-skips-data", Depth::Walk, CORE_TEXT("core", "Offset index entry skips records"),
               CORE_TEXT("core", "A fetch starts at the position given by the index. It misses requested records that "
                                 "are stored before that position."),
@@ -256,18 +259,17 @@ const CheckRow kOffsetIndexRows[] = {
                kIdxEntryOffset,
                kIdxEntryPosition,
                {"lastOffsetBefore", FactKind::LogOffset, CORE_TEXT("core", "Last offset before that position")}},
-     .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after "
-                       "offset {lastOffsetBefore} (entry {entry}; %n entries affected). Consumers can skip records."),
-                   "Corrupt offset index: offset {entryOffset} maps to position {entryPosition}, which is after offset "
-                   "{lastOffsetBefore} (entry {entry}). Consumers can skip records."},
-              .cause = CORE_TEXT(
-                  "core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kIdxTrusted,
-              .fix = kIdxRebuild}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} "
+                                          "to position {entryPosition}, which is already past offset "
+                                          "{lastOffsetBefore}. %n entries are affected. Consumers can skip records."),
+                      "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position "
+                      "{entryPosition}, which is already past offset {lastOffsetBefore}. Consumers can skip records."},
+          .cause =
+              CORE_TEXT("core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kIdxTrusted,
+          .fix = kIdxRebuild}},
     {.info = {"idx-offset-mismatch", Depth::Walk, CORE_TEXT("core", "Harmless offset index mismatch"),
               CORE_TEXT("core", "Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span "
                                 "several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports "
@@ -292,11 +294,10 @@ const CheckRow kOffsetIndexRows[] = {
                kIdxEntryOffset,
                kIdxEntryPosition,
                {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Stale offset index: it refers to offset {entryOffset}, but segment {segment} "
-                                      "ends at offset {lastOffset} (entry {entry}; %n entries affected)."),
-                          "Stale offset index: it refers to offset {entryOffset}, but segment {segment} ends at offset "
-                          "{lastOffset} (entry {entry})."},
+     .text = {.message = {CORE_TEXT_N("core", "Stale offset index: entry {entry} has offset {entryOffset}, but segment "
+                                              "{segment} ends at offset {lastOffset}. %n entries are affected."),
+                          "Stale offset index: entry {entry} has offset {entryOffset}, but segment {segment} ends at "
+                          "offset {lastOffset}."},
               .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,

@@ -42,11 +42,13 @@ const CheckRow kOffsetRows[] = {
                kLogEpochBefore,
                kLogEpoch,
                {"firstOffset", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Out-of-order offsets in %n batches of segment {segment}, the first at position "
-                                      "{position}: base offset {firstOffset} follows offset {offsetBefore}."),
-                          "Out-of-order offsets in the batch at position {position} of segment {segment}: base offset "
-                          "{firstOffset} follows offset {offsetBefore}."},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
+                       "{firstOffset}, after offset {offsetBefore} was already written. %n batches are affected."),
+                   "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
+                   "{firstOffset}, after offset {offsetBefore} was already written."},
               .cause = CORE_TEXT("core", "An unclean leader election, a log end offset that went back because of a "
                                          "corrupt index, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
@@ -74,11 +76,10 @@ const CheckRow kOffsetRows[] = {
      .traits = Trait::TitleNamesSegment,
      .facts = {kLogPosition, kLogBaseOffset, kOffsetBefore, {"lastOffset", FactKind::LogOffset}},
      .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Offsets out of range in %n batches of segment {segment}, the first at position "
-                                  "{position}: last offset {lastOffset} is below the segment's base offset."),
-                      "Offsets out of range in the batch at position {position} of segment {segment}: last offset "
-                      "{lastOffset} is below the segment's base offset."},
+         {.message = {CORE_TEXT_N("core", "The segment file is named {segment}, but its batch at position {position} "
+                                          "ends at the lower offset {lastOffset}. %n batches are affected."),
+                      "The segment file is named {segment}, but its batch at position {position} ends at the lower "
+                      "offset {lastOffset}."},
           .cause = CORE_TEXT("core", "Files were renamed manually, or parts of two segments are mixed."),
           .effect = BrokerEffect::DoesNotNotice,
           .fix = {RepairVerb::Propose, false,

@@ -65,8 +65,8 @@ const CheckRow kPartitionMetadataRows[] = {
                                 "broker cannot load the partition."),
               kPartitionMetadataSection},
      .facts = {kTopicIdFileSize, kTopicIdLine, {"encoding", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "Malformed line {line} in partition.metadata. The broker expects a version "
-                                            "of 0 or higher, followed by a valid topic ID.")},
+     .text = {.message = {CORE_TEXT("core", "partition.metadata is malformed at line {line}. The broker expects a "
+                                            "version of 0 or higher, followed by a valid topic ID.")},
               .cause = CORE_TEXT("core", "A manual edit or file corruption."),
               .effect = BrokerEffect::DirOffline,
               .fix = kTopicIdFix},

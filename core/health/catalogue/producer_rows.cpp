@@ -222,8 +222,9 @@ const CheckRow kProducerRows[] = {
                   "core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")}},
      .variants = {{.variant = "undecided",
                    .fix = {RepairVerb::Salvage, false,
-                           CORE_TEXT("core", "Copy the partition from a replica that has these offsets. If there is "
-                                             "none, find out from the producing application how the transaction ended."),
+                           CORE_TEXT("core",
+                                     "Copy the partition from a replica that has these offsets. If there is "
+                                     "none, find out from the producing application how the transaction ended."),
                            CORE_TEXT("core", "The outcome of the transaction, and any records in the same corrupt or "
                                              "missing bytes.")}}}},
     {.info = {"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
@@ -265,7 +266,7 @@ const CheckRow kProducerRows[] = {
                                "Confirm on the running cluster that the transaction of producer {producerId} hangs."),
                      "kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --topic {topic} --partition "
                      "{partitionNumber}"},
-                    {CORE_TEXT("core", "Abort it only if it is listed."), "{command}",
+                    {CORE_TEXT("core", "Abort the transaction only if that command lists it."), "{command}",
                      CORE_TEXT("core", "The records of the transaction, even if the producer committed them.")}}},
      .variants = {{.variant = "no-find-hanging",
                    .fix = {RepairVerb::Propose, false,
@@ -279,9 +280,8 @@ const CheckRow kProducerRows[] = {
                                          "offset {firstOffset}; read_committed consumers wait until it ends.")},
                    .cause = CORE_TEXT(
                        "core", "The transaction was in progress when the broker stopped or the files were read."),
-                   .fix = {.how = CORE_TEXT("core",
-                                            "Do not abort it yet: nothing shows that a broker ran past its timeout. "
-                                            "Check again with the cluster running.")}},
+                   .fix = {.how = CORE_TEXT("core", "Do not abort it yet: it may simply not have timed out. Check "
+                                                    "again while the cluster is running.")}},
                   {.variant = "times-out",
                    .effect = BrokerEffect::Normal,
                    .inService = CORE_TEXT("core",
@@ -304,13 +304,11 @@ const CheckRow kProducerRows[] = {
                                           "The transaction is PrepareAbort in __transaction_state. The coordinator "
                                           "writes the ABORT marker once the partition is online.")},
                   {.variant = "untracked",
-                   .inService = CORE_TEXT("core",
-                                          "__transaction_state on this broker has no open transaction of this producer "
-                                          "for this partition, so the coordinator will not send a marker.")},
+                   .inService = CORE_TEXT("core", "The coordinator will not end it, because __transaction_state on "
+                                                  "this broker does not list it as open for this partition.")},
                   {.variant = "unknown",
-                   .inService = CORE_TEXT("core",
-                                          "It is not known whether the coordinator will end this transaction: its "
-                                          "current state could not be read from __transaction_state here.")}}},
+                   .inService = CORE_TEXT("core", "The coordinator may or may not end this transaction: its state "
+                                                  "could not be read from __transaction_state here.")}}},
     {.info = {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
               CORE_TEXT("core",
                         "A marker has no effect if its producer has no open transaction in the partition. Coordinators "

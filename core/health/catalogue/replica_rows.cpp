@@ -61,12 +61,12 @@ constexpr FindingText kUnconfirmedVariant{
         "Starting the cluster now can discard %n record of {dir} that may have been acknowledged."}};
 constexpr FindingText kElectableVariant{
     .variant = "electable",
-    .inService = CORE_TEXT("core", "By the metadata of {metadataTime}, {broker} can be elected, and the others then "
-                                   "truncate to its log end.")};
+    .inService = CORE_TEXT("core", "According to the metadata of {metadataTime}, {broker} can be elected. The others "
+                                   "would then truncate their logs to match.")};
 constexpr FindingText kVoterVariant{
     .variant = "voter",
-    .inService =
-        CORE_TEXT("core", "A majority of the voters is intact, so the node also heals if it starts after them."),
+    .inService = CORE_TEXT(
+        "core", "A majority of the voters is intact, so this node also recovers by itself if you start it after them."),
     .fix = kRestoreFix,
     .traits = Trait::Refetched,
     .consequence = {CORE_TEXT("core", "At startup {broker} loses part of its metadata log, and must fetch it again.")}};
@@ -81,17 +81,16 @@ constexpr FindingText kQuorumVariant{
 constexpr FindingText kAskOthersVariant{
     .variant = "ask-others",
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Start no broker yet. Check again with the log dir of {others} too, which may have the "
-                              "records at {lost}. Only if that is gone, run seglens repair with --accept-loss.")}};
+            CORE_TEXT("core", "Do not start any broker yet. The records at {lost} may be on {others}, so add that log "
+                              "dir and check again. Only if it is gone, run seglens repair with --accept-loss.")}};
 
 constexpr StepSpec kExportTail{
-    .text = CORE_TEXT("core", "Export the records from offset {offset} on that only {broker} has."),
+    .text = CORE_TEXT("core", "Export the records that only {broker} has, from offset {offset} on."),
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
-    .text =
-        CORE_TEXT("core", "The offsets of the exported records now belong to other records. Start the brokers, "
-                          "and produce the records again if they are still needed. Until then, a check reports them."),
+    .text = CORE_TEXT("core", "Start the brokers, and produce the exported records again if you still need them. They "
+                              "will get new offsets. Until the brokers have run, check keeps reporting them."),
     .kind = StepSpec::OnCluster};
 
 const CheckRow kReplicaRows[] = {
@@ -124,7 +123,7 @@ const CheckRow kReplicaRows[] = {
           kVoterVariant,
           kQuorumVariant,
           {.variant = "voter-gap",
-           .inService = CORE_TEXT("core", "A node never fetches what is missing inside its log."),
+           .inService = CORE_TEXT("core", "A node fetches only the end of its log, so it never fills this gap."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "A gap in its metadata log stops {broker} at startup.")}},
           {.variant = "corrupt",
@@ -134,10 +133,10 @@ const CheckRow kReplicaRows[] = {
           {.variant = "foreign",
            .cause =
                CORE_TEXT("core", "The disk wrote a page to the wrong file, or a file was copied to the wrong place."),
-           .inService =
-               CORE_TEXT("core", "Valid batches of another log stand there, and the brokers do not notice it."),
+           .inService = CORE_TEXT(
+               "core", "Valid batches from another log are in their place, and the brokers do not notice it."),
            .fix = {RepairVerb::Restore, false,
-                   CORE_TEXT("core", "Replace the foreign batches with those of the other replicas.")},
+                   CORE_TEXT("core", "Replace the wrong batches with those of the other replicas.")},
            .consequence = {CORE_TEXT("core", "Consumers of {dir} get errors or records of another log from offset "
                                              "{offset} on while {broker} is the leader.")}},
           {.variant = "replace-whole", .fix = kReplaceWholeFix},
@@ -149,7 +148,8 @@ const CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT_N("core", "Consumers miss %n records of {dir} while {broker} is the leader."),
                            "Consumers miss %n record of {dir} while {broker} is the leader."}},
           {.variant = "follower",
-           .inService = CORE_TEXT("core", "It cannot be elected, so it also fetches them by itself once it follows."),
+           .inService = CORE_TEXT(
+               "core", "This replica cannot be elected, so it will also fetch the records by itself as a follower."),
            .fix = kRestoreFix,
            .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
@@ -165,7 +165,7 @@ const CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT("core", "The groups in {dir} ({groups}) can lose their coordinator or their "
                                              "committed offsets while {broker} is the leader.")}},
           {.variant = "transactions",
-           .inService = CORE_TEXT("core", "The coordinator logs the error and goes on with what it has read."),
+           .inService = CORE_TEXT("core", "The coordinator logs the error and continues with what it has read."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "Transactions in {dir} can hang or be forgotten while {broker} is the "
                                              "leader.")}},
@@ -174,7 +174,7 @@ const CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are lost on all replicas."),
                            "%n record of {dir} is lost on all replicas."}},
           {.variant = "lost-here",
-           .inService = CORE_TEXT("core", "A replica whose files are not here may still have them."),
+           .inService = CORE_TEXT("core", "A replica that you did not include may still have them."),
            .fix = kRestorePartlyFix,
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from all of these replicas."),
                            "%n record of {dir} is missing from all of these replicas."}},
@@ -208,7 +208,7 @@ const CheckRow kReplicaRows[] = {
               .inService = CORE_TEXT("core", "It cannot be elected until it has caught up."),
               .fix = {.how = CORE_TEXT(
                           "core", "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
-              .consequence = {CORE_TEXT("core", "{dir} has one replica less until {broker} has fetched it again.")}},
+              .consequence = {CORE_TEXT("core", "{dir} has one replica fewer until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
@@ -216,10 +216,9 @@ const CheckRow kReplicaRows[] = {
                   kQuorumVariant,
                   kAskOthersVariant,
                   {.variant = "old-topic",
-                   .message = {CORE_TEXT("core",
-                                         "The directory on {broker} has the ID of an earlier topic ({topicId}), "
-                                         "so the broker sets it aside and starts without the records at "
-                                         "{offsets}. {intact}")},
+                   .message = {CORE_TEXT(
+                       "core", "The directory on {broker} has the ID of an earlier topic ({topicId}). The broker will "
+                               "not use it, and starts without the records at {offsets}. {intact}")},
                    .cause = CORE_TEXT("core", "The directory is from before the topic was deleted and created again.")},
                   {.variant = "replace-old-topic",
                    .fix = {RepairVerb::Restore, false,
@@ -249,15 +248,14 @@ const CheckRow kReplicaRows[] = {
                                          "The directory is missing, although the partition is assigned to {broker} and "
                                          "its high watermark there is {highWatermark}.")},
                    .inService = kIfElected,
-                   .fix = {.how = CORE_TEXT("core",
-                                            "If the leader of {dir} is running on {others}, start this broker, which "
-                                            "then fetches the partition. Otherwise check the log dirs of all these "
-                                            "brokers together before any of them starts.")},
+                   .fix = {.how = CORE_TEXT("core", "If the leader of {dir} is running on {others}, start this broker "
+                                                    "and it will fetch the partition. Otherwise check the log dirs of "
+                                                    "all these brokers together before you start any of them.")},
                    .consequence = {CORE_TEXT("core", "Starting {broker} can empty {dir} on all replicas.")},
                    .confirm = kConfirmAbsence}}},
     {.info = {"replica-not-checked", Depth::Walk, CORE_TEXT("core", "A broker's files are not here"),
-              CORE_TEXT("core", "The metadata assigns replicas to a broker whose log dir is not in the case. If one of "
-                                "them is corrupt and elected, it can make the others truncate."),
+              CORE_TEXT("core", "The metadata assigns replicas to a broker whose log dir you did not give. If one of "
+                                "them is corrupt and becomes the leader, the others can lose records too."),
               "health checks 12"},
      .traits = Trait::LimitsCoverage | Trait::Routine,
      .facts = {{"others", FactKind::Words}, {"copy", FactKind::Name}},
@@ -270,8 +268,8 @@ const CheckRow kReplicaRows[] = {
                                                  "with the other replicas, and no repair copies from it.")},
                    .fix = {.how = CORE_TEXT("core", "Check with the original log dir of that broker instead.")}}}},
     {.info = {"replica-log-dir-empty", Depth::Walk, CORE_TEXT("core", "Log dir of a broker is empty"),
-              CORE_TEXT("core", "A broker has replicas by the metadata, and the folder that would be its log dir is "
-                                "empty. Its volume is not mounted, or its disk was replaced."),
+              CORE_TEXT("core", "The metadata assigns replicas to a broker, but the folder that should be its log dir "
+                                "is empty. Its volume is not mounted, or its disk was replaced."),
               "health checks 12"},
      .traits = Trait::ConcernsBroker,
      .facts = {kReplicaBroker,
@@ -284,14 +282,16 @@ const CheckRow kReplicaRows[] = {
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Check the mount. If the data is gone, format the log dir with the cluster ID "
                                         "{clusterId}, and check again before the broker starts.")},
-              .consequence = {CORE_TEXT_N("core", "All %n replicas of {broker} are absent, and it cannot start."),
-                              "The replica of {broker} is absent, and it cannot start."},
+              .consequence = {CORE_TEXT_N("core",
+                                          "All %n replicas of {broker} are missing, and the broker cannot start."),
+                              "The only replica of {broker} is missing, and the broker cannot start."},
               .confirm = {CORE_TEXT("core", "Confirm that the log dir is empty on {broker} too, and that its volume is "
                                             "mounted.")},
               .steps = {{CORE_TEXT("core", "If its data is gone, format it with that broker's settings."),
                          "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES"},
-                        {CORE_TEXT("core", "Start it while the other brokers run, so that it fetches from them. If "
-                                           "they are stopped, first check again, because it could be elected."),
+                        {CORE_TEXT("core",
+                                   "Start it while the other brokers are running, so that it fetches from them. If "
+                                   "they are stopped, check again first, because the empty broker could be elected."),
                          "seglens check {inputs}", "", StepSpec::Recheck}}}},
     {.info = {"replica-behind", Depth::Walk, CORE_TEXT("core", "Replica lags behind"),
               CORE_TEXT("core", "Another broker has newer records of this partition. They are lost if this replica "
@@ -308,8 +308,8 @@ const CheckRow kReplicaRows[] = {
                   "This replica lags behind {other}: its log end offset is {logEnd} instead of {otherLogEnd}.")},
               .cause = CORE_TEXT("core", "This broker was out of sync, or was stopped or copied earlier."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "Outside the ISR it is not elected. To know, add the output of "
-                                             "kafka-topics.sh --describe to the check."),
+              .inService = CORE_TEXT("core", "This is safe if the replica is not in the ISR. To find out, add the "
+                                             "output of kafka-topics.sh --describe to the check."),
               .fix = kRestoreFix,
               .consequence = {CORE_TEXT("core", "If {broker} is elected, {dir} loses its records from offset {logEnd} "
                                                 "on.")}},
@@ -321,22 +321,19 @@ const CheckRow kReplicaRows[] = {
                    .fix = {.how = CORE_TEXT("core", "Nothing to do: it cannot be elected until it has caught up.")},
                    .traits = Trait::Routine},
                   {.variant = "uncommitted",
-                   .inService = CORE_TEXT("core",
-                                          "The missing records are above every checkpointed high watermark, so the "
-                                          "files do not show that they were acknowledged."),
-                   .fix = {.how = CORE_TEXT("core",
-                                            "Nothing to do, unless the hosts lost power. Then seglens repair with all "
-                                            "log dirs keeps these records.")},
+                   .inService = CORE_TEXT("core", "The files do not show that the missing records were acknowledged, "
+                                                  "because they are above every checkpointed high watermark."),
+                   .fix = {.how = CORE_TEXT("core", "Nothing to do, unless the hosts lost power. In that case, run "
+                                                    "seglens repair on all log dirs to keep these records.")},
                    .traits = Trait::Routine},
                   {.variant = "elected",
                    .cause =
                        CORE_TEXT("core", "It was elected while it was out of sync, and nothing was written since.")},
                   {.variant = "power-loss",
                    .cause = kUncleanEnd,
-                   .confirm = {CORE_TEXT("core",
-                                         "Confirm that the brokers are to start from these files. The warning does "
-                                         "not apply to copies of brokers that kept running, or if only the "
-                                         "processes were killed and all producers use acks=all.")}},
+                   .confirm = {CORE_TEXT("core", "Confirm that the brokers will start from these files. Ignore this "
+                                                 "warning if you copied them from brokers that are still running, or "
+                                                 "if only the processes were killed and all producers use acks=all.")}},
                   {.variant = "metadata-log",
                    .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
                    .fix = {.how = CORE_TEXT(
@@ -363,9 +360,8 @@ const CheckRow kReplicaRows[] = {
      .variants =
          {{.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
-           .inService = CORE_TEXT("core",
-                                  "The other one has a newer leader epoch, so this one truncates to offset "
-                                  "{offset} when it follows."),
+           .inService = CORE_TEXT("core", "The other replica has a newer leader epoch, so this one will truncate to "
+                                          "offset {offset} as its follower."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Export the records from offset {offset} on before this broker starts.")},
            .consequence = {CORE_TEXT_N(
@@ -381,7 +377,7 @@ const CheckRow kReplicaRows[] = {
            .cause = CORE_TEXT("core", "This replica missed an election, or was restored from an old copy."),
            .fix = {RepairVerb::Restore, false,
                    CORE_TEXT("core", "Replace the end of this replica with the records of the newer leader epoch."),
-                   CORE_TEXT("core", "The records from offset {offset} on that only {broker} has.")},
+                   CORE_TEXT("core", "The records that only {broker} has, from offset {offset} on.")},
            .steps = {kStopStep, kExportTail, kRepairStep, kCheckStep, kProduceAgain}},
           {.variant = "deleted-keys",
            .message = {CORE_TEXT("core", "This replica has {keys} that the other replicas have deleted.")},
@@ -389,7 +385,7 @@ const CheckRow kReplicaRows[] = {
                CORE_TEXT("core", "It was away for longer than delete.retention.ms, or was restored from an old copy."),
            .inService = CORE_TEXT("core", "The others have removed the tombstones, so replication never repairs this."),
            .fix = kReplaceWholeFix,
-           .consequence = {CORE_TEXT("core", "Deleted keys of {dir} return while {broker} is the leader.")}},
+           .consequence = {CORE_TEXT("core", "Deleted keys of {dir} reappear while {broker} is the leader.")}},
           {.variant = "disputed-keys",
            .message = {CORE_TEXT("core", "This replica has {keys} that {other} lacks.")},
            .cause = CORE_TEXT("core", "Either this replica missed their tombstones, or the other one lost records. "
@@ -399,9 +395,11 @@ const CheckRow kReplicaRows[] = {
                                      "the topic's owner whether these keys were deleted.")}},
           {.variant = "uncommitted",
            .cause = CORE_TEXT("core", "The leader changed before these records were replicated."),
-           .inService = CORE_TEXT("core", "It truncates to offset {offset} when it follows."),
-           .fix = {.how = CORE_TEXT("core", "These records are above its high watermark, so only producers with acks=1 "
-                                            "can miss them. seglens records --from {offset} exports them.")},
+           .inService = CORE_TEXT("core", "This replica will truncate to offset {offset} as a follower."),
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "These records are above its high watermark, so at most producers with acks=1 had "
+                                 "them acknowledged. To keep them, export them with seglens records --from {offset}.")},
            .traits = Trait::Routine},
           {.variant = "topic-id",
            .message = {CORE_TEXT("core", "This replica and {other} have different topic IDs.")},

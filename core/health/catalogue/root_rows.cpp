@@ -26,7 +26,7 @@ constexpr FindingText kRootHoldsPartitions = {
                               "place before the broker starts.")}};
 
 constexpr const char* kCompressedLogsCause =
-    CORE_TEXT("core", "gzip or logrotate took the segments for application logs.");
+    CORE_TEXT("core", "gzip or logrotate mistook the segments for application logs.");
 constexpr FixSpec kCompressedLogsFix = {
     RepairVerb::Propose, false,
     CORE_TEXT("core", "Before startup, decompress the files to their original names, for example with gunzip *.log.gz, "
@@ -34,7 +34,9 @@ constexpr FixSpec kCompressedLogsFix = {
 
 constexpr StepList kOwnDirectorySteps{
     kStopStep,
-    {CORE_TEXT("core", "Give Kafka a directory of its own. {file} is not Kafka's, and stays where it is."), "{move}"},
+    {CORE_TEXT("core",
+               "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
+     "{move}"},
     {CORE_TEXT("core", "Point log.dirs to the new directory. Check it, then start the broker."), "{check}"}};
 
 const CheckRow kRootRows[] = {
@@ -46,16 +48,12 @@ const CheckRow kRootRows[] = {
      .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
                {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
                {"reason", FactKind::Words}},
-     .text =
-         {.message = {CORE_TEXT("core", "Malformed line {line} in {file}: {reason}")},
-          .cause = CORE_TEXT("core", "A power failure or a manual edit."),
-          .effect = BrokerEffect::DirOffline,
-          .fix = {RepairVerb::Checkpoint, false,
-                  CORE_TEXT("core", "Recreate the file. Log start offsets are taken from the segments; the other "
-                                    "checkpoint files start empty."),
-                  CORE_TEXT(
-                      "core",
-                      "The offsets stored in the file. Without recovery points, log recovery reads every segment.")}},
+     .text = {.message = {CORE_TEXT("core", "{file} is malformed at line {line}. {reason}")},
+              .cause = CORE_TEXT("core", "A power failure or a manual edit."),
+              .effect = BrokerEffect::DirOffline,
+              .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the file."),
+                      CORE_TEXT("core", "The offsets in the file, but no records. Startup can take longer, and without "
+                                        "log start offsets, deleted records can return.")}},
      .variants =
          {{.variant = "read-later",
            .inService = CORE_TEXT(
@@ -384,14 +382,14 @@ const CheckRow kRootRows[] = {
           {.variant = "holds-segments",
            .cause = CORE_TEXT("core", "A partition directory was renamed or copied by hand."),
            .fix = {RepairVerb::Names, false,
-                   CORE_TEXT("core",
-                             "If the broker should serve its records, give the directory its name back instead. "
-                             "Otherwise move it out of the log dir."),
+                   CORE_TEXT("core", "If the broker should serve its records, rename the directory back instead. "
+                                     "Otherwise move it out of the log dir."),
                    CORE_TEXT("core", "The records in {file}, which remain only in the backup.")}},
           {.variant = "file-system",
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Move Kafka's data into a subdirectory and point log.dirs to it. lost+found "
-                                     "belongs to the file system.")},
+                   CORE_TEXT("core",
+                             "Move Kafka's data into a subdirectory and point log.dirs to it. lost+found "
+                             "belongs to the file system.")},
            .steps = kOwnDirectorySteps},
           {.variant = "other-program",
            .cause = CORE_TEXT("core", "It holds files that are not Kafka's, so another program may use this volume."),

@@ -194,24 +194,25 @@ const CheckRow kStartupRows[] = {
                {"created", FactKind::Time},
                {"age", FactKind::Duration},
                {"topics", FactKind::Count}},
-     .text = {.message = {CORE_TEXT_N("core", "The metadata log was created at {created} ({age} ago) and does not know "
-                                              "%n older partitions here (topics in it: {topics})."),
-                          "The metadata log was created at {created} ({age} ago) and does not know %n older partition "
-                          "here (topics in it: {topics})."},
-              .cause = CORE_TEXT(
-                  "core", "The storage was formatted again, or the metadata log was not on a persistent volume."),
-              .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT(
-                  "core", "The broker sets these partitions aside as -stray; Kafka 3.6 and older delete them."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core",
-                                "Do not start the broker. Restore the old __cluster_metadata-0 and its "
-                                "meta.properties. Without a backup, copy the partitions to a safe place first.")},
-              .consequence =
-                  {CORE_TEXT_N(
-                       "core",
-                       "With this metadata log, the broker sets aside or deletes %n partitions and their records."),
-                   "With this metadata log, the broker sets aside or deletes %n partition and its records."}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "The metadata log was created at {created} ({age} ago), and does not know %n "
+                                          "older partitions here. Topics in the metadata: {topics}."),
+                      "The metadata log was created at {created} ({age} ago), and does not know %n older partition "
+                      "here. Topics in the metadata: {topics}."},
+          .cause =
+              CORE_TEXT("core", "The storage was formatted again, or the metadata log was not on a persistent volume."),
+          .effect = BrokerEffect::MakesWorse,
+          .inService =
+              CORE_TEXT("core", "The broker renames these partitions to -stray. Kafka 3.6 and older delete them."),
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core", "Do not start the broker. Restore the old __cluster_metadata-0 and its "
+                                 "meta.properties. Without a backup, copy the partitions to a safe place first.")},
+          .consequence =
+              {CORE_TEXT_N(
+                   "core",
+                   "If the broker starts with this metadata log, it stops serving %n partitions and can delete them."),
+               "If the broker starts with this metadata log, it stops serving %n partition and can delete it."}},
      .variants =
          {kBeginAdoption,
           {.variant = "empty",
@@ -237,14 +238,15 @@ const CheckRow kStartupRows[] = {
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Stop all nodes, and give the controllers the metadata log of a broker.")},
            .traits = Trait::ComesFirst,
-           .consequence = {CORE_TEXT("core", "All topics will be gone: a broker that joins these controllers can lose "
-                                             "the last copy of the metadata, and sets its partitions aside.")},
+           .consequence = {CORE_TEXT("core",
+                                     "All topics will be lost. A broker that joins these controllers stops serving its "
+                                     "partitions, and can overwrite the last copy of the metadata.")},
            .steps = {{CORE_TEXT("core", "Stop all brokers and controllers, or keep them stopped.")},
                      {CORE_TEXT("core", "On every controller, move the new metadata log aside and put this copy in its "
                                         "place."),
                       "{move}",
-                      CORE_TEXT("core", "What was created since {created}, and any last changes that this broker had "
-                                        "not fetched.")},
+                      CORE_TEXT("core", "Everything that was created since {created}, and any recent changes that this "
+                                        "broker had not fetched.")},
                      {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
                       "seglens check {inputs}", "", StepSpec::Recheck}}},
           {.variant = "copy-unfit",
@@ -254,8 +256,8 @@ const CheckRow kStartupRows[] = {
                    CORE_TEXT("core", "Stop all nodes, and keep every partition directory, -stray too. Check again with "
                                      "a backup of a controller, or with a broker that has stayed down. Without one, a "
                                      "new cluster can adopt the records: see seglens explain adoption.")},
-           .consequence = {CORE_TEXT("core", "All topics are gone from the metadata, and the brokers set their "
-                                             "partitions aside.")}},
+           .consequence = {CORE_TEXT(
+               "core", "All topics are gone from the metadata, so the brokers stop serving their partitions.")}},
           {.variant = "zookeeper",
            .title = CORE_TEXT("core", "Log dir from ZooKeeper mode, settings for KRaft"),
            .message = {CORE_TEXT(
@@ -264,10 +266,10 @@ const CheckRow kStartupRows[] = {
            .cause = kSwitchedToKraft,
            .fix = {RepairVerb::Propose, false, kStayWithZooKeeper},
            .traits = Trait::ComesFirst,
-           .consequence = {CORE_TEXT_N("core", "A start in KRaft mode loses all topics: it sets aside or deletes %n "
-                                               "partitions and their records."),
-                           "A start in KRaft mode loses all topics: it sets aside or deletes %n partition and its "
-                           "records."},
+           .consequence =
+               {CORE_TEXT_N("core", "Starting in KRaft mode loses all topics: the broker stops serving %n partitions "
+                                    "and can delete them."),
+                "Starting in KRaft mode loses all topics: the broker stops serving %n partition and can delete it."},
            .steps = {kStopStep,
                      {CORE_TEXT("core", "Do not start it in KRaft mode, not even with node.id={node}.")},
                      {kStayWithZooKeeper},
@@ -316,7 +318,7 @@ const CheckRow kStartupRows[] = {
                                         "meta.properties has {directoryId}.")},
           .cause = CORE_TEXT("core", "The disk was replaced or formatted again."),
           .effect = BrokerEffect::LeavesIt,
-          .inService = CORE_TEXT("core", "The controller runs as an observer, so the quorum has one vote less."),
+          .inService = CORE_TEXT("core", "The controller runs as an observer, so the quorum has one vote fewer."),
           .fix =
               {RepairVerb::Propose, false,
                CORE_TEXT(

@@ -14,7 +14,7 @@ constexpr FactSpec kSymptomRecords = {"records", FactKind::Count};
 
 const CheckRow kSymptomRows[] = {
     {.info = {"group-not-advancing", Depth::Walk, CORE_TEXT("core", "Group makes no progress"),
-              CORE_TEXT("core", "Records wait for the group, and its consumers are active, but its committed offset "
+              CORE_TEXT("core", "The group's consumers are active and have records to read, but its committed offset "
                                 "stays the same. After each rebalance they start at that offset again."),
               kSymptomSection},
      .traits = Trait::Symptom,
@@ -32,22 +32,21 @@ const CheckRow kSymptomRows[] = {
      .variants =
          {{.variant = "transaction",
            .message = {CORE_TEXT("core",
-                                 "Group {group} stands at offset {committedOffset} of {dir}, where a transaction has "
-                                 "been open for {time}. read_committed consumers wait there, with a lag of {lag}.")},
+                                 "Group {group} is at offset {committedOffset} of {dir}, where a transaction has been "
+                                 "open for {time}. read_committed consumers wait there, with a lag of {lag}.")},
            .fix = {.how = CORE_TEXT(
                        "core", "If that is too long, find its producer with seglens txns and let it commit sooner.")}},
           {.variant = "large",
            .message = {CORE_TEXT(
-               "core",
-               "Group {group} stands at offset {committedOffset} of {dir}, with a lag of {lag}. The batch there has "
-               "{bytes}, far more than the others, and old clients cannot fetch more than their limit.")},
+               "core", "Group {group} is at offset {committedOffset} of {dir}, with a lag of {lag}. The batch there "
+                       "has {bytes}, far more than the others, which may exceed the fetch size of an old client.")},
            .fix = {.how = CORE_TEXT(
                        "core",
                        "Raise max.partition.fetch.bytes or fetch.message.max.bytes in the consumer above that size.")}},
           {.variant = "gap",
            .message = {CORE_TEXT(
-               "core", "Group {group} has stood at offset {committedOffset} of {dir} for {time}, with a lag of {lag}. "
-                       "Log compaction removed that offset, and some clients cannot step over such a gap.")},
+               "core", "Group {group} has been at offset {committedOffset} of {dir} for {time}, with a lag of {lag}. "
+                       "Log compaction removed that offset, and some clients get stuck at such a gap.")},
            .fix = {.how = CORE_TEXT("core", "Update its client library, or stop the group and reset it to offset "
                                             "{offset}, which skips no record.")}},
           {.variant = "rebalances",
@@ -85,13 +84,13 @@ const CheckRow kSymptomRows[] = {
                kSymptomCommitted,
                {"lag", FactKind::Count},
                {"committedAt", FactKind::Time, CORE_TEXT("core", "Committed at")}},
-     .text = {.message = {CORE_TEXT("core", "The largest lag is {lag}, of group {group} on {dir}. It reached offset "
+     .text = {.message = {CORE_TEXT("core", "Group {group} has the largest lag: {lag} on {dir}. It reached offset "
                                             "{committedOffset} at {committedAt}.")},
               .fix = {.how = CORE_TEXT("core",
                                        "If it grows, read the consumer's log. seglens groups lists all offsets.")}},
      .variants = {{.variant = "stopped",
                    .message = {CORE_TEXT("core",
-                                         "The largest lag is {lag}, of group {group} on {dir}. It has no running "
+                                         "Group {group} has the largest lag: {lag} on {dir}. It has no running "
                                          "consumer, and reached offset {committedOffset} at {committedAt}.")}}}},
     {.info = {"group-idle-members", Depth::Walk, CORE_TEXT("core", "More consumers than partitions"),
               CORE_TEXT("core",
@@ -121,8 +120,8 @@ const CheckRow kSymptomRows[] = {
      .traits = Trait::Symptom,
      .facts = {kSymptomGroup, kSymptomCommitted, kSymptomOffset, {"removed", FactKind::Count}},
      .text = {.message = {CORE_TEXT("core",
-                                    "Group {group} probably missed records of {dir}: log compaction removed {removed} "
-                                    "of those between its commit of offset {committedOffset} and offset {offset}.")},
+                                    "Group {group} probably missed records of {dir}. Log compaction removed {removed} "
+                                    "records between its committed offset {committedOffset} and offset {offset}.")},
               .fix = {.how = CORE_TEXT("core", "If it needs every record, raise min.compaction.lag.ms above its "
                                                "longest delay, or use a topic that is not compacted.")}}},
     {.info = {"partition-skew", Depth::Walk, CORE_TEXT("core", "One partition gets most records"),
@@ -157,24 +156,27 @@ const CheckRow kSymptomRows[] = {
      .text = {.message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
                                             "deletes only whole segments, and segment.bytes is {segmentBytes}.")},
               .fix = {.how = CORE_TEXT("core", "Set segment.bytes of the topic well below retention.bytes.")}},
-     .variants = {{.variant = "per-partition",
-                   .message = {CORE_TEXT(
-                       "core", "Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. Each of its "
-                               "{partitions} partitions may hold that limit plus a segment of {segmentBytes}, which "
-                               "makes {most}. The largest is {dir}.")},
-                   .fix = {.how = CORE_TEXT("core", "Divide the size that the topic may have by its number of "
-                                                    "partitions, and set segment.bytes well below that.")}},
-                  {.variant = "uncommitted",
-                   .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
-                                                 "stops at the high watermark, which is still at offset {offset}.")},
-                   .fix = {.how = CORE_TEXT(
-                               "core",
-                               "Find the follower that does not fetch. Producers with acks=1 do not wait for it.")}},
-                  {.variant = "compacted",
-                   .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. That limit "
-                                                 "does not apply with cleanup.policy=compact, which keeps every key.")},
-                   .fix = {.how = CORE_TEXT("core", "Delete old keys with tombstones. Only if their last values may be "
-                                                    "lost, set cleanup.policy=compact,delete.")}}}},
+     .variants =
+         {
+             {.variant = "per-partition",
+              .message = {CORE_TEXT("core",
+                                    "Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. That "
+                                    "limit applies to each of its {partitions} partitions, plus a segment of "
+                                    "{segmentBytes}, so the topic can reach {most}. The largest partition is {dir}.")},
+              .fix = {.how = CORE_TEXT("core", "Set retention.bytes to the size that you want for the topic, divided "
+                                               "by its number of partitions. Set segment.bytes well below that.")}},
+             {.variant = "uncommitted",
+              .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
+                                            "stops at the high watermark, which is still at offset {offset}.")},
+              .fix =
+                  {.how =
+                       CORE_TEXT("core",
+                                 "Find the follower that does not fetch. Producers with acks=1 do not wait for it.")}},
+             {.variant = "compacted",
+              .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. That limit "
+                                            "does not apply with cleanup.policy=compact, which keeps every key.")},
+              .fix = {.how = CORE_TEXT("core", "Delete old keys with tombstones. Only if their last values may be "
+                                               "lost, set cleanup.policy=compact,delete.")}}}},
     {.info = {"deleted-keys-stay", Depth::Walk, CORE_TEXT("core", "Deleted keys stay in a compacted topic"),
               CORE_TEXT("core", "Only a null value deletes a key. The log cleaner never touches the active segment, "
                                 "and it removes a tombstone only in a later pass than the key's values."),
@@ -183,15 +185,15 @@ const CheckRow kSymptomRows[] = {
      .facts = {kSymptomRecords, kSymptomOffset, {"time", FactKind::Duration}, {"limit", FactKind::Duration}},
      .text = {.message = {CORE_TEXT(
                   "core", "The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is "
-                          "{limit}. It goes only after its segment has rolled and been cleaned twice.")},
+                          "{limit}. It is removed only after its segment has rolled and been compacted twice.")},
               .fix = {.how = CORE_TEXT("core", "Lower segment.ms and keep writing: an idle partition does not roll, "
                                                "and before Kafka 3.1 is not cleaned again.")}},
      .variants = {{.variant = "not-null",
-                   .message = {CORE_TEXT("core",
-                                         "{dir} has no tombstones, but {records} values that are empty or the text "
-                                         "null, first at offset {offset}. Log compaction keeps their keys.")},
-                   .fix = {.how = CORE_TEXT("core", "If they are meant to delete, make the producer or its serializer "
-                                                    "send a real null value.")}}}},
+                   .message = {CORE_TEXT(
+                       "core", "{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} "
+                               "values that are empty or the text \"null\", the first at offset {offset}.")},
+                   .fix = {.how = CORE_TEXT("core", "If those are meant to delete their keys, make the producer or its "
+                                                    "serializer send a real null value.")}}}},
 };
 
 } // namespace

@@ -185,9 +185,9 @@ const CheckRow kTimeIndexRows[] = {
               kTimeIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
-     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: timestamp {entryTimestamp} is out of order (entry "
-                                              "{entry}; %n entries affected)."),
-                          "Corrupt time index: timestamp {entryTimestamp} is out of order (entry {entry})."},
+     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, "
+                                              "is out of order. %n entries are affected."),
+                          "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, is out of order."},
               .cause = kTidxRace,
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
@@ -202,9 +202,10 @@ const CheckRow kTimeIndexRows[] = {
                kTidxEntryOffset,
                {"offsetBefore", FactKind::LogOffset},
                {"offsetAfter", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} "
-                                              "(entry {entry}; %n entries affected)."),
-                          "Corrupt time index: offset {offsetAfter} follows offset {offsetBefore} (entry {entry})."},
+     .text = {.message =
+                  {CORE_TEXT_N("core", "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} "
+                                       "to {offsetAfter}. %n entries are affected."),
+                   "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} to {offsetAfter}."},
               .cause = kTidxRace,
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
@@ -217,9 +218,10 @@ const CheckRow kTimeIndexRows[] = {
                                 "entry can return wrong offsets."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
-     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: offset {entryOffset} is below base offset {segment} "
-                                              "(entry {entry}; %n entries affected)."),
-                          "Corrupt time index: offset {entryOffset} is below base offset {segment} (entry {entry})."},
+     .text = {.message =
+                  {CORE_TEXT_N("core", "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment "
+                                       "starts at {segment}. %n entries are affected."),
+                   "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment starts at {segment}."},
               .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
@@ -230,29 +232,29 @@ const CheckRow kTimeIndexRows[] = {
               kTimeIndexSection},
      .traits = Trait::DanglingEntry,
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
-     .text = {.message = {CORE_TEXT_N("core", "Stale time index: offset {entryOffset} is not in segment {segment} "
-                                              "(entry {entry}; %n entries affected)."),
-                          "Stale time index: offset {entryOffset} is not in segment {segment} (entry {entry})."},
-              .cause = CORE_TEXT("core", "The index predates a truncation or log compaction."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kTidxTrusted,
-              .fix = kTidxRebuild}},
+     .text =
+         {.message = {CORE_TEXT_N("core", "Stale time index: entry {entry} has offset {entryOffset}, which is not in "
+                                          "segment {segment}. %n entries are affected."),
+                      "Stale time index: entry {entry} has offset {entryOffset}, which is not in segment {segment}."},
+          .cause = CORE_TEXT("core", "The index predates a truncation or log compaction."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kTidxTrusted,
+          .fix = kTidxRebuild}},
     {.info = {"tidx-timestamp-mismatch", Depth::Walk, CORE_TEXT("core", "Time index does not match the log"),
               CORE_TEXT("core", "Each entry holds the largest timestamp so far and an offset in the batch that reached "
                                 "it. If the log disagrees, timestamp lookups can return wrong offsets."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, {"logTimestamp", FactKind::Time}},
-     .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}; %n "
-                       "entries affected). The largest timestamp up to that batch is {logTimestamp}."),
-                   "Time index mismatch: {entryTimestamp} is wrong for offset {entryOffset} (entry {entry}). The "
-                   "largest timestamp up to that batch is {logTimestamp}."},
-              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kTidxTrusted,
-              .fix = kTidxRebuild}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Time index mismatch: entry {entry} has {entryTimestamp} for offset {entryOffset}, "
+                                  "but the largest timestamp up to there is {logTimestamp}. %n entries are affected."),
+                      "Time index mismatch: entry {entry} has {entryTimestamp} for offset {entryOffset}, but the "
+                      "largest timestamp up to there is {logTimestamp}."},
+          .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kTidxTrusted,
+          .fix = kTidxRebuild}},
     {.info = {"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Time index ends too early"),
               CORE_TEXT("core", "Time-based retention uses a rolled segment's last time index entry. If that is older "
                                 "than the newest record, the segment can be deleted too early."),

@@ -9,7 +9,7 @@ namespace core {
 namespace {
 
 constexpr const char* kMismatchCause =
-    CORE_TEXT("core", "A producer that wrote the value with another schema than the one whose ID it gave.");
+    CORE_TEXT("core", "The producer wrote the value with one schema, but gave the ID of another.");
 constexpr const char* kTopicSection = "internal topics 4";
 
 constexpr FactSpec kTopicGroup = {"group", FactKind::Name, CORE_TEXT("core", "Group")};
@@ -41,8 +41,8 @@ constexpr const char* kTopicAutoCreated =
     CORE_TEXT("core", "The topic was created automatically or by hand, not by its application.");
 constexpr FindingText kTopicDefaultRetention = {
     .variant = "default-retention",
-    .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's applies. Kafka's default is assumed; "
-                               "server.properties may set another.")};
+    .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's setting applies. Seglens assumes "
+                               "Kafka's default, but server.properties may set another value.")};
 
 const CheckRow kTopicRows[] = {
     {.info = {"group-offset-beyond-end", Depth::Walk, CORE_TEXT("core", "Committed offset beyond the log end"),
@@ -56,7 +56,7 @@ const CheckRow kTopicRows[] = {
                {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")}},
      .verify = kTopicVerifyGroup,
      .text = {.message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
-                                            "{logEnd}. Probably the log was truncated after the commit.")},
+                                            "{logEnd}. The log was probably truncated after the commit.")},
               .cause = CORE_TEXT("core",
                                  "An unclean leader election, lost unflushed data, or a restore from an older copy."),
               .inService = kTopicResets,
@@ -67,8 +67,8 @@ const CheckRow kTopicRows[] = {
          {kTopicToEarliest,
           {.variant = "recreated",
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
-                                         "{logEnd}. Probably the log was lost or the topic was recreated.")},
-           .cause = CORE_TEXT("core", "The commit of {committedAt} belongs to an earlier log of this name."),
+                                         "{logEnd}. The log was probably lost, or the topic was recreated.")},
+           .cause = CORE_TEXT("core", "The commit was made at {committedAt}, for an earlier log with this name."),
            .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
           {.variant = "may-lag",
            .message = {CORE_TEXT(
@@ -95,10 +95,11 @@ const CheckRow kTopicRows[] = {
                {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
                {"lastMissed", FactKind::LogOffset}},
      .verify = kTopicVerifyGroup,
-     .text = {.message = {CORE_TEXT("core",
-                                    "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. "
-                                    "Probably offsets {committedOffset} to {lastMissed} were deleted unread.")},
-              .cause = CORE_TEXT("core", "Retention or DeleteRecords overtook a slow or stopped group."),
+     .text = {.message = {CORE_TEXT(
+                  "core", "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets "
+                          "{committedOffset} to {lastMissed} were probably deleted before it read them.")},
+              .cause = CORE_TEXT(
+                  "core", "Retention or a DeleteRecords request deleted records while the group was slow or stopped."),
               .inService = kTopicResets,
               .fix = {.how = CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
                                                "reset it to the earliest offset. Consider a longer retention.")},
@@ -138,7 +139,7 @@ const CheckRow kTopicRows[] = {
                kTopicCommand,
                {"resumed", FactKind::LogOffset},
                {"idle", FactKind::Duration}},
-     .text = {.message = {CORE_TEXT("core", "Probably the offsets of group {group} expired: offset {committedOffset} "
+     .text = {.message = {CORE_TEXT("core", "The offsets of group {group} probably expired: offset {committedOffset} "
                                             "of {partition} was removed at {removedAt}, {idle} after its commit.")},
               .cause = CORE_TEXT(
                   "core",
@@ -148,10 +149,10 @@ const CheckRow kTopicRows[] = {
                                                "seglens groups lists. Increase offsets.retention.minutes.")},
               .consequence = {CORE_TEXT("core",
                                         "Group {group} lost its position in {partition} while it was inactive.")},
-              .steps = {{CORE_TEXT("core", "See where the group stands now."), "seglens groups {logDir}", "",
+              .steps = {{CORE_TEXT("core", "Look up the group's current offsets."), "seglens groups {logDir}", "",
                          StepSpec::Groups},
-                        {CORE_TEXT("core", "Only if it should continue at offset {committedOffset}, stop the group and "
-                                           "reset it. Do the same for its other partitions."),
+                        {CORE_TEXT("core", "If the group should continue at offset {committedOffset} instead, stop it "
+                                           "and reset it. Do the same for its other partitions."),
                          "{command}"},
                         {CORE_TEXT("core", "Set offsets.retention.minutes on the brokers above the longest pause of a "
                                            "group.")}}},
@@ -182,8 +183,8 @@ const CheckRow kTopicRows[] = {
                                         "elsewhere, as Flink and Spark do.")}},
      .variants = {{.variant = "restarted",
                    .message = {CORE_TEXT("core",
-                                         "Group {group} ran {stops} times and never committed an offset. Probably "
-                                         "every start begins at the log end and skips what was sent in between.")}},
+                                         "Group {group} ran {stops} times and never committed an offset. Each time, it "
+                                         "probably starts at the log end and skips what was sent in between.")}},
                   kTopicToEarliest}},
     {.info = {"group-offsets-orphaned", Depth::Walk, CORE_TEXT("core", "Group offsets in the wrong partition"),
               CORE_TEXT("core", "The hash of the group ID modulo the partition count of __consumer_offsets selects the "
@@ -209,7 +210,7 @@ const CheckRow kTopicRows[] = {
      .variants = {{.variant = "inferred",
                    .message = {CORE_TEXT(
                        "core", "Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} "
-                               "({partition} at {committedOffset}). Probably the partition count changed.")}}}},
+                               "({partition} at {committedOffset}). The partition count has probably changed.")}}}},
     {.info = {"groups-partly-read", Depth::Walk, CORE_TEXT("core", "Groups not fully checked"),
               CORE_TEXT("core", "A check reads a limited part of large internal topics. Groups that have not written "
                                 "recently can be missed."),
@@ -242,7 +243,7 @@ const CheckRow kTopicRows[] = {
      .traits = Trait::DependsOnSettings,
      .facts = {kTopicOwner, kTopicRequired, kTopicRetention, kTopicExpiresAt, kTopicPartitions, kTopicCommand},
      .text = {.message = {CORE_TEXT(
-                  "core", "Probably {dir} belongs to {owner} and needs {required}, which is not set for the topic.")},
+                  "core", "{dir} probably belongs to {owner} and needs {required}, which is not set for the topic.")},
               .cause = kTopicAutoCreated,
               .fix = {.how = CORE_TEXT("core", "Set {required} on the topic.")},
               .consequence = {CORE_TEXT("core", "{owner} can fail or lose state because of the settings of {topic}.")},
@@ -250,10 +251,10 @@ const CheckRow kTopicRows[] = {
      .variants = {kTopicDefaultRetention,
                   {.variant = "expires",
                    .message = {CORE_TEXT("core",
-                                         "Probably {dir} belongs to {owner} and needs {required}. Retention now "
-                                         "deletes its records after {retention}, the last at {expiresAt}.")}},
+                                         "{dir} probably belongs to {owner} and needs {required}. Retention now "
+                                         "deletes its records after {retention}, the last of them at {expiresAt}.")}},
                   {.variant = "partitions",
-                   .message = {CORE_TEXT("core", "Probably {dir} belongs to {owner} and needs a single partition, but "
+                   .message = {CORE_TEXT("core", "{dir} probably belongs to {owner} and needs a single partition, but "
                                                  "the topic has at least {partitions}.")},
                    .fix = {.how = CORE_TEXT(
                                "core", "Stop the application and move its records to a topic with one partition.")}}}},
@@ -270,7 +271,7 @@ const CheckRow kTopicRows[] = {
                kTopicCommand,
                {"lastDeleted", FactKind::LogOffset, CORE_TEXT("core", "Last deleted offset")}},
      .verify = kTopicVerifyOwner,
-     .text = {.message = {CORE_TEXT("core", "Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 "
+     .text = {.message = {CORE_TEXT("core", "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 "
                                             "to {lastDeleted} are deleted.")},
               .cause = kTopicAutoCreated,
               .consequence = {CORE_TEXT("core", "{owner} has probably lost state that it kept in {topic}.")},
@@ -280,13 +281,11 @@ const CheckRow kTopicRows[] = {
           {.variant = "expires",
            .message = {CORE_TEXT(
                "core",
-               "Probably {dir} belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are "
-               "deleted, and a retention of {retention} takes the rest by {expiresAt}.")}},
+               "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are "
+               "deleted, and a retention of {retention} deletes the rest by {expiresAt}.")}},
           {.variant = "state",
-           .fix = {.how =
-                       CORE_TEXT("core",
-                                 "Set {required} on the topic: with delete, state that is not rewritten in "
-                                 "time is lost. Then restore what the application is missing.")}},
+           .fix = {.how = CORE_TEXT("core", "Set {required} on the topic, or retention keeps deleting state that has "
+                                            "not changed recently. Then restore what the application is missing.")}},
           {.variant = "history",
            .fix = {.how =
                        CORE_TEXT("core",
@@ -314,53 +313,49 @@ const CheckRow kTopicRows[] = {
               .consequence = {CORE_TEXT("core", "Consumers probably fail on record {offset} of {dir}.")},
               .confirm = {CORE_TEXT("core", "Confirm in a consumer's log that it cannot deserialize this record."),
                           "seglens find {dirPath} --offset {offset}"}},
-     .variants = {{.variant = "json",
-                   .message = {CORE_TEXT("core",
-                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. "
-                                         "Probably consumers fail on it.")}},
-                  {.variant = "no-schema",
-                   .message = {CORE_TEXT("core",
-                                         "Record {offset} has no schema ID, unlike the records with ID {schemaId} next "
-                                         "to it. Probably consumers fail on it.")}},
-                  {.variant = "json-stuck",
-                   .message = {CORE_TEXT("core",
-                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. "
-                                         "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
-                  {.variant = "no-schema-stuck",
-                   .message = {CORE_TEXT(
-                       "core", "Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. "
-                               "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
-                  {.variant = "not-json-stuck",
-                   .message = {CORE_TEXT(
-                       "core", "Record {offset} is not a JSON object or array, unlike the records next to it. "
-                               "Probably it blocks group {group}, which is at offset {committedOffset}.")}},
-                  {.variant = "unframed",
-                   .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
-                                                 "decode with the registered schema {schemaId}.")}},
-                  {.variant = "unframed-stuck",
-                   .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
-                                                 "decode with the registered schema {schemaId}. Group {group} is at "
-                                                 "offset {committedOffset}.")}},
-                  {.variant = "mismatch",
-                   .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
-                                                 "{valuePosition} of the value.")},
-                   .cause = kMismatchCause},
-                  {.variant = "mismatch-stuck",
-                   .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
-                                                 "{valuePosition} of the value. Group {group} is at offset "
-                                                 "{committedOffset}.")},
-                   .cause = kMismatchCause},
-                  {.variant = "proven",
-                   .consequence = {CORE_TEXT("core", "Consumers cannot deserialize record {offset} of {dir}.")},
-                   .confirm = {""}},
-                  {.variant = "proven-skip",
-                   .consequence = {CORE_TEXT("core", "Group {group} is stuck on record {offset} of {dir}, which cannot "
-                                                     "be deserialized.")}},
-                  {.variant = "skip",
-                   .fix = {.how = CORE_TEXT("core",
-                                            "To skip it, stop group {group} and reset it to offset {nextOffset}.")},
-                   .consequence = {CORE_TEXT("core",
-                                             "Group {group} is probably stuck on record {offset} of {dir}.")}}}},
+     .variants =
+         {{.variant = "json",
+           .message = {CORE_TEXT("core", "Record {offset} is plain JSON among records with schema ID {schemaId}. "
+                                         "Consumers probably fail on it.")}},
+          {.variant = "no-schema",
+           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, unlike the records with ID {schemaId} next "
+                                         "to it. Consumers probably fail on it.")}},
+          {.variant = "json-stuck",
+           .message = {CORE_TEXT("core", "Record {offset} is plain JSON among records with schema ID {schemaId}. It "
+                                         "probably blocks group {group}, which is at offset {committedOffset}.")}},
+          {.variant = "no-schema-stuck",
+           .message = {CORE_TEXT("core",
+                                 "Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. "
+                                 "It probably blocks group {group}, which is at offset {committedOffset}.")}},
+          {.variant = "not-json-stuck",
+           .message = {CORE_TEXT("core",
+                                 "Record {offset} is not a JSON object or array, unlike the records next to it. It "
+                                 "probably blocks group {group}, which is at offset {committedOffset}.")}},
+          {.variant = "unframed",
+           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
+                                         "decode with the registered schema {schemaId}.")}},
+          {.variant = "unframed-stuck",
+           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
+                                         "decode with the registered schema {schemaId}. Group {group} is at "
+                                         "offset {committedOffset}.")}},
+          {.variant = "mismatch",
+           .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
+                                         "{valuePosition} of the value.")},
+           .cause = kMismatchCause},
+          {.variant = "mismatch-stuck",
+           .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
+                                         "{valuePosition} of the value. Group {group} is at offset "
+                                         "{committedOffset}.")},
+           .cause = kMismatchCause},
+          {.variant = "proven",
+           .consequence = {CORE_TEXT("core", "Consumers cannot deserialize record {offset} of {dir}.")},
+           .confirm = {""}},
+          {.variant = "proven-skip",
+           .consequence = {CORE_TEXT("core", "Group {group} is stuck on record {offset} of {dir}, which cannot "
+                                             "be deserialized.")}},
+          {.variant = "skip",
+           .fix = {.how = CORE_TEXT("core", "To skip it, stop group {group} and reset it to offset {nextOffset}.")},
+           .consequence = {CORE_TEXT("core", "Group {group} is probably stuck on record {offset} of {dir}.")}}}},
     {.info = {"compaction-pending", Depth::Walk, CORE_TEXT("core", "Log not compacted yet"),
               CORE_TEXT("core",
                         "The log cleaner compacts only closed segments below the last stable offset, and only when the "
@@ -380,70 +375,64 @@ const CheckRow kTopicRows[] = {
                {"minLag", FactKind::Duration},
                {"producerId"},
                {"segment", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT("core", "Found {records} records for {keys} keys: the uncompacted records are in "
-                                            "the active segment, which is never compacted.")},
+     .text = {.message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. The uncompacted ones "
+                                            "are in the active segment, which is never compacted.")},
               .cause = CORE_TEXT("core", "Log compaction runs in the background, not when a record is written."),
               .fix = {.how = CORE_TEXT(
                           "core",
                           "To compact sooner, lower segment.ms or max.compaction.lag.ms and write another record.")}},
-     .variants = {{.variant = "rolls",
-                   .message = {CORE_TEXT(
-                       "core", "Found {records} records for {keys} keys: the active segment is never compacted. It "
-                               "rolls with the first write after {rollsAt}, or at {segmentBytes}.")}},
-                  {.variant = "ratio",
-                   .message = {CORE_TEXT("core",
-                                         "Found {records} records for {keys} keys: the dirty ratio is {dirtyPercent}%, "
-                                         "and compaction starts above {minPercent}%.")},
-                   .fix =
-                       {.how = CORE_TEXT(
-                            "core", "To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.")}},
-                  {.variant = "lag",
-                   .message = {CORE_TEXT("core",
-                                         "Found {records} records for {keys} keys: min.compaction.lag.ms ({minLag}) "
-                                         "protects them until {cleanableAt}.")},
-                   .fix = {.how = CORE_TEXT("core", "To compact sooner, lower min.compaction.lag.ms.")}},
-                  {.variant = "disabled",
-                   .message = {CORE_TEXT("core",
-                                         "Found {records} records for {keys} keys: the log cleaner is disabled.")},
-                   .cause = "",
-                   .fix = {.how = CORE_TEXT("core",
-                                            "Set log.cleaner.enable=true, and log.cleaner.threads to at least 1.")}},
-                  {.variant = "corrupt",
-                   .message = {CORE_TEXT("core",
-                                         "Found {records} records for {keys} keys. Probably the log cleaner fails on "
-                                         "segment {segment}, which is corrupt or unreadable.")},
-                   .cause = "",
-                   .fix = {.how =
-                               CORE_TEXT("core", "Repair that segment. The log cleaner tries again after a restart.")}},
-                  {.variant = "transaction",
-                   .message = {CORE_TEXT("core", "Found {records} records for {keys} keys: compaction stops at offset "
-                                                 "{offset}, where producer {producerId} has an open transaction.")},
-                   .cause = "",
-                   .fix = {.how = CORE_TEXT(
-                               "core", "Run seglens txns to see whether the coordinator will end the transaction.")}},
-                  {.variant = "stalled",
-                   .message = {CORE_TEXT(
-                       "core", "Found {records} records for {keys} keys. Probably the log cleaner has stopped: it is "
-                               "at offset {offset}, although compaction has been due since {cleanableAt}.")},
-                   .cause =
-                       CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable, unless these "
-                                         "records arrived recently with old timestamps."),
-                   .fix = {.how = CORE_TEXT("core", "Remove that cause and restart the broker, which starts the log "
-                                                    "cleaner again. If its offset map was too small, increase "
-                                                    "log.cleaner.dedupe.buffer.size.")},
-                   .confirm = {CORE_TEXT("core", "Confirm that log-cleaner.log ends with an error, or that "
-                                                 "log.cleaner.enable is false.")}},
-                  {.variant = "backlog",
-                   .message = {CORE_TEXT("core", "Found {records} records for {keys} keys. The log cleaner is still at "
-                                                 "offset {offset}, although {segments} segments have rolled since "
-                                                 "compaction was due.")},
-                   .cause =
-                       CORE_TEXT("core", "The cleaner thread died, is disabled, or marked the partition uncleanable.")},
-                  {.variant = "grows",
-                   .consequence = {CORE_TEXT("core", "{dir} keeps growing because it is no longer compacted.")}},
-                  {.variant = "offsets-grow",
-                   .consequence = {CORE_TEXT("core", "Groups take ever longer to load because {dir} is no longer "
-                                                     "compacted.")}}}},
+     .variants =
+         {{.variant = "rolls",
+           .message = {CORE_TEXT(
+               "core",
+               "The partition has {records} records for {keys} keys, because the active segment is never compacted. It "
+               "rolls with the first write after {rollsAt}, or at {segmentBytes}.")}},
+          {.variant = "ratio",
+           .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. Its dirty ratio is "
+                                         "{dirtyPercent}%, and compaction starts only above {minPercent}%.")},
+           .fix = {.how = CORE_TEXT("core",
+                                    "To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.")}},
+          {.variant = "lag",
+           .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys, because "
+                                         "min.compaction.lag.ms ({minLag}) protects them until {cleanableAt}.")},
+           .fix = {.how = CORE_TEXT("core", "To compact sooner, lower min.compaction.lag.ms.")}},
+          {.variant = "disabled",
+           .message = {CORE_TEXT(
+               "core", "The partition has {records} records for {keys} keys, because the log cleaner is disabled.")},
+           .cause = "",
+           .fix = {.how = CORE_TEXT("core", "Set log.cleaner.enable=true, and log.cleaner.threads to at least 1.")}},
+          {.variant = "corrupt",
+           .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. The log cleaner "
+                                         "probably fails on segment {segment}, which is corrupt or unreadable.")},
+           .cause = "",
+           .fix = {.how = CORE_TEXT("core", "Repair that segment. The log cleaner tries again after a restart.")}},
+          {.variant = "transaction",
+           .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. Compaction stops at "
+                                         "offset {offset}, where producer {producerId} has an open transaction.")},
+           .cause = "",
+           .fix = {.how =
+                       CORE_TEXT("core", "Run seglens txns to see whether the coordinator will end the transaction.")}},
+          {.variant = "stalled",
+           .message = {CORE_TEXT(
+               "core", "The partition has {records} records for {keys} keys. The log cleaner has probably stopped: it "
+                       "is at offset {offset}, although compaction has been due since {cleanableAt}.")},
+           .cause = CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable, unless these "
+                                      "records arrived recently with old timestamps."),
+           .fix = {.how = CORE_TEXT("core", "Remove that cause and restart the broker, which starts the log "
+                                            "cleaner again. If its offset map was too small, increase "
+                                            "log.cleaner.dedupe.buffer.size.")},
+           .confirm = {CORE_TEXT("core", "Confirm that log-cleaner.log ends with an error, or that "
+                                         "log.cleaner.enable is false.")}},
+          {.variant = "backlog",
+           .message = {CORE_TEXT(
+               "core", "The partition has {records} records for {keys} keys. The log cleaner is still at offset "
+                       "{offset}, although {segments} segments have rolled since compaction was due.")},
+           .cause = CORE_TEXT("core", "The cleaner thread died, is disabled, or marked the partition uncleanable.")},
+          {.variant = "grows",
+           .consequence = {CORE_TEXT("core", "{dir} keeps growing because it is no longer compacted.")}},
+          {.variant = "offsets-grow",
+           .consequence = {CORE_TEXT(
+               "core", "Groups take longer and longer to load, because {dir} is no longer compacted.")}}}},
     {.info = {"topic-min-isr-unreachable", Depth::Walk, CORE_TEXT("core", "Fewer replicas than min.insync.replicas"),
               CORE_TEXT("core", "Before Kafka 3.7, a partition with fewer replicas than min.insync.replicas rejects "
                                 "every write with acks=all. Group coordinators always write with acks=all."),
@@ -479,9 +468,9 @@ const CheckRow kTopicRows[] = {
      .facts = {{"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
                {"logEnd", FactKind::LogOffset},
                {"bytes", FactKind::Size, CORE_TEXT("core", "Log size")}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "The log start offset of {dir} is its log end offset, {logStart}. All {bytes} "
-                                    "in its files are below it.")},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "{dir} has {bytes} on disk, but all its records are below the log start offset, {logStart}.")},
               .cause = CORE_TEXT("core",
                                  "A DeleteRecords request, as from kafka-delete-records.sh or an admin tool's purge."),
               .fix = {.how = CORE_TEXT("core", "If the records are needed, copy {dir} now: the next retention check "
@@ -494,7 +483,8 @@ const CheckRow kTopicRows[] = {
                                          "has only transaction markers and empty batches.")},
                    .cause = CORE_TEXT("core", "Retention or log compaction removed the records."),
                    .fix = {.how = CORE_TEXT("core", "Nothing to do.")},
-                   .consequence = {CORE_TEXT("core", "Consumers see {dir} as empty although its offsets differ.")}}}},
+                   .consequence = {CORE_TEXT(
+                       "core", "Consumers get no records from {dir}, although its start and end offsets differ.")}}}},
     {.info = {"keys-moved", Depth::Walk, CORE_TEXT("core", "Keys moved to other partitions"),
               CORE_TEXT("core", "Adding partitions changes where a key is written, but its old records stay. Consumers "
                                 "can see them out of order, and compaction never removes the last old value."),
@@ -505,7 +495,7 @@ const CheckRow kTopicRows[] = {
                kTopicKeys,
                kTopicOffset},
      .text = {.message = {CORE_TEXT(
-                  "core", "Probably the topic grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of "
+                  "core", "The topic probably grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of "
                           "the {keys} keys in {dir} up to offset {offset} now go to another partition.")},
               .cause = CORE_TEXT("core", "Partitions were added to a topic with keyed records."),
               .fix = {.how = CORE_TEXT("core", "If the order per key matters, consume the old records first. For a "

@@ -51,9 +51,9 @@ const CheckRow kTxnIndexRows[] = {
                kXidxLastStableOffset,
                {"version", FactKind::Number}},
      .text = {.message =
-                  {CORE_TEXT_N("core", "Corrupt transaction index in segment {segment}: version {version} instead of 0 "
-                                       "(entry {entry}; %n entries affected)."),
-                   "Corrupt transaction index in segment {segment}: version {version} instead of 0 (entry {entry})."},
+                  {CORE_TEXT_N("core", "Corrupt transaction index in segment {segment}: entry {entry} has version "
+                                       "{version} instead of 0. %n entries are affected."),
+                   "Corrupt transaction index in segment {segment}: entry {entry} has version {version} instead of 0."},
               .cause = CORE_TEXT("core", "Disk corruption, or entries appended after an incomplete entry."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
@@ -65,14 +65,13 @@ const CheckRow kTxnIndexRows[] = {
                         "triggers log recovery of the segment, which also deletes later producer snapshots."),
               kTxnIndexSection},
      .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
-     .text =
-         {.message =
-              {CORE_TEXT_N("core", "Corrupt transaction index: last offset {lastOffset} is below base offset {segment} "
-                                   "(entry {entry}; %n entries affected)."),
-               "Corrupt transaction index: last offset {lastOffset} is below base offset {segment} (entry {entry})."},
-          .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
-          .effect = BrokerEffect::Repairs,
-          .fix = kXidxRebuild},
+     .text = {.message = {CORE_TEXT_N("core", "Corrupt transaction index: entry {entry} ends at offset {lastOffset}, "
+                                              "but the segment starts at {segment}. %n entries are affected."),
+                          "Corrupt transaction index: entry {entry} ends at offset {lastOffset}, but the segment "
+                          "starts at {segment}."},
+              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
+              .effect = BrokerEffect::Repairs,
+              .fix = kXidxRebuild},
      .variants = {{.variant = "corrupt-log", .effect = BrokerEffect::MakesWorse}}},
     {.info = {"xidx-last-not-increasing", Depth::Glance, CORE_TEXT("core", "Transaction index out of order"),
               CORE_TEXT("core", "Entries are sorted by the offset of their ABORT marker. An entry that is out of order "
@@ -85,11 +84,12 @@ const CheckRow kTxnIndexRows[] = {
                kXidxLastStableOffset,
                {"offsetBefore", FactKind::LogOffset},
                {"offsetAfter", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Corrupt transaction index in segment {segment}: last offset {offsetAfter} "
-                                      "follows last offset {offsetBefore} (entry {entry}; %n entries affected)."),
-                          "Corrupt transaction index in segment {segment}: last offset {offsetAfter} follows last "
-                          "offset {offsetBefore} (entry {entry})."},
+     .text = {.message = {CORE_TEXT_N(
+                              "core",
+                              "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go "
+                              "from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected."),
+                          "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go from "
+                          "{offsetBefore} to {offsetAfter} instead of increasing."},
               .cause = CORE_TEXT("core", "Interrupted log recovery, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
@@ -100,10 +100,10 @@ const CheckRow kTxnIndexRows[] = {
               kTxnIndexSection},
      .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
      .text = {.message = {CORE_TEXT_N("core",
-                                      "Corrupt transaction index in segment {segment}: first offset {firstOffset} is "
-                                      "above last offset {lastOffset} (entry {entry}; %n entries affected)."),
-                          "Corrupt transaction index in segment {segment}: first offset {firstOffset} is above last "
-                          "offset {lastOffset} (entry {entry})."},
+                                      "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
+                                      "{firstOffset}, after it ends at {lastOffset}. %n entries are affected."),
+                          "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
+                          "{firstOffset}, after it ends at {lastOffset}."},
               .cause = CORE_TEXT("core", "Disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
@@ -118,24 +118,25 @@ const CheckRow kTxnIndexRows[] = {
                kXidxLastOffset,
                kXidxLastStableOffset,
                {"expectedFirstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset according to the log")}},
-     .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} "
-                       "(entry {entry}; %n entries affected). read_committed consumers can skip committed records."),
-                   "Wrong transaction index: producer {producerId} has no ABORT marker at offset {lastOffset} "
-                   "(entry {entry}). read_committed consumers can skip committed records."},
-              .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kXidxTrusted,
-              .fix = kXidxRebuild},
+     .text =
+         {.message = {CORE_TEXT_N("core", "Wrong transaction index: entry {entry} lists an abort at offset "
+                                          "{lastOffset}, but producer {producerId} has no ABORT marker there. %n "
+                                          "entries are affected. read_committed consumers can skip committed records."),
+                      "Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer "
+                      "{producerId} has no ABORT marker there. read_committed consumers can skip committed records."},
+          .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild},
      .variants = {{.variant = "starts-early",
                    .message =
-                       {CORE_TEXT_N("core", "Wrong transaction index: an aborted transaction starts at offset "
-                                            "{expectedFirstOffset}, not {firstOffset} (entry {entry}; %n entries "
-                                            "affected). read_committed consumers can skip committed records."),
-                        "Wrong transaction index: an aborted transaction starts at offset {expectedFirstOffset}, not "
-                        "{firstOffset} (entry {entry}). read_committed consumers can skip committed records."}}}},
+                       {CORE_TEXT_N("core",
+                                    "Wrong transaction index: entry {entry} says that an aborted transaction starts at "
+                                    "offset {firstOffset}, but it starts at {expectedFirstOffset}. %n entries are "
+                                    "affected. read_committed consumers can skip committed records."),
+                        "Wrong transaction index: entry {entry} says that an aborted transaction starts at offset "
+                        "{firstOffset}, but it starts at {expectedFirstOffset}. read_committed consumers can skip "
+                        "committed records."}}}},
     {.info = {"xidx-missing-entry", Depth::Walk, CORE_TEXT("core", "Aborted transaction missing from the index"),
               CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. They read "
                                 "a transaction that is missing there as committed, without any error."),
@@ -187,10 +188,10 @@ const CheckRow kTxnIndexRows[] = {
                 CORE_TEXT("core", "Last stable offset according to the log")}},
      .text =
          {.message = {CORE_TEXT_N("core",
-                                  "Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} "
-                                  "should be {expectedLastStableOffset} (entry {entry}; %n entries affected)."),
-                      "Wrong transaction index in segment {segment}: last stable offset {lastStableOffset} should be "
-                      "{expectedLastStableOffset} (entry {entry})."},
+                                  "Wrong transaction index in segment {segment}: entry {entry} has last stable offset "
+                                  "{lastStableOffset} instead of {expectedLastStableOffset}. %n entries are affected."),
+                      "Wrong transaction index in segment {segment}: entry {entry} has last stable offset "
+                      "{lastStableOffset} instead of {expectedLastStableOffset}."},
           .cause = CORE_TEXT("core", "A bug in an old Kafka version, or disk corruption."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kXidxTrusted,
@@ -206,16 +207,15 @@ const CheckRow kTxnIndexRows[] = {
                kXidxLastOffset,
                kXidxLastStableOffset,
                {"segmentLastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")}},
-     .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Stale transaction index: it refers to offset {lastOffset}, but segment {segment} "
-                                  "has no offset above {segmentLastOffset} (entry {entry}; %n entries affected)."),
-                      "Stale transaction index: it refers to offset {lastOffset}, but segment {segment} has no offset "
-                      "above {segmentLastOffset} (entry {entry})."},
-          .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kXidxTrusted,
-          .fix = kXidxRebuild}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Stale transaction index: entry {entry} has offset {lastOffset}, but segment "
+                                      "{segment} has no offset above {segmentLastOffset}. %n entries are affected."),
+                          "Stale transaction index: entry {entry} has offset {lastOffset}, but segment {segment} has "
+                          "no offset above {segmentLastOffset}."},
+              .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild}},
     {.info = {"xidx-empty-file", Depth::Glance, CORE_TEXT("core", "Empty transaction index"),
               CORE_TEXT(
                   "core",

@@ -134,9 +134,10 @@ private:
     Text whereIntact(const std::vector<std::size_t>& targets) const
     {
         if (std::ranges::all_of(targets, [this](std::size_t i) { return needs(i).fills.empty(); })) {
-            return sentence(markersProven_ && lost_.empty()
-                                ? CORE_TEXT("core", "These are transaction markers, whose outcome other files prove.")
-                                : CORE_TEXT("core", "No other replica has them intact."));
+            return sentence(
+                markersProven_ && lost_.empty()
+                    ? CORE_TEXT("core", "These are transaction markers, and other files show their outcome.")
+                    : CORE_TEXT("core", "No other replica has them intact."));
         }
         const OffsetSet lost = lost_.empty() && startsEmpty(targets.front()) ? outcome_.lost() : lost_;
         if (!lost.empty()) {
@@ -144,7 +145,7 @@ private:
                             {arg::text(offsetsPhrase(lost))});
         }
         const std::vector<std::size_t> donors = completeDonors(targets);
-        return donors.empty() ? sentence(CORE_TEXT("core", "Together the replicas are whole."))
+        return donors.empty() ? sentence(CORE_TEXT("core", "Every record is intact on at least one replica."))
                               : sentence(CORE_TEXT("core", "They are intact on %1."), {arg::text(brokers(donors))});
     }
 

@@ -138,7 +138,7 @@ Sheet groupsAnswer(std::span<const GroupRow> rows, const GroupTable& table)
     sheet.answer = {cell::counted({CORE_TEXT_N("core", "%n groups found."), "%n group found."}, ids.size())};
     if (const GroupRow& last = *std::ranges::max_element(rows, {}, &GroupRow::lag); last.lag() > 0) {
         sheet.answer.push_back(
-            sentence(CORE_TEXT("core", "The largest lag is %1, of group %2 on %3."),
+            sentence(CORE_TEXT("core", "Group %2 has the largest lag: %1 on %3."),
                      {arg::count(*last.lag()), cell::text(last.group->id), arg::name(last.partition->shown())}));
     }
     if (const auto outside = std::ranges::count(rows, true, &GroupRow::outOfRange); outside > 0) {

@@ -57,7 +57,8 @@ private:
             sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
             sheet_.tone = SheetTone::Loss;
         } else if (verified) {
-            sheet_.answer.push_back(sentence(CORE_TEXT("core", "A scan without indexes gives the same result.")));
+            sheet_.answer.push_back(
+                sentence(CORE_TEXT("core", "Reading the log without its indexes gives the same result.")));
             sheet_.tone = found ? SheetTone::Ok : SheetTone::Info;
         } else {
             sheet_.answer.push_back(sentence(CORE_TEXT("core", "Not yet verified by a scan.")));
@@ -126,10 +127,10 @@ private:
 Text comparisonText(const LookupStep& step, std::size_t number)
 {
     const LookupStep::Slot& slot = step.slots[number];
-    return sentence(slot.less ? CORE_TEXT("core", "Binary search, comparison %1: entry %2 has %3, below the target, so "
-                                                  "the entries before it are ruled out.")
-                              : CORE_TEXT("core", "Binary search, comparison %1: entry %2 has %3, not below the "
-                                                  "target, so the entries after it are ruled out."),
+    return sentence(slot.less ? CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is below the target. "
+                                                  "That rules out all earlier entries.")
+                              : CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is at or above the "
+                                                  "target. That rules out all later entries."),
                     {cell::count(number + 1), cell::count(slot.slot),
                      step.kind == LookupStep::Kind::TimeIndex ? arg::time(slot.key) : arg::offset(slot.key)});
 }

@@ -69,8 +69,8 @@ Sheet RetentionSummary::answer() const
                            : cell::counted({CORE_TEXT_N("core", "Retention deletes %1 of %2, from %n partitions."),
                                             "Retention deletes %1 of %2, from %n partition."},
                                            affected_, {arg::fileSize(all.goingBytes), arg::fileSize(all.bytes)})},
-            .explanation = {sentence(CORE_TEXT(
-                "core", "For the segments of a partition and where its settings come from, pass its directory."))},
+            .explanation = {sentence(
+                CORE_TEXT("core", "To see the segments and settings of one partition, pass its directory."))},
             .tables = {std::move(table)}};
 }
 

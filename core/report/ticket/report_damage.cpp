@@ -87,19 +87,19 @@ const char* outlookOf(Harm harm)
 {
     switch (harm) {
     case Harm::AtRisk:
-        return CORE_TEXT("core", "The next startup can discard them (%1).");
+        return CORE_TEXT("core", "The next startup can discard these records (%1).");
     case Harm::Missing:
-        return CORE_TEXT("core", "They stay missing (%1).");
+        return CORE_TEXT("core", "These records stay missing (%1).");
     case Harm::Corrupt:
-        return CORE_TEXT("core", "They stay unreadable (%1).");
+        return CORE_TEXT("core", "These records stay unreadable (%1).");
     case Harm::Diverged:
-        return CORE_TEXT("core", "They differ from those of another replica (%1).");
+        return CORE_TEXT("core", "These records differ from those of another replica (%1).");
     case Harm::Blocked:
-        return CORE_TEXT("core", "Consumers with read_committed do not get them (%1).");
+        return CORE_TEXT("core", "read_committed consumers do not get these records (%1).");
     case Harm::BadIndex:
         break;
     }
-    return CORE_TEXT("core", "They are intact, but a fetch can fail or return other records (%1).");
+    return CORE_TEXT("core", "The records are intact, but consumers may skip them or get errors (%1).");
 }
 
 Text recordsText(const std::string& partition, const std::vector<HarmedRange>& ranges)
@@ -130,11 +130,11 @@ void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool exists)
     if (losing != steps.end()) {
         risk.result = sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(losing->loses)});
     } else if (!exists) {
-        risk.result = sentence(CORE_TEXT("core", "These files cannot bring them back."));
+        risk.result = sentence(CORE_TEXT("core", "These files cannot bring the records back."));
     } else {
         risk.saved = std::ranges::any_of(steps, repairs);
-        risk.result = sentence(risk.saved ? CORE_TEXT("core", "All saved.")
-                                          : CORE_TEXT("core", "That depends on the manual steps."));
+        risk.result = sentence(risk.saved ? CORE_TEXT("core", "The repair fixes this, and no record is lost.")
+                                          : CORE_TEXT("core", "This depends on the manual steps."));
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/advice/case_commands.h"
 #include "core/report/ticket/report_words.h"
 
 namespace core {
@@ -97,9 +98,8 @@ private:
                                .id = incidentAnchor(i)});
         }
         if (const std::size_t rest = page_.incidents.size() - told_.size(); rest > 0) {
-            blocks_.push_back(
-                {Kind::Aside,
-                 said(CORE_TEXT("core", "Further incidents, which are not on this page: %1."), {cell::count(rest)})});
+            blocks_.push_back({Kind::Aside, said(CORE_TEXT("core", "Incidents that did not fit on this page: %1."),
+                                                 {cell::count(rest)})});
         }
     }
 
@@ -144,10 +144,11 @@ private:
         const std::string where = said(place);
         runsSeglens_ = runsSeglens_ || (step.kind != StepSpec::Start && !step.command.empty() &&
                                         (step.kind != StepSpec::Own || page_.further));
+        const std::string command = language_.code == "en" ? step.command : withLanguageOption(step.command, "zh_CN");
         blocks_.push_back(
             {.kind = Kind::Step,
              .text = text,
-             .rows = {{step.command.empty() ? "" : said("%1", {arg::words(step.command)}),
+             .rows = {{command.empty() ? "" : said("%1", {arg::words(command)}),
                        step.loses.empty() ? "" : said(CORE_TEXT("core", "What is lost: %1"), {arg::text(step.loses)}),
                        text.find(where) == std::string::npos ? where : ""}},
              .badge = std::to_string(steps_)});

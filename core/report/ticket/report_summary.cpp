@@ -25,8 +25,9 @@ void addCoverage(FrontPage& page, const Report& report)
     const TextArgs amounts = {arg::fileSize(report.scanned.bytes), cell::count(report.scanned.batches)};
     const bool decoded = coverage.depth == Depth::Decode && coverage.undecodedPartitions == 0;
     if (report.scanned.batches > 0) {
-        page.checked.push_back(sentence(!report.verdict.complete ? CORE_TEXT("core", "Part of the logs: %1, batches %2")
-                                        : decoded                ? CORE_TEXT("core", "Every record of the logs (%1)")
+        page.checked.push_back(sentence(!report.verdict.complete
+                                            ? CORE_TEXT("core", "Part of the logs: %1 (batches: %2)")
+                                        : decoded ? CORE_TEXT("core", "Every record of the logs (%1)")
                                                   : CORE_TEXT("core", "The checksum of every batch (%1)"),
                                         amounts));
     }

@@ -122,9 +122,9 @@ void TestMetadataRecord::whatIsNotKnown_data()
     row("a kind", "017f00", "Metadata records of kind 127 are not known.");
     row("a kind that was given up", "010600", "Metadata records of kind 6 are not known.");
     row("a version", "010303", "Version 3 of a PartitionRecord is not known; the newest known is 2.");
-    row("nothing", "", "The value is no metadata record: its frame cannot be read.");
-    row("a frame that is cut", "0102", "The value is no metadata record: its frame cannot be read.");
-    row("a key beyond 16 bits", "0180800200", "The value is no metadata record: its frame cannot be read.");
+    row("nothing", "", "The value is not a metadata record: its frame cannot be read.");
+    row("a frame that is cut", "0102", "The value is not a metadata record: its frame cannot be read.");
+    row("a key beyond 16 bits", "0180800200", "The value is not a metadata record: its frame cannot be read.");
     row("a name that is null", "01020000", "Field Name of a TopicRecord cannot be read.");
     row("more text than bytes", "010200ff7f61", "Field Name of a TopicRecord cannot be read.");
     row("more elements than bytes", "010302000000003983664637134761810aeb134d8d842bffffffff0f",

@@ -130,8 +130,8 @@ void TestHealthOffsets::offsetsFallBack()
     QCOMPARE(text(evidence(finding, "offsetBefore")), text("19"));
     QCOMPARE(text(evidence(finding, "leaderEpochBefore")), text("1"));
     QCOMPARE(text(evidence(finding, "leaderEpoch")), text("3"));
-    QVERIFY(english(finding.sentence).starts_with("Out-of-order offsets in the batch at position "));
-    QVERIFY(english(finding.sentence).ends_with(" of segment 0: base offset 10 follows offset 19."));
+    QVERIFY(english(finding.sentence).starts_with("Offsets go backwards in segment 0: the batch at position "));
+    QVERIFY(english(finding.sentence).ends_with(" starts at offset 10, after offset 19 was already written."));
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     core::CheckOptions unclean;
     unclean.cleanStart = false;

@@ -281,7 +281,7 @@ void TestHealthTimeIndex::offsetDecreasing()
     patch32(files.at(kMiddleIndex), 12 + 8, 500);
     patch32(files.at(kMiddleIndex), 24 + 8, 49);
     QCOMPARE(text(english(run(files).only("tidx-offset-decreasing").sentence)),
-             text("Corrupt time index: offset 109 follows offset 560 (entry 1)."));
+             text("Corrupt time index: at entry 1, the offsets go back from 560 to 109."));
 }
 
 void TestHealthTimeIndex::offsetDecreasingBlocksTheActiveSegment()

@@ -176,7 +176,7 @@ private Q_SLOTS:
     void filesWithoutRecordsToConsume()
     {
         const std::string id = "topic-seems-empty";
-        QVERIFY(says(checkedBroker(threeSegments().logStart(60).files()), id, "is its log end offset, 60"));
+        QVERIFY(says(checkedBroker(threeSegments().logStart(60).files()), id, "below the log start offset, 60"));
         QVERIFY(!checkedBroker(threeSegments().logStart(59).files()).has(id));
         PartitionBuilder markers;
         markers.segment(40).marker(1, 7, 0);
@@ -259,7 +259,7 @@ private Q_SLOTS:
         };
         FileMap files = duplicates();
         QVERIFY(!checkedBroker(files).has("compaction-pending"));
-        QVERIFY(explains(files, "cleaner has stopped"));
+        QVERIFY(explains(files, "cleaner has probably stopped"));
         QVERIFY(explains(files, "disabled", "log.cleaner.enable", "false"));
         QVERIFY(explains(files, "until 2023-11-24", "min.compaction.lag.ms", "864000000"));
         QVERIFY(explains(duplicates(true), "producer 7 has an open transaction"));

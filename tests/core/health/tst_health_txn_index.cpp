@@ -94,7 +94,7 @@ void TestHealthTxnIndex::oddVersion()
     QCOMPARE(result.only("xidx-bad-version").effect, BrokerEffect::WillNotStart);
     QCOMPARE(result.only("xidx-bad-version").places.at(0).filePos, std::uint64_t{kEntry});
     QCOMPARE(text(english(result.only("xidx-bad-version").sentence)),
-             text("Corrupt transaction index in segment 388: version 256 instead of 0 (entry 1)."));
+             text("Corrupt transaction index in segment 388: entry 1 has version 256 instead of 0."));
     // Without its offset index the segment is recovered before anyone reads the transaction index.
     real.erase(388, ".index");
     result = real.check();
@@ -157,7 +157,7 @@ void TestHealthTxnIndex::endsBeforeItBegins()
     QCOMPARE(text(real.ids()), text("xidx-range-inverted"));
     const Checked result = real.check();
     QCOMPARE(text(english(result.only("xidx-range-inverted").sentence)),
-             text("Corrupt transaction index in segment 765: first offset 872 is above last offset 871 (entry 1)."));
+             text("Corrupt transaction index in segment 765: entry 1 starts at offset 872, after it ends at 871."));
 }
 
 void TestHealthTxnIndex::noMarker_data()
@@ -183,9 +183,10 @@ void TestHealthTxnIndex::noMarker()
     const core::Finding& finding = result.only("xidx-no-marker");
     QCOMPARE(finding.severity, Severity::Wrong);
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{2 * kEntry});
-    QCOMPARE(text(english(finding.sentence)), text("Wrong transaction index: producer " + std::to_string(producerId) +
-                                                   " has no ABORT marker at offset " + std::to_string(last) +
-                                                   " (entry 2). read_committed consumers can skip committed records."));
+    QCOMPARE(text(english(finding.sentence)),
+             text("Wrong transaction index: entry 2 lists an abort at offset " + std::to_string(last) +
+                  ", but producer " + std::to_string(producerId) +
+                  " has no ABORT marker there. read_committed consumers can skip committed records."));
 }
 
 void TestHealthTxnIndex::beginsTooEarly()
@@ -300,7 +301,7 @@ void TestHealthTxnIndex::beyondTheSegment()
     QCOMPARE(
         text(english(result.only("xidx-beyond-log").sentence)),
         text(
-            "Stale transaction index: it refers to offset 1600, but segment 1145 has no offset above 1393 (entry 5)."));
+            "Stale transaction index: entry 5 has offset 1600, but segment 1145 has no offset above 1393."));
     RealTransactions older;
     putTxnEntry(older.txnIndex(0), 0, 380, 388, 389);
     QCOMPARE(text(older.ids()), text("xidx-beyond-log"));

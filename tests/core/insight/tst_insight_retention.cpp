@@ -144,7 +144,7 @@ void TestInsightRetention::byTimeToTheMillisecond()
     QCOMPARE(result.segments[0].goesAt->value, due + 1);
     QCOMPARE(result.segments[2].goesAt->value, due + 1 + 2 * kHour);
     QCOMPARE(english(result.sentence),
-             std::string("Retention deletes nothing at 2023-11-14 22:23:29.000 UTC: all 3 segments are retained."));
+             std::string("As of 2023-11-14 22:23:29.000 UTC, retention deletes nothing: all 3 segments are retained."));
     result = forecast(partition, settings, due + 1);
     QCOMPARE(rulesOf(result), std::string("-time young young"));
     result = forecast(partition, settings, due + 1 + 2 * kHour);

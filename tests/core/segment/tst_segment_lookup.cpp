@@ -348,7 +348,7 @@ void TestSegmentLookup::damageThatStopsTheBrokerIsNoWrongIndex()
     QVERIFY(result.value().truth.has_value());
     QVERIFY(!result.value().indexWrong);
     QVERIFY(english(result.value().steps.back().text)
-                .starts_with("Scanning past the point where the broker fails finds offset"));
+                .ends_with(", beyond the point where the broker fails."));
 }
 
 void TestSegmentLookup::anUnreadableBatchIsNamed()

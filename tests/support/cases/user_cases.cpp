@@ -155,7 +155,7 @@ UserCase garbageEpochFile()
             at(kStart),
             "lepoch-malformed",
             "offline",
-            "Malformed line 1 in leader-epoch-checkpoint",
+            "leader-epoch-checkpoint is malformed at line 1",
             "leader-epoch-checkpoint"};
 }
 
