@@ -36,7 +36,7 @@ constexpr Sentence kFull{
     CORE_TEXT("core", "At position %1 the index is full: segment.index.bytes is %2, too small for this log.")};
 constexpr Sentence kSurplus{CORE_TEXT("core", "Its size is not a multiple of %1 bytes.")};
 constexpr Sentence kZeroTail{CORE_TEXT_N("core", "It ends with %n empty entries."), "It ends with %n empty entry."};
-constexpr Sentence kOtherEntries{CORE_TEXT("core", "It does not match the log.")};
+constexpr Sentence kOtherEntries{CORE_TEXT("core", "The existing file has different entries.")};
 
 /// Whether zeros alone stand from `pos` to the end of a log, which may be 2 GiB of them.
 bool zerosFrom(const FileContent& log, std::uint64_t pos, const RunContext& context)

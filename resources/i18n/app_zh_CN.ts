@@ -1501,11 +1501,11 @@
     </message>
     <message>
         <source>Cleaner checkpoint out of range</source>
-        <translation>清理器检查点超出范围</translation>
+        <translation>清理线程检查点超出范围</translation>
     </message>
     <message>
         <source>Cleaner checkpoint</source>
-        <translation>清理器检查点</translation>
+        <translation>清理线程检查点</translation>
     </message>
     <message>
         <source>Log start offset</source>
@@ -1529,7 +1529,7 @@
     </message>
     <message>
         <source>The broker serves the batch without decoding it. Consumers can fail on it, and so can the log cleaner in a compacted topic.</source>
-        <translation>broker 不解码就发出该批次。消费者读到它时可能报错，压实主题的日志清理器也是如此。</translation>
+        <translation>broker 不解码就发出该批次。消费者读到它时可能报错，压实主题的日志清理线程也是如此。</translation>
     </message>
     <message>
         <source>The broker serves the batch unchanged, so consumers can see wrong or duplicate offsets.</source>
@@ -1603,7 +1603,7 @@
     </message>
     <message>
         <source>Log compaction marks a batch with the time after which its tombstones or its transaction marker may be removed. This time is stored in the base timestamp field.</source>
-        <translation>日志压实会在批次上标记一个时间，此后即可移除其中的墓碑记录或事务标记。该时间存放在基准时间戳字段中。</translation>
+        <translation>日志压实会在批次上标记一个时间，此后即可移除其中的墓碑消息或事务标记。该时间存放在基准时间戳字段中。</translation>
     </message>
     <message numerus="yes">
         <source>Normal: %n batches in segment {segment} have delete horizons from {firstDeleteHorizon} to {lastDeleteHorizon}.</source>
@@ -1617,7 +1617,7 @@
     </message>
     <message>
         <source>The first compaction after the delete horizon removes the tombstones or the transaction marker.</source>
-        <translation>删除期限之后的第一次日志压实会移除墓碑记录或事务标记。</translation>
+        <translation>删除期限之后的第一次日志压实会移除墓碑消息或事务标记。</translation>
     </message>
     <message>
         <source>Undecodable records</source>
@@ -1625,7 +1625,7 @@
     </message>
     <message>
         <source>The CRC is valid, so the batch is stored as it was written, but its records cannot be decoded. Consumers fail on it, and the log cleaner marks the partition as uncleanable.</source>
-        <translation>CRC 有效，说明批次与写入时一致，但其中的记录无法解码。消费者读到它时会报错，日志清理器会将该分区标记为不可清理。</translation>
+        <translation>CRC 有效，说明批次与写入时一致，但其中的记录无法解码。消费者读到它时会报错，日志清理线程会将该分区标记为不可清理。</translation>
     </message>
     <message>
         <source>Compression codec</source>
@@ -1728,12 +1728,12 @@
     <message numerus="yes">
         <source>Normal: segment {segment} contains %n tombstones ({withHorizon} with a delete horizon).</source>
         <translation>
-            <numerusform>正常：日志段 {segment} 中有 %n 条墓碑记录（{withHorizon} 条带有删除期限）。</numerusform>
+            <numerusform>正常：日志段 {segment} 中有 %n 条墓碑消息（{withHorizon} 条带有删除期限）。</numerusform>
         </translation>
     </message>
     <message>
         <source>A tombstone survives its first compaction. A later compaction removes it once delete.retention.ms has passed.</source>
-        <translation>墓碑记录在第一次日志压实时会保留，超过 delete.retention.ms 后由之后的压实移除。</translation>
+        <translation>墓碑消息在第一次日志压实时会保留，超过 delete.retention.ms 后由之后的压实移除。</translation>
     </message>
     <message>
         <source>Batch too large to check</source>
@@ -3035,7 +3035,7 @@
     </message>
     <message>
         <source>Value length in bytes; negative (-1) when there is none. On a compacted topic a record with a null value is a tombstone: it deletes its key.</source>
-        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的记录是墓碑记录：它删除对应的键。</translation>
+        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的记录是墓碑消息：它删除对应的键。</translation>
     </message>
     <message>
         <source>Header key length in bytes; must not be negative.</source>
@@ -3067,7 +3067,7 @@
     </message>
     <message>
         <source>Value length in bytes; negative (-1) when there is none. On a compacted topic a message with a null value is a tombstone: it deletes its key.</source>
-        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的消息是墓碑记录：它删除对应的键。</translation>
+        <translation>值的字节数；没有值时为负（-1）。在压实主题上，没有值的消息是墓碑消息：它删除对应的键。</translation>
     </message>
     <message>
         <source>The value as the producer&apos;s serializer wrote it; in a wrapper message, the compressed inner messages.</source>
@@ -3923,7 +3923,7 @@
     </message>
     <message>
         <source>Wrong results</source>
-        <translation>返回错误数据</translation>
+        <translation>会读错数据</translation>
     </message>
     <message>
         <source>Degraded</source>
@@ -4543,7 +4543,7 @@
     </message>
     <message>
         <source>The log cleaner compacts only closed segments below the last stable offset, and only when the dirty ratio is high enough. Until then consumers see several records for a key.</source>
-        <translation>日志清理器只压实最后稳定偏移量之前已关闭的日志段，且仅在新数据足够多时进行。在此之前，消费者会看到同一个键的多条记录。</translation>
+        <translation>日志清理线程只压实最后稳定偏移量之前已关闭的日志段，且仅在新数据足够多时进行。在此之前，消费者会看到同一个键的多条记录。</translation>
     </message>
     <message>
         <source>Rolls after</source>
@@ -4575,7 +4575,7 @@
     </message>
     <message>
         <source>Repair that segment. The log cleaner tries again after a restart.</source>
-        <translation>修复该日志段。日志清理器会在重启后重试。</translation>
+        <translation>修复该日志段。日志清理线程会在重启后重试。</translation>
     </message>
     <message>
         <source>Run seglens txns to see whether the coordinator will end the transaction.</source>
@@ -4672,10 +4672,6 @@
     <message>
         <source>Second topic ID</source>
         <translation>第二个主题 ID</translation>
-    </message>
-    <message>
-        <source>Two quorums wrote this log: controllers were formatted or started separately, and joined later.</source>
-        <translation>两个仲裁组写入了此日志：控制器曾被分别格式化或启动，之后才合并。</translation>
     </message>
     <message>
         <source>Back up all nodes. Keep a controller whose log has only the topic ID found in partition.metadata of {topic}, and let the other nodes fetch the metadata log from it. Never wipe all copies.</source>
@@ -5155,7 +5151,7 @@
     </message>
     <message>
         <source>The log names more locations than are listed here.</source>
-        <translation>日志中还提到了其他位置，此处未列出。</translation>
+        <translation>运行日志中还提到了其他位置，此处未列出。</translation>
     </message>
     <message>
         <source>No space left on the disk</source>
@@ -5315,7 +5311,7 @@
     </message>
     <message>
         <source>No action is needed unless the message repeats. If it does, stop the broker and run seglens repair.</source>
-        <translation>除非该消息反复出现，否则无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
+        <translation>除非该日志消息反复出现，否则无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
     </message>
     <message>
         <source>Log compaction gave up on a partition</source>
@@ -5323,7 +5319,7 @@
     </message>
     <message>
         <source>The log cleaner failed and skips this partition from now on, so the partition keeps growing.</source>
-        <translation>日志清理器出错，此后会跳过该分区，因此分区会不断增长。</translation>
+        <translation>日志清理线程出错，此后会跳过该分区，因此分区会不断增长。</translation>
     </message>
     <message>
         <source>Find the cause with seglens check --depth decode and in log-cleaner.log. Fix it and restart the broker.</source>
@@ -5627,7 +5623,7 @@
     </message>
     <message>
         <source>This is often a false alarm. The tool also reports valid entries that followers, the log cleaner and older Kafka versions write, and the zeros of a preallocated index.</source>
-        <translation>这常常是误报。该工具也会报告 follower、日志清理器和旧版 Kafka 写入的有效索引项，以及预分配索引中的零。</translation>
+        <translation>这常常是误报。该工具也会报告 follower、日志清理线程和旧版 Kafka 写入的有效索引项，以及预分配索引中的零。</translation>
     </message>
     <message>
         <source>Run seglens check, and rebuild the index only if it reports a problem.</source>
@@ -5743,7 +5739,7 @@
     </message>
     <message>
         <source>For a consumer or follower, run seglens check on the leader&apos;s files. For a producer, look for the reason in the broker&apos;s log.</source>
-        <translation>如果是消费者或 follower，请对 leader 的文件运行 seglens check；如果是生产者，请在 broker 的日志中查找原因。</translation>
+        <translation>如果是消费者或 follower，请对 leader 的文件运行 seglens check；如果是生产者，请在 broker 的运行日志中查找原因。</translation>
     </message>
     <message>
         <source>%1 does not match the data written to it</source>
@@ -6553,7 +6549,7 @@
     </message>
     <message>
         <source>Enter compact as cleanup.policy to see what the log cleaner would remove.</source>
-        <translation>把 cleanup.policy 改为 compact，可查看日志清理器会删除什么。</translation>
+        <translation>把 cleanup.policy 改为 compact，可查看日志清理线程会删除什么。</translation>
     </message>
     <message>
         <source>If the cleaner ran now</source>
@@ -6899,7 +6895,7 @@
     </message>
     <message>
         <source>Deletion</source>
-        <translation>删除时间</translation>
+        <translation>删除</translation>
     </message>
     <message>
         <source>next check</source>
@@ -7072,12 +7068,6 @@
     <message>
         <source>Counted in a sample of the log. Records in the sample: %1.</source>
         <translation>基于日志抽样统计。样本记录数：%1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records take %1 on disk.</source>
-        <translation>
-            <numerusform>%n 条记录占用磁盘 %1。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Distinct keys: %1.</source>
@@ -7400,10 +7390,6 @@
         <translation>没有可重做的命令</translation>
     </message>
     <message>
-        <source>Undid &apos;%1&apos;.</source>
-        <translation>已撤销“%1”。</translation>
-    </message>
-    <message>
         <source>The broker is running; use stop or kill first.</source>
         <translation>broker 正在运行，请先执行 stop 或 kill。</translation>
     </message>
@@ -7645,7 +7631,7 @@
     </message>
     <message>
         <source>%1 holds %2, against a mean of %3. No setting can spread a compacted topic; check its keys and the log cleaner.</source>
-        <translation>%1 有 %2，而平均值为 %3。没有配置能均衡压实主题；请检查其键和日志清理器。</translation>
+        <translation>%1 有 %2，而平均值为 %3。没有配置能均衡压实主题；请检查其键和日志清理线程。</translation>
     </message>
     <message>
         <source>%1 would hold about %3 instead of %2. This gives up ordering by key; if that matters, choose a key with more distinct values instead.</source>
@@ -8821,12 +8807,6 @@
         <source>and %1 more</source>
         <translation>另有 %1 项</translation>
     </message>
-    <message numerus="yes">
-        <source>The broker reads %1 to reindex %n segments before it serves the partition.</source>
-        <translation>
-            <numerusform>broker 需要先读取 %1 以重建 %n 个日志段的索引，然后才为该分区提供服务。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Parts of records</source>
         <translation>记录的组成</translation>
@@ -8985,7 +8965,7 @@
     </message>
     <message>
         <source>If something is still wrong, add the broker&apos;s log:</source>
-        <translation>如果仍有问题，请加上 broker 的日志：</translation>
+        <translation>如果仍有问题，请加上 broker 的运行日志：</translation>
     </message>
     <message>
         <source>Consumers of {dir} can fail on a batch in segment {segment}.</source>
@@ -9037,7 +9017,7 @@
     </message>
     <message>
         <source>If the disk is too full, check that the log cleaner runs, and that the application deletes the keys it no longer needs.</source>
-        <translation>如果磁盘太满，请检查日志清理器是否在运行，以及应用是否删除了不再需要的键。</translation>
+        <translation>如果磁盘太满，请检查日志清理线程是否在运行，以及应用是否删除了不再需要的键。</translation>
     </message>
     <message>
         <source>The log dir will go offline when its disk is full.</source>
@@ -9134,10 +9114,6 @@
         <translation>__cluster_metadata-0 有索引或生产者快照，但没有 .log 文件。</translation>
     </message>
     <message>
-        <source>Unless other controllers have the metadata, the node forgets its topics and deletes their partitions or sets them aside.</source>
-        <translation>除非其他控制器拥有元数据，否则该节点会忘记其主题，并删除或搁置它们的分区。</translation>
-    </message>
-    <message>
         <source>If this is a copy, copy it again with the .log files. Otherwise restore them from a backup, or start this node only while other controllers that have the metadata are running.</source>
         <translation>如果这是一份拷贝，请连同 .log 文件重新复制。否则请从备份恢复它们，或仅在拥有元数据的其他控制器正在运行时才启动此节点。</translation>
     </message>
@@ -9192,10 +9168,6 @@
     <message>
         <source>Newer log dir</source>
         <translation>较新的日志目录</translation>
-    </message>
-    <message>
-        <source>{earlier} and {current} have the same node ID, but two different metadata logs. That of {current} is newer.</source>
-        <translation>{earlier} 和 {current} 的节点 ID 相同，但元数据日志不同。{current} 的较新。</translation>
     </message>
     <message>
         <source>The cluster was set up again in other directories.</source>
@@ -9314,10 +9286,6 @@
     <message>
         <source>Consumers probably fail on record {offset} of {dir}.</source>
         <translation>消费者可能在 {dir} 的记录 {offset} 上失败。</translation>
-    </message>
-    <message>
-        <source>Confirm in a consumer&apos;s log that it cannot deserialize this record.</source>
-        <translation>在消费者的日志中确认它无法反序列化这条记录。</translation>
     </message>
     <message>
         <source>Group {group} is probably stuck on record {offset} of {dir}.</source>
@@ -10051,7 +10019,7 @@
     </message>
     <message>
         <source>Remove that cause and restart the broker, which starts the log cleaner again. If its offset map was too small, increase log.cleaner.dedupe.buffer.size.</source>
-        <translation>消除该原因并重启 broker，日志清理器会随之重新启动。如果其偏移量映射太小，请增大 log.cleaner.dedupe.buffer.size。</translation>
+        <translation>消除该原因并重启 broker，日志清理线程会随之重新启动。如果其偏移量映射太小，请增大 log.cleaner.dedupe.buffer.size。</translation>
     </message>
     <message>
         <source>Its JournalReader fails there, and new messages pile up unprocessed.</source>
@@ -10635,7 +10603,7 @@
     </message>
     <message>
         <source>The broker logged an error that did not end its run. It counts as a problem if it occurred in the last hour of the log, or if its effect lasts until a restart.</source>
-        <translation>broker 记录了一个没有终止其运行的错误。如果它发生在日志的最后一小时内，或其影响会持续到重启，则视为问题。</translation>
+        <translation>broker 记录了一个没有终止其运行的错误。如果它发生在运行日志的最后一小时内，或其影响会持续到重启，则视为问题。</translation>
     </message>
     <message>
         <source>Records of {where} may be lost. {problem}.</source>
@@ -10791,7 +10759,7 @@
     </message>
     <message>
         <source>Also in the log</source>
-        <translation>日志中的其他消息</translation>
+        <translation>运行日志中的其他内容</translation>
     </message>
     <message>
         <source>Last record of the metadata log</source>
@@ -10820,10 +10788,6 @@
     <message>
         <source>The affected voters are a majority, so they can elect a leader with a shorter log.</source>
         <translation>受影响的投票者占多数，因此它们可能选出日志较短的 leader。</translation>
-    </message>
-    <message>
-        <source>Starting the cluster now can roll back its metadata, with topics and ISRs.</source>
-        <translation>现在启动集群可能回滚其元数据，包括主题和 ISR。</translation>
     </message>
     <message>
         <source>Replica lacks records</source>
@@ -11120,10 +11084,6 @@
         <translation>元数据日志中的空缺会使 {broker} 在启动时停止。</translation>
     </message>
     <message>
-        <source>The directory is missing on {broker}, with the records at {offsets}. {intact}</source>
-        <translation>{broker} 上缺少该目录及其中位于{offsets} 的记录。{intact}</translation>
-    </message>
-    <message>
         <source>It is a copy of %1.</source>
         <translation>它是 %1 的拷贝。</translation>
     </message>
@@ -11165,7 +11125,7 @@
     </message>
     <message>
         <source>The broker&apos;s application log (server.log)</source>
-        <translation>broker 的应用日志（server.log）</translation>
+        <translation>broker 的运行日志（server.log）</translation>
     </message>
     <message>
         <source>The steps below save all of these records.</source>
@@ -11605,7 +11565,7 @@
     </message>
     <message>
         <source>Read the log of the broker that the line removes. If all followers drop out together, look at the leader instead.</source>
-        <translation>请查看该行移除的 broker 的日志。如果所有 follower 同时退出，则应检查 leader。</translation>
+        <translation>请查看该行移除的 broker 的运行日志。如果所有 follower 同时退出，则应检查 leader。</translation>
     </message>
     <message>
         <source>A consumer polls too rarely and is removed from its group</source>
@@ -11701,7 +11661,7 @@
     </message>
     <message>
         <source>Check that this broker runs, and read its log. If it does, correct advertised.listeners, the firewall or security.protocol.</source>
-        <translation>请确认该 broker 正在运行，并查看其日志。如果它在运行，请更正 advertised.listeners、防火墙或 security.protocol。</translation>
+        <translation>请确认该 broker 正在运行，并查看其运行日志。如果它在运行，请更正 advertised.listeners、防火墙或 security.protocol。</translation>
     </message>
     <message>
         <source>Startup rejects the epoch of a stored batch</source>
@@ -11776,20 +11736,12 @@
         <translation>某条记录中有一位翻转</translation>
     </message>
     <message>
-        <source>One bit has flipped in the record at offset %2, in segment %1. The CRC of its batch no longer matches, so consumers stop there. Restore the batch from another replica.</source>
-        <translation>日志段 %1 中偏移量 %2 的记录有一位翻转。所在批次的 CRC 不再匹配，消费者会卡在那里。请从其他副本恢复该批次。</translation>
-    </message>
-    <message>
         <source>A part of a log is overwritten with zeros</source>
         <translation>日志的一部分被零覆盖</translation>
     </message>
     <message>
         <source>Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, but the broker cannot read past the zeros. Restore the batch from another replica.</source>
         <translation>日志段 %1 中偏移量 %2 的批次被零覆盖。其后的批次完好，但 broker 无法越过这些零。请从其他副本恢复该批次。</translation>
-    </message>
-    <message>
-        <source>A segment is missing</source>
-        <translation>缺少一个日志段</translation>
     </message>
     <message>
         <source>All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its records. Restore the segment from another replica.</source>
@@ -11808,28 +11760,8 @@
         <translation>某个偏移量索引损坏</translation>
     </message>
     <message>
-        <source>The second entry of the offset index of segment %1 points beyond the end of the log, so consumers can skip records. Rebuilding the index loses nothing.</source>
-        <translation>日志段 %1 的偏移量索引中，第二个索引项指向日志末尾之外，消费者可能跳过记录。重建索引不会丢失任何数据。</translation>
-    </message>
-    <message>
         <source>A time index is incomplete</source>
         <translation>某个时间索引不完整</translation>
-    </message>
-    <message>
-        <source>The time index of segment %1 ends in the middle of an entry. Rebuilding it loses nothing.</source>
-        <translation>日志段 %1 的时间索引在某个索引项的中间结束。重建它不会丢失任何数据。</translation>
-    </message>
-    <message>
-        <source>Find the fault</source>
-        <translation>找出故障</translation>
-    </message>
-    <message>
-        <source>This stopped broker has one partition, orders-0, with exactly one fault. Examine its files, batches and indexes.</source>
-        <translation>这个已停止的 broker 只有一个分区 orders-0，其中恰好有一处故障。请检查它的文件、批次和索引。</translation>
-    </message>
-    <message>
-        <source>What is wrong, where is it, and what does it mean for consumers?</source>
-        <translation>出了什么问题？在哪里？对消费者有什么影响？</translation>
     </message>
     <message>
         <source>Exercise %1</source>
@@ -12135,12 +12067,6 @@
             <numerusform>保留策略会从 %n 个分区中删除 %1（共 %2）。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The broker reads %1 to reindex %n segments there.</source>
-        <translation>
-            <numerusform>broker 会在这些分区中读取 %1，为 %n 个日志段重建索引。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>FATAL</source>
         <translation>致命</translation>
@@ -12155,7 +12081,7 @@
     </message>
     <message>
         <source>WRONG RESULTS</source>
-        <translation>返回错误数据</translation>
+        <translation>会读错数据</translation>
     </message>
     <message>
         <source>DEGRADED</source>
@@ -12459,11 +12385,11 @@
     </message>
     <message>
         <source>The log&apos;s lines are not recognised: none is a known message (lines read: %1). That does not show that the broker is healthy.</source>
-        <translation>无法识别该日志：其中没有已知的消息（已读取 %1 行）。这并不能说明 broker 是健康的。</translation>
+        <translation>无法识别该运行日志：其中没有已知的日志消息（已读取 %1 行）。这并不能说明 broker 是健康的。</translation>
     </message>
     <message>
         <source>This text is not recognised as a known message, a log file or an entry of the manual.</source>
-        <translation>无法识别这段文本：它不是已知的消息、日志文件或手册中的词条。</translation>
+        <translation>无法识别这段文本：它不是已知的日志消息、运行日志文件或手册中的词条。</translation>
     </message>
     <message>
         <source>These sections contain its words:</source>
@@ -12599,7 +12525,7 @@
     </message>
     <message>
         <source>Read the rest of the message, and compare the request with the limits of the service.</source>
-        <translation>阅读消息的其余部分，并将请求与该服务的限制对照。</translation>
+        <translation>阅读日志消息的其余部分，并将请求与该服务的限制对照。</translation>
     </message>
     <message>
         <source>Another broker advertises the same address</source>
@@ -12655,7 +12581,7 @@
     </message>
     <message>
         <source>Find the sender in kubectl describe pod, the operator&apos;s log or journalctl. A probe must use the port and security settings of a listener.</source>
-        <translation>通过 kubectl describe pod、Operator 的日志或 journalctl 查找发送方。探针必须使用某个监听器的端口和安全配置。</translation>
+        <translation>通过 kubectl describe pod、Operator 的运行日志或 journalctl 查找发送方。探针必须使用某个监听器的端口和安全配置。</translation>
     </message>
     <message>
         <source>The Windows start script fails</source>
@@ -12883,7 +12809,7 @@
     </message>
     <message>
         <source>The settings do not limit disk use</source>
-        <translation>配置未限制磁盘用量</translation>
+        <translation>配置未限制磁盘占用</translation>
     </message>
     <message>
         <source>Kafka has no limit for a topic or a disk. Retention deletes whole segments, by their age or by the size of one partition.</source>
@@ -13039,7 +12965,7 @@
     </message>
     <message>
         <source>The log ends %1 after the start.</source>
-        <translation>日志在启动 %1 后结束。</translation>
+        <translation>运行日志在启动 %1 后结束。</translation>
     </message>
     <message>
         <source>retention.ms={value} deletes the records of {topic} after {time}, even if nobody has read them.</source>
@@ -13147,7 +13073,7 @@
     </message>
     <message>
         <source>Old log cleaners merged segments that are more than 2147483647 offsets apart, usually in __consumer_offsets. Compaction stops at that segment.</source>
-        <translation>旧版日志清理器会合并相距超过 2147483647 个偏移量的日志段，通常发生在 __consumer_offsets 中。日志压实会停在该日志段。</translation>
+        <translation>旧版日志清理线程会合并相距超过 2147483647 个偏移量的日志段，通常发生在 __consumer_offsets 中。日志压实会停在该日志段。</translation>
     </message>
     <message>
         <source>Upgrade to Kafka 2.0 or later, which splits such segments.</source>
@@ -13203,7 +13129,7 @@
     </message>
     <message>
         <source>Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing.</source>
-        <translation>请在 kafka-topics --describe 中比较 Replicas 和 Isr，并查看缺失的那个 broker 的日志。</translation>
+        <translation>请在 kafka-topics --describe 中比较 Replicas 和 Isr，并查看缺失的那个 broker 的运行日志。</translation>
     </message>
     <message>
         <source>The broker does not trust its own certificate</source>
@@ -13239,7 +13165,7 @@
     </message>
     <message>
         <source>Kafka rejected its configuration. The message names the setting or its value. A comment or quotes on the same line count as part of the value.</source>
-        <translation>Kafka 拒绝了其配置。消息中给出了该设置或其值。同一行中的注释或引号也会被当作值的一部分。</translation>
+        <translation>Kafka 拒绝了其配置。日志消息中给出了该设置或其值。同一行中的注释或引号也会被当作值的一部分。</translation>
     </message>
     <message>
         <source>If it is in a log directory, a cleanup job, a person or a second broker removed it while the broker was running, or the volume was unmounted. SMB shares such as Azure Files also cause it.</source>
@@ -13283,7 +13209,7 @@
     </message>
     <message>
         <source>If the message names a foreign file, such as hs_err_pid123.log, move it out of the partition. Otherwise stop the broker and run seglens repair on the log directory.</source>
-        <translation>如果消息指向的是无关文件（如 hs_err_pid123.log），请把它移出分区目录。否则请停止 broker，并对日志目录运行 seglens repair。</translation>
+        <translation>如果日志消息指向的是无关文件（如 hs_err_pid123.log），请把它移出分区目录。否则请停止 broker，并对日志目录运行 seglens repair。</translation>
     </message>
     <message>
         <source>Check the volume, the node ID and the ZooKeeper or controller address. If a variable or a Helm secret sets the cluster ID, set it to the stored one. Back up the data before you edit meta.properties: a broker can delete partitions that its cluster does not know.</source>
@@ -13507,7 +13433,7 @@
     </message>
     <message>
         <source>The heap is too small for the log cleaner&apos;s buffer</source>
-        <translation>堆内存容纳不下日志清理器的缓冲区</translation>
+        <translation>堆内存容纳不下日志清理线程的缓冲区</translation>
     </message>
     <message>
         <source>The broker allocates log.cleaner.dedupe.buffer.size, 128 MiB by default, when it starts.</source>
@@ -13635,7 +13561,7 @@
     </message>
     <message>
         <source>Correct the setting that the message names. advertised.listeners must include inter.broker.listener.name, and the controller needs a listener of its own.</source>
-        <translation>请更正消息中指出的配置项。advertised.listeners 必须包含 inter.broker.listener.name，且 controller 需要自己的监听器。</translation>
+        <translation>请更正日志消息中指出的配置项。advertised.listeners 必须包含 inter.broker.listener.name，且 controller 需要自己的监听器。</translation>
     </message>
     <message>
         <source>A client has no valid bootstrap.servers</source>
@@ -13643,7 +13569,7 @@
     </message>
     <message>
         <source>That is not a setting of the broker. In a broker&apos;s log it is that of a client inside a plug-in, such as a metrics reporter.</source>
-        <translation>这不是 broker 的配置项。如果出现在 broker 的日志中，它属于某个插件（例如指标报告器）内部的客户端。</translation>
+        <translation>这不是 broker 的配置项。如果出现在 broker 的运行日志中，它属于某个插件（例如指标报告器）内部的客户端。</translation>
     </message>
     <message>
         <source>Set it as HOST:PORT. A plug-in has its own prefix for it, as in cruise.control.metrics.reporter.bootstrap.servers.</source>
@@ -13663,7 +13589,7 @@
     </message>
     <message>
         <source>Look for restarts and long pauses in that consumer&apos;s log, or raise its session.timeout.ms and max.poll.interval.ms.</source>
-        <translation>请在该消费者的日志中查找重启和长时间停顿，或提高其 session.timeout.ms 和 max.poll.interval.ms。</translation>
+        <translation>请在该消费者的运行日志中查找重启和长时间停顿，或提高其 session.timeout.ms 和 max.poll.interval.ms。</translation>
     </message>
     <message>
         <source>A producer waits for its previous transaction to end</source>
@@ -13711,7 +13637,7 @@
     </message>
     <message>
         <source>The client is not told why. Only the broker&apos;s log has the exception.</source>
-        <translation>客户端不会得知原因。只有 broker 的日志中有该异常。</translation>
+        <translation>客户端不会得知原因。只有 broker 的运行日志中有该异常。</translation>
     </message>
     <message>
         <source>Run seglens check on the server.log of the partition&apos;s leader, or of the coordinator or controller, for this time.</source>
@@ -13727,11 +13653,11 @@
     </message>
     <message>
         <source>If no request succeeds, check advertised.listeners and security.protocol. Otherwise read that broker&apos;s log and GC log for this time.</source>
-        <translation>如果没有任何请求成功，请检查 advertised.listeners 和 security.protocol。否则请查看该 broker 在这段时间的日志和 GC 日志。</translation>
+        <translation>如果没有任何请求成功，请检查 advertised.listeners 和 security.protocol。否则请查看该 broker 在这段时间的运行日志和 GC 日志。</translation>
     </message>
     <message>
         <source>The coordinator&apos;s log gives the reason for each one. Keep consumers open between polls, and give each application its own group.id.</source>
-        <translation>协调器的日志给出了每一次的原因。请在两次 poll 之间保持消费者打开，并为每个应用使用各自的 group.id。</translation>
+        <translation>协调器的运行日志给出了每一次的原因。请在两次 poll 之间保持消费者打开，并为每个应用使用各自的 group.id。</translation>
     </message>
     <message>
         <source>Seglens does not know this error</source>
@@ -13739,7 +13665,7 @@
     </message>
     <message>
         <source>The line matches no known message, so Seglens cannot say whether it matters.</source>
-        <translation>该行与任何已知消息都不匹配，因此 Seglens 无法判断它是否重要。</translation>
+        <translation>该行与任何已知日志消息都不匹配，因此 Seglens 无法判断它是否重要。</translation>
     </message>
     <message>
         <source>Read the lines around it, and search Kafka&apos;s issue tracker for the quoted words.</source>
@@ -13799,7 +13725,7 @@
     </message>
     <message>
         <source>Check the free space, the owner of the files, the mount and dmesg, and whether something deletes files there. The first exception in the broker&apos;s log names the cause.</source>
-        <translation>请检查可用空间、文件属主、挂载和 dmesg，以及是否有程序在删除其中的文件。broker 日志中的第一个异常会指出原因。</translation>
+        <translation>请检查可用空间、文件属主、挂载和 dmesg，以及是否有程序在删除其中的文件。broker 运行日志中的第一个异常会指出原因。</translation>
     </message>
     <message>
         <source>An option is unknown to this Java version, or a GC log or an agent such as the JMX exporter cannot be opened. Kafka&apos;s files were not touched.</source>
@@ -13963,7 +13889,7 @@
     </message>
     <message>
         <source>The log cleaner&apos;s state of a partition is inconsistent</source>
-        <translation>日志清理器中某个分区的状态不一致</translation>
+        <translation>日志清理线程中某个分区的状态不一致</translation>
     </message>
     <message>
         <source>A truncation, deletion or move raced with log compaction. The state is only in memory, and no file is corrupt.</source>
@@ -14199,7 +14125,7 @@
     </message>
     <message>
         <source>If its replica does not grow, read that broker&apos;s log.</source>
-        <translation>如果它的副本没有增长，请查看该 broker 的日志。</translation>
+        <translation>如果它的副本没有增长，请查看该 broker 的运行日志。</translation>
     </message>
     <message>
         <source>The reassignment of {partition} has not finished.</source>
@@ -14275,7 +14201,7 @@
     </message>
     <message>
         <source>Look in the consumer&apos;s log for a record that it retries, or a paused partition.</source>
-        <translation>请在消费者的日志中查找反复重试的记录或已暂停的分区。</translation>
+        <translation>请在消费者的运行日志中查找反复重试的记录或已暂停的分区。</translation>
     </message>
     <message>
         <source>Group {group} has rebalanced {rebalances} times in {time} without getting past offset {committedOffset} of {dir}, so it reads the same records again. Its lag is {lag}.</source>
@@ -14323,7 +14249,7 @@
     </message>
     <message>
         <source>The log cleaner does not wait for consumers. One that is behind gets only the last record of each key.</source>
-        <translation>日志清理器不会等待消费者。落后的消费者只能得到每个键的最后一条记录。</translation>
+        <translation>日志清理线程不会等待消费者。落后的消费者只能得到每个键的最后一条记录。</translation>
     </message>
     <message>
         <source>One partition gets most records</source>
@@ -14367,7 +14293,7 @@
     </message>
     <message>
         <source>Delete old keys with tombstones. Only if their last values may be lost, set cleanup.policy=compact,delete.</source>
-        <translation>请用墓碑记录删除旧键。仅当允许丢失它们的最新值时，才设置 cleanup.policy=compact,delete。</translation>
+        <translation>请用墓碑消息删除旧键。仅当允许丢失它们的最新值时，才设置 cleanup.policy=compact,delete。</translation>
     </message>
     <message>
         <source>Deleted keys stay in a compacted topic</source>
@@ -14375,7 +14301,7 @@
     </message>
     <message>
         <source>Only a null value deletes a key. The log cleaner never touches the active segment, and it removes a tombstone only in a later pass than the key&apos;s values.</source>
-        <translation>只有 null 值才会删除键。日志清理器从不处理活动日志段，并且只会在删除该键的值之后的某一轮清理中才删除墓碑记录。</translation>
+        <translation>只有 null 值才会删除键。日志清理线程从不处理活跃段，并且只会在删除该键的值之后的某一轮清理中才删除墓碑消息。</translation>
     </message>
     <message>
         <source>Lower segment.ms and keep writing: an idle partition does not roll, and before Kafka 3.1 is not cleaned again.</source>
@@ -14479,11 +14405,11 @@
     </message>
     <message>
         <source>Earlier in the log: {problem}. {proof}</source>
-        <translation>日志中较早的记录：{problem}。{proof}</translation>
+        <translation>运行日志中较早的内容：{problem}。{proof}</translation>
     </message>
     <message>
         <source>Earlier in the log: {problem}.</source>
-        <translation>日志中较早的记录：{problem}。</translation>
+        <translation>运行日志中较早的内容：{problem}。</translation>
     </message>
     <message>
         <source>Update its client library, or stop the group and reset it to offset {offset}, which skips no record.</source>
@@ -14551,7 +14477,7 @@
     </message>
     <message>
         <source>Make sure that neither the log nor dmesg shows an earlier I/O error. Upgrade Kafka if it happens again.</source>
-        <translation>请确认日志和 dmesg 中都没有更早的 I/O 错误。如果再次发生，请升级 Kafka。</translation>
+        <translation>请确认运行日志和 dmesg 中都没有更早的 I/O 错误。如果再次发生，请升级 Kafka。</translation>
     </message>
     <message>
         <source>Garbage collection stopped the JVM for several seconds</source>
@@ -14595,7 +14521,7 @@
     </message>
     <message>
         <source>Give every record a key, or set cleanup.policy=delete on the topic, after which retention deletes its old records. The leader&apos;s log has the exact reason.</source>
-        <translation>请为每条记录设置键，或为该主题设置 cleanup.policy=delete（此后保留策略会删除其旧记录）。leader 的日志中有确切原因。</translation>
+        <translation>请为每条记录设置键，或为该主题设置 cleanup.policy=delete（此后保留策略会删除其旧记录）。leader 的运行日志中有确切原因。</translation>
     </message>
     <message>
         <source>Start every broker that kafka-topics --describe lists under Replicas. If all of them are running, restart the controller.</source>
@@ -14691,7 +14617,7 @@
     </message>
     <message>
         <source>- is not a supported archive, a log or settings</source>
-        <translation>- 不是受支持的归档、日志或配置</translation>
+        <translation>- 不是受支持的归档、运行日志或配置</translation>
     </message>
     <message>
         <source>The shutdown hung because ZooKeeper could not be reached</source>
@@ -14715,7 +14641,7 @@
     </message>
     <message>
         <source>The log ends during the shutdown.</source>
-        <translation>日志在关闭过程中结束。</translation>
+        <translation>运行日志在关闭过程中结束。</translation>
     </message>
     <message>
         <source>only the first %1 partitions of %2 were read</source>
@@ -15529,11 +15455,7 @@
     </message>
     <message>
         <source>The others have removed the tombstones, so replication never repairs this.</source>
-        <translation>其他副本已清除墓碑记录，因此副本复制永远不会修复此问题。</translation>
-    </message>
-    <message>
-        <source>Replace the whole replica with a copy of those that agree.</source>
-        <translation>用彼此一致的副本整体替换此副本。</translation>
+        <translation>其他副本已清除墓碑消息，因此副本复制永远不会修复此问题。</translation>
     </message>
     <message>
         <source>This replica has {keys} that {other} lacks.</source>
@@ -15541,7 +15463,7 @@
     </message>
     <message>
         <source>Either this replica missed their tombstones, or the other one lost records. The files do not show which.</source>
-        <translation>要么此副本错过了它们的墓碑记录，要么另一个副本丢失了记录。从文件中无法判断是哪一种。</translation>
+        <translation>要么此副本错过了它们的墓碑消息，要么另一个副本丢失了记录。从文件中无法判断是哪一种。</translation>
     </message>
     <message>
         <source>Back up both replicas. Check again with the log dir of a third replica, or ask the topic&apos;s owner whether these keys were deleted.</source>
@@ -15594,14 +15516,6 @@
     <message>
         <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Repair that partition first.</source>
         <translation>此计划会强制进行日志恢复，从而截断 %1。启动时丢弃的完好记录将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
-    </message>
-    <message>
-        <source>Removing corrupt bytes from a log loses their records. Restore them with --replica, or add --accept-loss.</source>
-        <translation>从日志中删除损坏的字节会丢失其中的记录。请用 --replica 还原，或加上 --accept-loss。</translation>
-    </message>
-    <message>
-        <source>The next startup runs log recovery and truncates the log at the first corrupt batch. Repair it before starting the broker.</source>
-        <translation>下次启动会进行日志恢复，并在第一个损坏的批次处截断日志。请在启动 broker 之前修复。</translation>
     </message>
     <message>
         <source>Replace or delete the file</source>
@@ -15999,7 +15913,7 @@
     </message>
     <message>
         <source>Verify that the broker does not log this error again.</source>
-        <translation>确认日志中不再出现此消息。</translation>
+        <translation>确认运行日志中不再出现此消息。</translation>
     </message>
     <message>
         <source>Replication of {where} is impaired. {problem}.</source>
@@ -16243,11 +16157,11 @@
     </message>
     <message>
         <source>The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is {limit}. It is removed only after its segment has rolled and been compacted twice.</source>
-        <translation>尽管 delete.retention.ms 为 {limit}，{dir} 偏移量 {offset} 处的墓碑记录已存在 {time}。只有在其日志段滚动并被清理两次之后，它才会被删除。</translation>
+        <translation>尽管 delete.retention.ms 为 {limit}，{dir} 偏移量 {offset} 处的墓碑消息已存在 {time}。只有在其日志段滚动并被清理两次之后，它才会被删除。</translation>
     </message>
     <message>
         <source>{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} values that are empty or the text &quot;null&quot;, the first at offset {offset}.</source>
-        <translation>{dir} 中没有墓碑记录，却有 {records} 个值为空或为文本 null，第一个位于偏移量 {offset}。日志压实会保留它们的键。</translation>
+        <translation>{dir} 中没有墓碑消息，却有 {records} 个值为空或为文本 null，第一个位于偏移量 {offset}。日志压实会保留它们的键。</translation>
     </message>
     <message>
         <source>If those are meant to delete their keys, make the producer or its serializer send a real null value.</source>
@@ -16554,10 +16468,6 @@
         <translation>%4 在偏移量 %2 处有相同的批次（Leader Epoch %1，CRC %3）。</translation>
     </message>
     <message>
-        <source>It does not match the log.</source>
-        <translation>它与日志不一致。</translation>
-    </message>
-    <message>
         <source>Group %2 has the largest lag: %1 on %3.</source>
         <translation>最大积压为 %1，是消费者组 %2 在 %3 上的积压。</translation>
     </message>
@@ -16655,7 +16565,7 @@
     </message>
     <message>
         <source>control</source>
-        <translation>控制批次</translation>
+        <translation>控制</translation>
     </message>
     <message>
         <source>outcome unknown</source>
@@ -16667,7 +16577,7 @@
     </message>
     <message>
         <source>no batch: %1</source>
-        <translation>不是批次：%1</translation>
+        <translation>非批次数据：%1</translation>
     </message>
     <message>
         <source>the last batch is incomplete</source>
@@ -16679,7 +16589,7 @@
     </message>
     <message>
         <source>zeros</source>
-        <translation>全是零</translation>
+        <translation>全零字节</translation>
     </message>
     <message>
         <source>batch length too small</source>
@@ -16921,7 +16831,7 @@
     </message>
     <message>
         <source>no batch</source>
-        <translation>不是批次</translation>
+        <translation>非批次数据</translation>
     </message>
     <message>
         <source>The next startup can discard these records (%1).</source>
@@ -16973,63 +16883,63 @@
     </message>
     <message>
         <source>it only imports %1, which is missing or empty</source>
-        <translation type="unfinished"></translation>
+        <translation>它只导入了 %1，而该文件缺失或为空</translation>
     </message>
     <message>
         <source>The fingerprint shows that this Avro object was written with another schema.</source>
-        <translation type="unfinished"></translation>
+        <translation>指纹表明此 Avro 对象是用另一个 Schema 写入的。</translation>
     </message>
     <message>
         <source>The schema in this Avro container file is not usable: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>此 Avro 容器文件中的 Schema 不可用：%1。</translation>
     </message>
     <message>
         <source>The data fits the schema only from position %1. The bytes before it are corrupt, or a framing that Seglens does not know.</source>
-        <translation type="unfinished"></translation>
+        <translation>数据从位置 %1 起才符合 Schema。之前的字节已损坏，或者是 Seglens 不认识的封装格式。</translation>
     </message>
     <message>
         <source>This is in the format %1, whose schemas are not stored in Kafka&apos;s _schemas topic. Add the schema file.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是 %1 格式，其 Schema 不保存在 Kafka 的 _schemas 主题中。请添加 Schema 文件。</translation>
     </message>
     <message>
         <source>This is %1, or %2 if the producer normalizes its schemas. Add the _schemas partition, or name the message after the file.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是 %1；如果生产者对 Schema 做了规范化，则是 %2。请添加 _schemas 分区，或在文件名后指定消息类型。</translation>
     </message>
     <message>
         <source>Reading the schemas was cancelled.</source>
-        <translation type="unfinished"></translation>
+        <translation>已取消读取 Schema。</translation>
     </message>
     <message>
         <source>Schema %1 belongs to another topic, %2, and may be the wrong one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schema %1 属于另一个主题 %2，可能并不适用。</translation>
     </message>
     <message>
         <source>Several schemas have the ID %1. The latest was used, and may be the wrong one.</source>
-        <translation type="unfinished"></translation>
+        <translation>有多个 Schema 的 ID 都是 %1。已使用最新的一个，但它可能并不适用。</translation>
     </message>
     <message>
         <source>it is neither JSON nor Protobuf</source>
-        <translation type="unfinished"></translation>
+        <translation>它既不是 JSON，也不是 Protobuf</translation>
     </message>
     <message>
         <source>in %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>在 %1 中：%2</translation>
     </message>
     <message>
         <source>The zlib data after the AWS Glue header is corrupt.</source>
-        <translation type="unfinished"></translation>
+        <translation>AWS Glue 头部之后的 zlib 数据已损坏。</translation>
     </message>
     <message>
         <source>This Avro container file is corrupt or incomplete.</source>
-        <translation type="unfinished"></translation>
+        <translation>此 Avro 容器文件已损坏或不完整。</translation>
     </message>
     <message>
         <source>This is an Avro container file with the codec %1, which Seglens cannot read.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是用 %1 压缩的 Avro 容器文件，Seglens 无法读取这种压缩格式。</translation>
     </message>
     <message>
         <source>The definition of the type %1 is missing, so fields of that type are shown as stored.</source>
-        <translation type="unfinished"></translation>
+        <translation>缺少类型 %1 的定义，因此该类型的字段按存储的原样显示。</translation>
     </message>
     <message>
         <source>Kafka %1 rejects %2=%3 (the minimum is %4); the value is used anyway</source>
@@ -17772,10 +17682,6 @@
         <translation>在内存中的小型 broker 上运行课程、练习或脚本</translation>
     </message>
     <message>
-        <source>A script, a lesson, or 1 to 13 for a built-in lesson (default: standard input)</source>
-        <translation>脚本、课程，或表示内置课程的 1 至 13（默认：标准输入）</translation>
-    </message>
-    <message>
         <source>List producer ids with their offsets, ages and batch formats</source>
         <translation>列出生产者 ID 及其偏移量、距今时间和批次格式</translation>
     </message>
@@ -18497,7 +18403,7 @@
     </message>
     <message>
         <source>not a Kafka file</source>
-        <translation>不是 Kafka 的文件</translation>
+        <translation>不是 Kafka 文件</translation>
     </message>
     <message>
         <source>There are no log directory files, so checkpoints, clean shutdown and lock state are unknown.</source>
@@ -18623,7 +18529,7 @@
     </message>
     <message>
         <source>Either can be kept: replicas are compacted at different times, and compaction removes superseded records, old tombstones and transaction markers.</source>
-        <translation>保留哪一份都可以：压实会移除已有同键较新记录的记录、旧的墓碑记录和事务标记，而各副本压实的时间不同。</translation>
+        <translation>保留哪一份都可以：压实会移除已有同键较新记录的记录、旧的墓碑消息和事务标记，而各副本压实的时间不同。</translation>
     </message>
     <message>
         <source>Only %1 of the missing records were examined, so compaction may not explain all of them.</source>
@@ -19835,7 +19741,7 @@
     </message>
     <message>
         <source>A follower or the log cleaner appended several batches at once, or an old Kafka version wrote the index.</source>
-        <translation>follower 或日志清理器一次追加了多个批次，或索引由旧版 Kafka 写入。</translation>
+        <translation>follower 或日志清理线程一次追加了多个批次，或索引由旧版 Kafka 写入。</translation>
     </message>
     <message>
         <source>Offset index entry beyond the last offset</source>
@@ -20025,7 +19931,7 @@
     </message>
     <message>
         <source>A batch or segment was lost. This is inferred: the topic sets no cleanup.policy of its own, and the log cleaner has no checkpoint for it.</source>
-        <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理器也没有它的检查点。</translation>
+        <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理线程也没有它的检查点。</translation>
     </message>
     <message>
         <source>Out-of-order offsets</source>
@@ -20119,7 +20025,7 @@
     </message>
     <message>
         <source>In a compacted topic, the log cleaner cannot clean this segment until it is split.</source>
-        <translation>在压实主题中，此日志段被拆分之前，日志清理器无法清理它。</translation>
+        <translation>在压实主题中，此日志段被拆分之前，日志清理线程无法清理它。</translation>
     </message>
     <message>
         <source>Split the segment where the relative offset overflows, as log recovery does.</source>
@@ -20709,12 +20615,6 @@
         <source>Verify that read_committed consumers get past offset {lastStableOffset}.</source>
         <translation>请确认 read_committed 消费者能越过偏移量 {lastStableOffset}。</translation>
     </message>
-    <message numerus="yes">
-        <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n producers affected); read_committed consumers stop at offset {lastStableOffset}.</source>
-        <translation>
-            <numerusform>生产者 {producerId}（Epoch {producerEpoch}）的事务已持续 {age} 未结束（共涉及 %n 个生产者）；read_committed 消费者会停在偏移量 {lastStableOffset}。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A lost transaction marker, or a batch that arrived after its transaction had ended.</source>
         <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
@@ -20916,10 +20816,6 @@
         <translation>重新创建该文件。</translation>
     </message>
     <message>
-        <source>The offsets in the file, but no records. Startup can take longer, and without log start offsets, deleted records can return.</source>
-        <translation>文件中的偏移量，但不会丢失记录。启动可能变慢；如果丢失的是日志起始偏移量，已删除的记录可能重新出现。</translation>
-    </message>
-    <message>
         <source>The broker logs a warning and uses offset 0 for every partition in this file.</source>
         <translation>broker 会记录警告，并对该文件中的所有分区使用偏移量 0。</translation>
     </message>
@@ -21087,11 +20983,11 @@
     </message>
     <message>
         <source>The log cleaner resumes at its checkpointed offset, or at the log start offset if that is out of range. Some Kafka versions before 2.5 loop forever instead.</source>
-        <translation>日志清理器从检查点偏移量继续；超出范围时则从日志起始偏移量开始。Kafka 2.5 之前的某些版本会陷入死循环。</translation>
+        <translation>日志清理线程从检查点偏移量继续；超出范围时则从日志起始偏移量开始。Kafka 2.5 之前的某些版本会陷入死循环。</translation>
     </message>
     <message>
         <source>The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is not between log start offset {logStart} and log end offset {logEnd}.</source>
-        <translation>{partition} 的清理器检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
+        <translation>{partition} 的清理线程检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
     </message>
     <message>
         <source>The log was truncated or restored, or its oldest records were deleted.</source>
@@ -21099,7 +20995,7 @@
     </message>
     <message>
         <source>The log cleaner compacts the whole log again, from the log start offset.</source>
-        <translation>日志清理器会从日志起始偏移量开始重新压实整个日志。</translation>
+        <translation>日志清理线程会从日志起始偏移量开始重新压实整个日志。</translation>
     </message>
     <message>
         <source>Remove the partition&apos;s entry from {file}.</source>
@@ -22238,12 +22134,6 @@
         <translation>broker 选中 %2 的索引项 %1，其物理位置为负，因此查找失败。</translation>
     </message>
     <message numerus="yes">
-        <source>The broker reads from position %1, skips %n batches and finds the target in the batch at position %2.</source>
-        <translation>
-            <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次；物理位置 %2 处的批次达到目标。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Scanning from position %1, the broker skips %n batches and fails at position %2, where there is no valid batch.</source>
         <translation>
             <numerusform>broker 从物理位置 %1 起扫描，跳过 %n 个批次，在物理位置 %2 处失败：该处没有有效批次。</numerusform>
@@ -22268,16 +22158,8 @@
         <translation>偏移量 %1 的记录在物理位置 %2 处的批次中。</translation>
     </message>
     <message>
-        <source>There is no record with offset %1; the next one is offset %2, in the batch at position %3.</source>
-        <translation>没有偏移量 %1 的记录；下一条是偏移量 %2，在物理位置 %3 处的批次中。</translation>
-    </message>
-    <message>
         <source>Offset %1 is below the log start offset %2, so the broker reports it as out of range.</source>
         <translation>偏移量 %1 低于日志起始偏移量 %2：broker 会报告偏移量超出范围。</translation>
-    </message>
-    <message>
-        <source>That segment ends before offset %1, so the broker continues with segment %2.</source>
-        <translation>该日志段中没有批次达到偏移量 %1，因此 broker 继续查找日志段 %2。</translation>
     </message>
     <message>
         <source>No segment has a timestamp of %1 or later, so the broker finds nothing.</source>
@@ -22352,6 +22234,274 @@
     <message>
         <source>Segment %1 is split because its relative offsets overflow.</source>
         <translation>日志段 %1 的相对偏移量溢出，因此被拆分。</translation>
+    </message>
+    <message>
+        <source>Seglens changes files in place only on Linux. Use --output DIR to write the result to a copy.</source>
+        <translation>Seglens 仅在 Linux 上就地修改文件。请使用 --output DIR 将结果写入副本。</translation>
+    </message>
+    <message>
+        <source>The corrupt bytes stay in the log, because removing them loses their records. With --replica, repair restores those from another replica; with --accept-loss, it gives them up.</source>
+        <translation>损坏的字节仍留在日志中，因为移除它们会丢失其中的记录。加上 --replica，repair 会从另一个副本恢复这些记录；加上 --accept-loss，则会放弃它们。</translation>
+    </message>
+    <message>
+        <source>This plan leaves a corrupt batch in the log. If the broker starts before that is repaired, log recovery truncates the log there.</source>
+        <translation>此方案执行后，日志中仍有损坏的批次。如果 broker 在修复它之前启动，日志恢复会在该处截断日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records take %1 in the .log files.</source>
+        <translation>
+            <numerusform>%n 条记录在 .log 文件中占 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them are control records, such as transaction markers, which consumers do not receive.</source>
+        <translation>
+            <numerusform>其中 %n 条是事务标记等控制记录，消费者不会收到它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No complete batch starts at position %1, so the broker stops reading there and skips the remaining %2 of the segment.</source>
+        <translation>物理位置 %1 不是一个完整批次的开头，因此 broker 在此停止读取，并跳过该日志段剩余的 %2。</translation>
+    </message>
+    <message>
+        <source>Position %1 is beyond the end of the file, so the broker reads nothing in this segment.</source>
+        <translation>物理位置 %1 超出了文件末尾，因此 broker 在此日志段中读不到任何内容。</translation>
+    </message>
+    <message>
+        <source>--config-file %1: Kafka has no setting %2 and ignores it; did you mean %3?</source>
+        <translation>--config-file %1：Kafka 没有配置项 %2，会忽略它；是否想写 %3？</translation>
+    </message>
+    <message>
+        <source>The cleaner wrote %1 and its indexes.</source>
+        <translation>清理线程写出了 %1 及其索引。</translation>
+    </message>
+    <message>
+        <source>Kafka %1 finds the clean shutdown file, but still runs log recovery on each segment that has no usable index.</source>
+        <translation>Kafka %1 找到了正常关闭标记文件，但仍会对每个没有可用索引的日志段执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>All files of a segment are gone</source>
+        <translation>某个日志段的所有文件都不见了</translation>
+    </message>
+    <message>
+        <source>A transaction has no marker</source>
+        <translation>某个事务没有事务标记</translation>
+    </message>
+    <message>
+        <source>A file has an invalid name</source>
+        <translation>某个文件的名字无效</translation>
+    </message>
+    <message>
+        <source>A log has lost whole batches at its end</source>
+        <translation>某个日志的末尾丢失了完整的批次</translation>
+    </message>
+    <message>
+        <source>Consumers stop there with an error</source>
+        <translation>消费者在那里报错并停止</translation>
+    </message>
+    <message>
+        <source>Consumers can miss records without any error</source>
+        <translation>消费者可能漏掉记录，且没有任何报错</translation>
+    </message>
+    <message>
+        <source>Only read_committed consumers wait there</source>
+        <translation>只有 read_committed 消费者会停在那里等待</translation>
+    </message>
+    <message>
+        <source>The broker does not start</source>
+        <translation>broker 无法启动</translation>
+    </message>
+    <message>
+        <source>No harm, unless another broker becomes the leader</source>
+        <translation>没有影响，除非另一个 broker 成为 leader</translation>
+    </message>
+    <message>
+        <source>No harm: no acknowledged record is affected</source>
+        <translation>没有影响：不涉及任何已确认的记录</translation>
+    </message>
+    <message>
+        <source>One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so consumers stop there. Restore the batch from another replica.</source>
+        <translation>偏移量 %2 的键中有一位翻转。所在批次的 CRC 不再匹配，消费者会停在那里。请从另一个副本恢复该批次。</translation>
+    </message>
+    <message>
+        <source>The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for this offset gets the next segment instead. Rebuilding the index loses nothing.</source>
+        <translation>偏移量 %2 的索引项指向日志段 %1 的末尾之外。请求该偏移量的消费者会直接得到下一个日志段。重建索引不会丢失任何数据。</translation>
+    </message>
+    <message>
+        <source>The time index of segment %1 ends in the middle of its last entry. The segment looks older than it is, so a lookup by time can skip its last records. Rebuilding the index loses nothing.</source>
+        <translation>日志段 %1 的时间索引在最后一个索引项的中间结束。该段看起来比实际更旧，按时间查找时可能跳过它最后的几条记录。重建索引不会丢失任何数据。</translation>
+    </message>
+    <message>
+        <source>The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last stable offset stays at %2, and read_committed consumers wait there. Abort it with kafka-transactions.sh.</source>
+        <translation>从偏移量 %2 开始的事务既没有 COMMIT 标记，也没有 ABORT 标记。最后稳定偏移量停在 %2，read_committed 消费者在那里等待。请用 kafka-transactions.sh 中止该事务。</translation>
+    </message>
+    <message>
+        <source>Someone renamed the .log file of segment %1. The broker reads the name of every .log file as a number, fails on this one and does not start. Give the file its name back.</source>
+        <translation>有人重命名了日志段 %1 的 .log 文件。broker 把每个 .log 文件的名字当作数字来解析，遇到这个文件时失败，因而无法启动。请把文件名改回去。</translation>
+    </message>
+    <message>
+        <source>On broker %3, one bit has flipped in the key at offset %2. Replication never compares old batches, so consumers stop there only once this broker is the leader. Restore the batch from another replica.</source>
+        <translation>在 broker %3 上，偏移量 %2 的键中有一位翻转。副本复制从不比对旧批次，所以只有这个 broker 成为 leader 后，消费者才会停在那里。请从另一个副本恢复该批次。</translation>
+    </message>
+    <message>
+        <source>Broker %3 has lost the committed records from offset %2 on. As a follower it fetches them again. If it became the leader first, the others would truncate them too. Start broker 1 first.</source>
+        <translation>broker %3 丢失了从偏移量 %2 起已提交的记录。作为 follower，它会重新拉取这些记录；如果它先成为 leader，其他副本也会把这些记录截断。请先启动 broker 1。</translation>
+    </message>
+    <message>
+        <source>The place</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Where is it?</source>
+        <translation>故障在哪里？</translation>
+    </message>
+    <message>
+        <source>In segment %1</source>
+        <translation>日志段 %1</translation>
+    </message>
+    <message>
+        <source>On broker %3, at offset %2</source>
+        <translation>broker %3 上，偏移量 %2 处</translation>
+    </message>
+    <message>
+        <source>At offset %2</source>
+        <translation>偏移量 %2 处</translation>
+    </message>
+    <message>
+        <source>The fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>What is wrong?</source>
+        <translation>出了什么故障？</translation>
+    </message>
+    <message>
+        <source>The three replicas of orders-0 have exactly one fault. Broker 1 was the leader, and all records were committed.</source>
+        <translation>orders-0 的三个副本中恰好有一处故障。broker 1 是 leader，所有记录都已提交。</translation>
+    </message>
+    <message>
+        <source>The partition orders-0 has exactly one fault. Each record was written in its own batch of 100 bytes, with its offset in the key.</source>
+        <translation>分区 orders-0 恰好有一处故障。每条记录写入时都独占一个 100 字节的批次，键中含有它的偏移量。</translation>
+    </message>
+    <message>
+        <source>The effect</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>What happens if Kafka is started on these files?</source>
+        <translation>用这些文件启动 Kafka 会怎样？</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>解答</translation>
+    </message>
+    <message>
+        <source>Back to the state before &apos;%1&apos;.</source>
+        <translation>回到执行“%1”之前的状态。</translation>
+    </message>
+    <message>
+        <source>output of the cleaner, not marked as complete</source>
+        <translation>清理线程的输出，尚未标记为完成</translation>
+    </message>
+    <message>
+        <source>complete output of the cleaner, not yet in place</source>
+        <translation>清理线程的完整输出，尚未替换旧日志段</translation>
+    </message>
+    <message>
+        <source>producer %1</source>
+        <translation>生产者 %1</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>键 %1</translation>
+    </message>
+    <message>
+        <source>Decompressed: %1 become %2</source>
+        <translation>解压后：%1 变为 %2</translation>
+    </message>
+    <message>
+        <source>To read a lesson: %1</source>
+        <translation>阅读课程：%1</translation>
+    </message>
+    <message>
+        <source>To get an exercise: %1</source>
+        <translation>获取练习：%1</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>接下来：%1</translation>
+    </message>
+    <message>
+        <source>A script, a lesson, 1 to 13 for a built-in lesson, or list (default: standard input)</source>
+        <translation>脚本、课程、表示内置课程的 1 到 13，或 list（默认：标准输入）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so read_committed consumers stop at offset {lastStableOffset}. %n producers are affected.</source>
+        <translation>
+            <numerusform>生产者 {producerId}（Epoch {producerEpoch}）的事务已持续 {age} 未结束（共涉及 %n 个生产者）；read_committed 消费者会停在偏移量 {lastStableOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replace the whole replica with a copy of an intact one.</source>
+        <translation>用一个完好副本的拷贝替换整个副本。</translation>
+    </message>
+    <message>
+        <source>Starting the cluster now can roll back its metadata, including topics and ISRs.</source>
+        <translation>现在启动集群可能回滚其元数据，包括主题和 ISR。</translation>
+    </message>
+    <message>
+        <source>The directory is missing on {broker}, which therefore lacks the records at {offsets}. {intact}</source>
+        <translation>{broker} 上缺少该目录及其中位于{offsets} 的记录。{intact}</translation>
+    </message>
+    <message>
+        <source>The offsets in the file, but no records. If they were log start offsets, deleted records can reappear.</source>
+        <translation>文件中的偏移量，但不会丢失记录。如果它们是日志起始偏移量，已删除的记录可能重新出现。</translation>
+    </message>
+    <message>
+        <source>The controllers were formatted or started as separate quorums, and joined later.</source>
+        <translation>各控制器曾作为不同的仲裁组被格式化或启动，之后才合并。</translation>
+    </message>
+    <message>
+        <source>Unless other controllers have the metadata, the node forgets its topics. It stops serving their partitions, and can delete them.</source>
+        <translation>除非其他控制器拥有元数据，否则该节点会忘记其主题，并删除或搁置它们的分区。</translation>
+    </message>
+    <message>
+        <source>{earlier} and {current} have the same node ID, but different metadata logs. The one in {current} is newer.</source>
+        <translation>{earlier} 和 {current} 的节点 ID 相同，但元数据日志不同。{current} 的较新。</translation>
+    </message>
+    <message>
+        <source>Look at the record, and confirm in a consumer&apos;s log that it cannot be deserialized.</source>
+        <translation>查看该记录，并在消费者的运行日志中确认它无法被反序列化。</translation>
+    </message>
+    <message>
+        <source>The existing file has different entries.</source>
+        <translation>现有文件的索引项与之不同。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker reads %1 to rebuild the indexes of %n segments before it serves the partition.</source>
+        <translation>
+            <numerusform>broker 需要先读取 %1 以重建 %n 个日志段的索引，然后才为该分区提供服务。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For these, the broker reads %1 to rebuild the indexes of %n segments.</source>
+        <translation>
+            <numerusform>broker 会在这些分区中读取 %1，为 %n 个日志段重建索引。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker reads from position %1, skips %n batches and stops at the batch at position %2.</source>
+        <translation>
+            <numerusform>broker 从物理位置 %1 起读取，跳过 %n 个批次，停在物理位置 %2 处的批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker finds no record with offset %1. The next one is offset %2, in the batch at position %3.</source>
+        <translation>broker 未找到偏移量为 %1 的记录。下一条是偏移量 %2，在物理位置 %3 处的批次中。</translation>
+    </message>
+    <message>
+        <source>The broker has not found offset %1 in that segment, so it continues with segment %2.</source>
+        <translation>broker 未在该日志段中找到偏移量 %1，因此继续查找日志段 %2。</translation>
     </message>
 </context>
 <context>
@@ -22703,7 +22853,7 @@
     </message>
     <message>
         <source>&amp;Cleaner Checkpoint</source>
-        <translation>清理器检查点(&amp;C)</translation>
+        <translation>清理线程检查点(&amp;C)</translation>
     </message>
     <message>
         <source>Log &amp;End Offset</source>
@@ -22743,7 +22893,7 @@
     </message>
     <message>
         <source>&amp;Explain a Log File…</source>
-        <translation>解读日志文件(&amp;E)…</translation>
+        <translation>解读运行日志文件(&amp;E)…</translation>
     </message>
     <message>
         <source>&amp;Topic Settings…</source>
@@ -22835,7 +22985,7 @@
     </message>
     <message>
         <source>&amp;Add Logs, Settings or Archives…</source>
-        <translation>添加日志、配置或归档(&amp;A)…</translation>
+        <translation>添加运行日志、配置或归档(&amp;A)…</translation>
     </message>
     <message>
         <source>Add a &amp;Broker&apos;s Folder…</source>
@@ -22862,46 +23012,6 @@
         <translation>上一级(&amp;U)</translation>
     </message>
     <message>
-        <source>Plan a Spe&amp;cific Repair</source>
-        <translation>查看特定修复方案(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Broker Recovery…</source>
-        <translation>broker 恢复(&amp;B)…</translation>
-    </message>
-    <message>
-        <source>Sal&amp;vage into a Copy…</source>
-        <translation>抢救到拷贝(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>Segment Spl&amp;it…</source>
-        <translation>拆分日志段(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Truncation…</source>
-        <translation>截断(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>&amp;Leader Epoch Repair…</source>
-        <translation>修复 Leader Epoch(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>Chec&amp;kpoint Repair…</source>
-        <translation>修复检查点(&amp;K)…</translation>
-    </message>
-    <message>
-        <source>S&amp;napshot Rebuild…</source>
-        <translation>重建快照(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Do&amp;wngrade…</source>
-        <translation>降级(&amp;W)…</translation>
-    </message>
-    <message>
-        <source>Left&amp;over File Removal…</source>
-        <translation>删除遗留文件(&amp;O)…</translation>
-    </message>
-    <message>
         <source>Re&amp;plicas</source>
         <translation>副本(&amp;P)</translation>
     </message>
@@ -22916,6 +23026,42 @@
     <message>
         <source>&amp;Automatic</source>
         <translation>自动(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Plan Broker Recovery…</source>
+        <translation>查看 broker 日志恢复方案…</translation>
+    </message>
+    <message>
+        <source>Plan Salvage into a Copy…</source>
+        <translation>查看抢救到拷贝的方案…</translation>
+    </message>
+    <message>
+        <source>Plan Segment Split…</source>
+        <translation>查看日志段拆分方案…</translation>
+    </message>
+    <message>
+        <source>Plan Truncation…</source>
+        <translation>查看截断方案…</translation>
+    </message>
+    <message>
+        <source>Plan Leader Epoch Repair…</source>
+        <translation>查看 Leader Epoch 修复方案…</translation>
+    </message>
+    <message>
+        <source>Plan Checkpoint Repair…</source>
+        <translation>查看检查点修复方案…</translation>
+    </message>
+    <message>
+        <source>Plan Snapshot Rebuild…</source>
+        <translation>查看快照重建方案…</translation>
+    </message>
+    <message>
+        <source>Plan Leftover File Removal…</source>
+        <translation>查看遗留文件删除方案…</translation>
+    </message>
+    <message>
+        <source>Plan Do&amp;wngrade…</source>
+        <translation>查看降级方案(&amp;W)…</translation>
     </message>
 </context>
 <context>
@@ -23271,25 +23417,6 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartFrame</name>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>Show the data as a table</source>
-        <translation>以表格显示数据</translation>
-    </message>
-    <message>
-        <source>Save as PNG or SVG…</source>
-        <translation>将图片保存为 PNG 或 SVG…</translation>
-    </message>
-    <message>
-        <source>Save image…</source>
-        <translation>保存图片…</translation>
-    </message>
-</context>
-<context>
     <name>ui::CompareView</name>
     <message>
         <source>Compare with</source>
@@ -23361,18 +23488,6 @@
     <message>
         <source>Committed offset</source>
         <translation>已提交偏移量</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Lowest</source>
-        <translation>最小值</translation>
-    </message>
-    <message>
-        <source>Highest</source>
-        <translation>最大值</translation>
     </message>
 </context>
 <context>
@@ -23464,7 +23579,7 @@
     </message>
     <message>
         <source>not a Kafka file</source>
-        <translation>不是 Kafka 的文件</translation>
+        <translation>不是 Kafka 文件</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -23516,7 +23631,7 @@
     </message>
     <message>
         <source>no batch</source>
-        <translation>不是批次</translation>
+        <translation>非批次数据</translation>
     </message>
     <message>
         <source>offset index</source>
@@ -23560,7 +23675,7 @@
     </message>
     <message>
         <source>zeros</source>
-        <translation>全是零</translation>
+        <translation>全零字节</translation>
     </message>
 </context>
 <context>
@@ -23715,10 +23830,6 @@
         <translation>文件示意图</translation>
     </message>
     <message>
-        <source>Each large box is a batch with its offsets. Green: changed by this step. Click to see the bytes.</source>
-        <translation>每个大方框是一个批次，数字为偏移量。绿色表示本步的改动。点击可查看字节。</translation>
-    </message>
-    <message>
         <source>Earlier segments not shown: %1</source>
         <translation>未显示更早的 %1 个日志段</translation>
     </message>
@@ -23733,6 +23844,14 @@
     <message>
         <source>In the log directory:</source>
         <translation>日志目录中：</translation>
+    </message>
+    <message>
+        <source>Click a batch, an index entry or a file to see its bytes.</source>
+        <translation>点击批次、索引项或文件可查看它的字节。</translation>
+    </message>
+    <message>
+        <source>Each large box is a batch. Green: changed by this step.</source>
+        <translation>每个大方框是一个批次。绿色：本步改动的内容。</translation>
     </message>
 </context>
 <context>
@@ -24233,7 +24352,7 @@
     </message>
     <message>
         <source>Wrong results</source>
-        <translation>返回错误数据</translation>
+        <translation>会读错数据</translation>
     </message>
     <message>
         <source>Degraded</source>
@@ -24296,7 +24415,7 @@
     <name>ui::HelpPage</name>
     <message>
         <source>Reading the log file…</source>
-        <translation>正在读取日志文件…</translation>
+        <translation>正在读取运行日志文件…</translation>
     </message>
     <message>
         <source>Checking the files…</source>
@@ -24375,6 +24494,33 @@
         <translation>
             <numerusform>%Ln 条记录</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::HistoryChart</name>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Show the data as a table</source>
+        <translation>以表格显示数据</translation>
+    </message>
+    <message>
+        <source>Save as PNG or SVG…</source>
+        <translation>将图片保存为 PNG 或 SVG…</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Lowest</source>
+        <translation>最小值</translation>
+    </message>
+    <message>
+        <source>Highest</source>
+        <translation>最大值</translation>
     </message>
 </context>
 <context>
@@ -24508,7 +24654,7 @@
     </message>
     <message>
         <source>WRONG RESULTS</source>
-        <translation>返回错误数据</translation>
+        <translation>会读错数据</translation>
     </message>
     <message>
         <source>DEGRADED</source>
@@ -24576,7 +24722,7 @@
     <name>ui::IndexChart</name>
     <message>
         <source>Save as PNG or SVG…</source>
-        <translation>保存为 PNG 或 SVG…</translation>
+        <translation>将图片保存为 PNG 或 SVG…</translation>
     </message>
 </context>
 <context>
@@ -25032,8 +25178,8 @@
         <translation>练习</translation>
     </message>
     <message>
-        <source>Find the fault in a broken partition, then see the answer.</source>
-        <translation>在损坏的分区中找出故障，然后查看答案。</translation>
+        <source>Find the fault in a broken partition, its place and its effect.</source>
+        <translation>找出损坏分区中的故障、它的位置和影响。</translation>
     </message>
 </context>
 <context>
@@ -25158,7 +25304,7 @@
     </message>
     <message>
         <source>Next: %1</source>
-        <translation>下一步：%1</translation>
+        <translation>接下来：%1</translation>
     </message>
     <message>
         <source>Lesson %1</source>
@@ -25171,6 +25317,22 @@
     <message>
         <source>Trainer</source>
         <translation>讲师</translation>
+    </message>
+    <message>
+        <source>Save Handout Without Answers…</source>
+        <translation>保存不含答案的讲义…</translation>
+    </message>
+    <message>
+        <source>Next exercise</source>
+        <translation>下一个练习</translation>
+    </message>
+    <message>
+        <source>First exercise</source>
+        <translation>第一个练习</translation>
+    </message>
+    <message>
+        <source>Check the answer</source>
+        <translation>核对答案</translation>
     </message>
 </context>
 <context>
@@ -25209,7 +25371,7 @@
     </message>
     <message>
         <source>Events in the brokers&apos; logs</source>
-        <translation>broker 日志中的事件</translation>
+        <translation>broker 运行日志中的事件</translation>
     </message>
     <message>
         <source>Other log</source>
@@ -25510,7 +25672,7 @@
     </message>
     <message>
         <source>Open a log file such as server.log</source>
-        <translation>打开 server.log 等日志文件</translation>
+        <translation>打开 server.log 等运行日志文件</translation>
     </message>
     <message>
         <source>Files are still being written. Stop now?</source>
@@ -25627,10 +25789,6 @@ Uses Qt %1.</source>
     <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Mor&amp;e Pages</source>
-        <translation>更多页面(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Panels</source>
@@ -26847,7 +27005,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>control</source>
-        <translation>控制批次</translation>
+        <translation>控制</translation>
     </message>
     <message numerus="yes">
         <source>%Ln record(s), %1</source>
@@ -26994,10 +27152,6 @@ Uses Qt %1.</source>
         <translation>损坏部分已放大。拖动以选择偏移量。</translation>
     </message>
     <message>
-        <source>Compare batches with</source>
-        <translation>逐批次比较</translation>
-    </message>
-    <message>
         <source>Replicas of %1</source>
         <translation>%1 的副本</translation>
     </message>
@@ -27008,6 +27162,14 @@ Uses Qt %1.</source>
     <message>
         <source>Not read</source>
         <translation>未读取</translation>
+    </message>
+    <message>
+        <source>Repair plan</source>
+        <translation>修复方案</translation>
+    </message>
+    <message>
+        <source>Compare batches</source>
+        <translation>比较批次</translation>
     </message>
 </context>
 <context>
@@ -27192,6 +27354,14 @@ Uses Qt %1.</source>
     <message>
         <source>Tuning advice</source>
         <translation>调优建议</translation>
+    </message>
+    <message>
+        <source>Deletion</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Compaction</source>
+        <translation>日志压实</translation>
     </message>
 </context>
 <context>
@@ -27852,7 +28022,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Expected broker log</source>
-        <translation>预计的 broker 日志</translation>
+        <translation>预计的 broker 运行日志</translation>
     </message>
     <message>
         <source>Broker log lines</source>
@@ -28095,6 +28265,10 @@ Uses Qt %1.</source>
         <source>Choose an answer, then run the step.</source>
         <translation>先选一个答案，再执行这一步。</translation>
     </message>
+    <message>
+        <source>Choose an answer.</source>
+        <translation>请选择一个答案。</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelineCanvas</name>
@@ -28305,7 +28479,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>cleaner checkpoint</source>
-        <translation>清理器检查点</translation>
+        <translation>清理线程检查点</translation>
     </message>
     <message>
         <source>startup truncates at</source>
@@ -28322,7 +28496,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>wrong results</source>
-        <translation>返回错误数据</translation>
+        <translation>会读错数据</translation>
     </message>
     <message>
         <source>degraded</source>
@@ -28664,16 +28838,8 @@ Uses Qt %1.</source>
         <translation>事务</translation>
     </message>
     <message>
-        <source>Compaction</source>
-        <translation>日志压实</translation>
-    </message>
-    <message>
         <source>Content</source>
         <translation>内容</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比较</translation>
     </message>
     <message>
         <source>Details</source>

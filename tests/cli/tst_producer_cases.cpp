@@ -65,7 +65,7 @@ private:
 void TestProducerCases::hangingTransaction()
 {
     const Json finding = onlyFinding(check(written(test::hangingTransaction())), "txn-open-hanging");
-    QCOMPARE(sentence(finding), QStringLiteral("Producer 4000 (epoch 3) left a transaction open for 1 h 59 min; "
+    QCOMPARE(sentence(finding), QStringLiteral("Producer 4000 (epoch 3) left a transaction open for 1 h 59 min, so "
                                                "read_committed consumers stop at offset 0."));
     QCOMPARE(finding["file"], Json("00000000000000000000.log"));
     QCOMPARE(finding["offset"], Json(0));

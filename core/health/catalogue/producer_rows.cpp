@@ -247,11 +247,12 @@ const CheckRow kProducerRows[] = {
                {"age", FactKind::Duration}},
      .verify = {CORE_TEXT("core", "Verify that read_committed consumers get past offset {lastStableOffset}.")},
      .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age} (%n "
-                                  "producers affected); read_committed consumers stop at offset {lastStableOffset}."),
-                      "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}; read_committed "
-                      "consumers stop at offset {lastStableOffset}."},
+         {.message =
+              {CORE_TEXT_N("core",
+                           "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so "
+                           "read_committed consumers stop at offset {lastStableOffset}. %n producers are affected."),
+               "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so read_committed "
+               "consumers stop at offset {lastStableOffset}."},
           .cause =
               CORE_TEXT("core", "A lost transaction marker, or a batch that arrived after its transaction had ended."),
           .effect = BrokerEffect::LeavesIt,

@@ -25,7 +25,7 @@ constexpr Explains kEffectsOnReplicas{
 constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,
                               CORE_TEXT("core", "Copy the missing batches from the other replicas.")};
 constexpr FixSpec kReplaceWholeFix{RepairVerb::Restore, false,
-                                   CORE_TEXT("core", "Replace the whole replica with a copy of those that agree.")};
+                                   CORE_TEXT("core", "Replace the whole replica with a copy of an intact one.")};
 constexpr FixSpec kRestorePartlyFix{
     RepairVerb::Restore, false,
     CORE_TEXT("core", "Restore what any replica has, and remove the remaining corrupt bytes."),
@@ -76,7 +76,8 @@ constexpr FindingText kQuorumVariant{
         CORE_TEXT("core", "The affected voters are a majority, so they can elect a leader with a shorter log."),
     .fix = kRestoreFix,
     .traits = Trait::MissingRecords,
-    .consequence = {CORE_TEXT("core", "Starting the cluster now can roll back its metadata, with topics and ISRs.")}};
+    .consequence = {
+        CORE_TEXT("core", "Starting the cluster now can roll back its metadata, including topics and ISRs.")}};
 
 constexpr FindingText kAskOthersVariant{
     .variant = "ask-others",
@@ -201,13 +202,15 @@ const CheckRow kReplicaRows[] = {
                {"lost", FactKind::Words},
                {"others", FactKind::Words},
                {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "The directory is missing on {broker}, with the records at {offsets}. {intact}")},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "The directory is missing on {broker}, which therefore lacks the records at {offsets}. {intact}")},
               .cause = CORE_TEXT("core", "The directory was moved away, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "It cannot be elected until it has caught up."),
               .fix = {.how = CORE_TEXT(
-                          "core", "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
+                          "core",
+                          "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
               .consequence = {CORE_TEXT("core", "{dir} has one replica fewer until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
                   kUnconfirmedVariant,
@@ -360,8 +363,9 @@ const CheckRow kReplicaRows[] = {
      .variants =
          {{.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
-           .inService = CORE_TEXT("core", "The other replica has a newer leader epoch, so this one will truncate to "
-                                          "offset {offset} as its follower."),
+           .inService = CORE_TEXT("core",
+                                  "The other replica has a newer leader epoch, so this one will truncate to "
+                                  "offset {offset} as its follower."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Export the records from offset {offset} on before this broker starts.")},
            .consequence = {CORE_TEXT_N(

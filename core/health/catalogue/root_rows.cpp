@@ -52,8 +52,8 @@ const CheckRow kRootRows[] = {
               .cause = CORE_TEXT("core", "A power failure or a manual edit."),
               .effect = BrokerEffect::DirOffline,
               .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the file."),
-                      CORE_TEXT("core", "The offsets in the file, but no records. Startup can take longer, and without "
-                                        "log start offsets, deleted records can return.")}},
+                      CORE_TEXT("core", "The offsets in the file, but no records. If they were log start offsets, "
+                                        "deleted records can reappear.")}},
      .variants =
          {{.variant = "read-later",
            .inService = CORE_TEXT(
@@ -382,8 +382,9 @@ const CheckRow kRootRows[] = {
           {.variant = "holds-segments",
            .cause = CORE_TEXT("core", "A partition directory was renamed or copied by hand."),
            .fix = {RepairVerb::Names, false,
-                   CORE_TEXT("core", "If the broker should serve its records, rename the directory back instead. "
-                                     "Otherwise move it out of the log dir."),
+                   CORE_TEXT("core",
+                             "If the broker should serve its records, rename the directory back instead. "
+                             "Otherwise move it out of the log dir."),
                    CORE_TEXT("core", "The records in {file}, which remain only in the backup.")}},
           {.variant = "file-system",
            .fix = {RepairVerb::Propose, false,

@@ -100,9 +100,8 @@ const CheckRow kStartupRows[] = {
                {"topicId", FactKind::Name, CORE_TEXT("core", "Second topic ID")}},
      .text =
          {.message = {kDuplicateTopicRecord},
-          .cause = CORE_TEXT(
-              "core",
-              "Two quorums wrote this log: controllers were formatted or started separately, and joined later."),
+          .cause =
+              CORE_TEXT("core", "The controllers were formatted or started as separate quorums, and joined later."),
           .effect = BrokerEffect::WillNotStart,
           .fix =
               {RepairVerb::Propose, false,
@@ -171,8 +170,8 @@ const CheckRow kStartupRows[] = {
               .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
                                          "filter or .gitignore dropped *.log."),
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics "
-                                             "and deletes their partitions or sets them aside."),
+              .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
+                                             "It stops serving their partitions, and can delete them."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "If this is a copy, copy it again with the .log files. Otherwise restore them "
                                         "from a backup, or start this node only while other controllers that have "
@@ -204,10 +203,9 @@ const CheckRow kStartupRows[] = {
           .effect = BrokerEffect::MakesWorse,
           .inService =
               CORE_TEXT("core", "The broker renames these partitions to -stray. Kafka 3.6 and older delete them."),
-          .fix =
-              {RepairVerb::Propose, false,
-               CORE_TEXT("core", "Do not start the broker. Restore the old __cluster_metadata-0 and its "
-                                 "meta.properties. Without a backup, copy the partitions to a safe place first.")},
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT("core", "Do not start the broker. Restore the old __cluster_metadata-0 and its "
+                                    "meta.properties. Without a backup, copy the partitions to a safe place first.")},
           .consequence =
               {CORE_TEXT_N(
                    "core",
@@ -399,8 +397,8 @@ const CheckRow kStartupRows[] = {
      .facts = {{"earlier", FactKind::Name},
                {"current", FactKind::Name, CORE_TEXT("core", "Newer log dir")},
                {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")}},
-     .text = {.message = {CORE_TEXT("core", "{earlier} and {current} have the same node ID, but two different metadata "
-                                            "logs. That of {current} is newer.")},
+     .text = {.message = {CORE_TEXT("core", "{earlier} and {current} have the same node ID, but different metadata "
+                                            "logs. The one in {current} is newer.")},
               .cause = CORE_TEXT("core", "The cluster was set up again in other directories."),
               .inService = CORE_TEXT("core", "A broker that uses {current} does not read these files."),
               .fix = {.how = CORE_TEXT("core", "Never list both in log.dirs, and do not copy topic IDs between them.")},

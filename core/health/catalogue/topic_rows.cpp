@@ -284,8 +284,10 @@ const CheckRow kTopicRows[] = {
                "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are "
                "deleted, and a retention of {retention} deletes the rest by {expiresAt}.")}},
           {.variant = "state",
-           .fix = {.how = CORE_TEXT("core", "Set {required} on the topic, or retention keeps deleting state that has "
-                                            "not changed recently. Then restore what the application is missing.")}},
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "Set {required} on the topic, or retention keeps deleting state that has "
+                                 "not changed recently. Then restore what the application is missing.")}},
           {.variant = "history",
            .fix = {.how =
                        CORE_TEXT("core",
@@ -311,51 +313,57 @@ const CheckRow kTopicRows[] = {
               .fix = {.how = CORE_TEXT("core", "Fix the producer, and let consumers handle or skip such records (in "
                                                "Kafka Connect: errors.tolerance=all with a dead letter queue).")},
               .consequence = {CORE_TEXT("core", "Consumers probably fail on record {offset} of {dir}.")},
-              .confirm = {CORE_TEXT("core", "Confirm in a consumer's log that it cannot deserialize this record."),
-                          "seglens find {dirPath} --offset {offset}"}},
-     .variants =
-         {{.variant = "json",
-           .message = {CORE_TEXT("core", "Record {offset} is plain JSON among records with schema ID {schemaId}. "
+              .confirm =
+                  {CORE_TEXT("core",
+                             "Look at the record, and confirm in a consumer's log that it cannot be deserialized."),
+                   "seglens find {dirPath} --offset {offset}"}},
+     .variants = {{.variant = "json",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. "
                                          "Consumers probably fail on it.")}},
-          {.variant = "no-schema",
-           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, unlike the records with ID {schemaId} next "
+                  {.variant = "no-schema",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} has no schema ID, unlike the records with ID {schemaId} next "
                                          "to it. Consumers probably fail on it.")}},
-          {.variant = "json-stuck",
-           .message = {CORE_TEXT("core", "Record {offset} is plain JSON among records with schema ID {schemaId}. It "
+                  {.variant = "json-stuck",
+                   .message = {CORE_TEXT("core",
+                                         "Record {offset} is plain JSON among records with schema ID {schemaId}. It "
                                          "probably blocks group {group}, which is at offset {committedOffset}.")}},
-          {.variant = "no-schema-stuck",
-           .message = {CORE_TEXT("core",
-                                 "Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. "
-                                 "It probably blocks group {group}, which is at offset {committedOffset}.")}},
-          {.variant = "not-json-stuck",
-           .message = {CORE_TEXT("core",
-                                 "Record {offset} is not a JSON object or array, unlike the records next to it. It "
-                                 "probably blocks group {group}, which is at offset {committedOffset}.")}},
-          {.variant = "unframed",
-           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
-                                         "decode with the registered schema {schemaId}.")}},
-          {.variant = "unframed-stuck",
-           .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
-                                         "decode with the registered schema {schemaId}. Group {group} is at "
-                                         "offset {committedOffset}.")}},
-          {.variant = "mismatch",
-           .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
-                                         "{valuePosition} of the value.")},
-           .cause = kMismatchCause},
-          {.variant = "mismatch-stuck",
-           .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
-                                         "{valuePosition} of the value. Group {group} is at offset "
-                                         "{committedOffset}.")},
-           .cause = kMismatchCause},
-          {.variant = "proven",
-           .consequence = {CORE_TEXT("core", "Consumers cannot deserialize record {offset} of {dir}.")},
-           .confirm = {""}},
-          {.variant = "proven-skip",
-           .consequence = {CORE_TEXT("core", "Group {group} is stuck on record {offset} of {dir}, which cannot "
-                                             "be deserialized.")}},
-          {.variant = "skip",
-           .fix = {.how = CORE_TEXT("core", "To skip it, stop group {group} and reset it to offset {nextOffset}.")},
-           .consequence = {CORE_TEXT("core", "Group {group} is probably stuck on record {offset} of {dir}.")}}}},
+                  {.variant = "no-schema-stuck",
+                   .message = {CORE_TEXT(
+                       "core", "Record {offset} has no schema ID, unlike the records with ID {schemaId} next to it. "
+                               "It probably blocks group {group}, which is at offset {committedOffset}.")}},
+                  {.variant = "not-json-stuck",
+                   .message = {CORE_TEXT(
+                       "core", "Record {offset} is not a JSON object or array, unlike the records next to it. It "
+                               "probably blocks group {group}, which is at offset {committedOffset}.")}},
+                  {.variant = "unframed",
+                   .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
+                                                 "decode with the registered schema {schemaId}.")}},
+                  {.variant = "unframed-stuck",
+                   .message = {CORE_TEXT("core", "Record {offset} has no schema ID, while the records next to it "
+                                                 "decode with the registered schema {schemaId}. Group {group} is at "
+                                                 "offset {committedOffset}.")}},
+                  {.variant = "mismatch",
+                   .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
+                                                 "{valuePosition} of the value.")},
+                   .cause = kMismatchCause},
+                  {.variant = "mismatch-stuck",
+                   .message = {CORE_TEXT("core", "Record {offset} does not match its schema {schemaId} at position "
+                                                 "{valuePosition} of the value. Group {group} is at offset "
+                                                 "{committedOffset}.")},
+                   .cause = kMismatchCause},
+                  {.variant = "proven",
+                   .consequence = {CORE_TEXT("core", "Consumers cannot deserialize record {offset} of {dir}.")},
+                   .confirm = {""}},
+                  {.variant = "proven-skip",
+                   .consequence = {CORE_TEXT("core", "Group {group} is stuck on record {offset} of {dir}, which cannot "
+                                                     "be deserialized.")}},
+                  {.variant = "skip",
+                   .fix = {.how = CORE_TEXT("core",
+                                            "To skip it, stop group {group} and reset it to offset {nextOffset}.")},
+                   .consequence = {CORE_TEXT("core",
+                                             "Group {group} is probably stuck on record {offset} of {dir}.")}}}},
     {.info = {"compaction-pending", Depth::Walk, CORE_TEXT("core", "Log not compacted yet"),
               CORE_TEXT("core",
                         "The log cleaner compacts only closed segments below the last stable offset, and only when the "

@@ -182,6 +182,10 @@ void TestFormatTextFiles::bytesThatAreNotText()
 {
     const Blob nuls(4096);
     QCOMPARE(readOffsetCheckpoint(nuls).fault->line, 1);
+    QCOMPARE(english(readOffsetCheckpoint(nuls).fault->what), "The file contains only zeros.");
+    const OffsetCheckpoint zeroTail = readOffsetCheckpoint(ofText("0\n2\na 0 1\n" + std::string(9, '\0')));
+    QCOMPARE(zeroTail.fault->line, 4);
+    QCOMPARE(english(zeroTail.fault->what), "The line contains only zeros.");
     QVERIFY(!readLeaderEpochCheckpoint(nuls).fault->numberFormat);
     const OffsetCheckpoint latin = readOffsetCheckpoint(ofText("0\n1\ncaf\xe9 0 1\n"));
     QCOMPARE(latin.fault->line, 3);

@@ -292,7 +292,7 @@ void TestHealthProducers::hangingTransaction()
     QCOMPARE(finding.severity, Severity::Degraded);
     QCOMPARE(text(finding.file), text(segmentName(1145, ".log")));
     QCOMPARE(finding.places.at(0), (core::FindingPlace{kOpened, kPlain - kOpened, core::Offset{1378}}));
-    QCOMPARE(text(english(finding.sentence)), text("Producer 2 (epoch 1) left a transaction open for 3 h; "
+    QCOMPARE(text(english(finding.sentence)), text("Producer 2 (epoch 1) left a transaction open for 3 h, so "
                                                    "read_committed consumers stop at offset 1378."));
     QCOMPARE(text(evidence(finding, "producerId")), text("2"));
     QCOMPARE(text(evidence(finding, "producerEpoch")), text("1"));

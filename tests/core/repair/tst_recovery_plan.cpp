@@ -141,9 +141,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("damage");
         QTest::addColumn<QString>("why");
         QTest::newRow("flipped") << QStringLiteral("flip")
-                                 << QStringLiteral("It does not match the log.");
+                                 << QStringLiteral("The existing file has different entries.");
         QTest::newRow("emptied") << QStringLiteral("empty")
-                                 << QStringLiteral("It does not match the log.");
+                                 << QStringLiteral("The existing file has different entries.");
         QTest::newRow("cut") << QStringLiteral("cut") << QStringLiteral("Its size is not a multiple of 8 bytes.");
         QTest::newRow("one slot") << QStringLiteral("pad1") << QStringLiteral("It ends with 1 empty entry.");
         QTest::newRow("slots") << QStringLiteral("pad5") << QStringLiteral("It ends with 5 empty entries.");
