@@ -1,22 +1,20 @@
 // Writes the shell completions and the man page below a directory: seglens_docs DIRECTORY
 
 #include <cstdio>
-#include <fstream>
 #include <string>
 
 #include "app/cli/cli_docs.h"
+#include "core/io/file_writer.h"
 
 namespace {
 
 bool writeText(const std::string& path, const std::string& text)
 {
-    std::ofstream file(path, std::ios::binary);
-    file << text;
-    file.close();
-    if (!file) {
-        std::fprintf(stderr, "cannot write %s\n", path.c_str());
+    const core::Status written = core::writeTextFile(path, text);
+    if (!written) {
+        std::fprintf(stderr, "%s\n", written.error().detail.c_str());
     }
-    return static_cast<bool>(file);
+    return static_cast<bool>(written);
 }
 
 } // namespace

@@ -27,7 +27,7 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
         for (const auto& [number, partition] : topic.partitions) {
             const std::int64_t left = std::ranges::count_if(partition.isr, staysUp);
             if (std::ranges::count(partition.isr, node) > 0 &&
-                left < std::min(minIsr, std::ssize(partition.replicas))) {
+                left < std::min<std::int64_t>(minIsr, std::ssize(partition.replicas))) {
                 (left == 0 ? offline : readOnly)
                     .push_back(sentence("%1-%2", {arg::path(topic.name), arg::number(number)}));
             }

@@ -2,13 +2,9 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <dirent.h>
-#include <fcntl.h>
 #include <map>
 #include <memory>
 #include <set>
-#include <sys/stat.h>
-#include <unistd.h>
 #include <variant>
 
 #include "core/base/checksum.h"
@@ -17,7 +13,7 @@
 #include "core/change/step_work.h"
 #include "core/format/file_name.h"
 #include "core/io/path_status.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -221,19 +217,14 @@ private:
     }
     static Result<bool> is(const std::string& path, Absent)
     {
-        struct stat status = {};
-        return ::lstat(path.c_str(), &status) != 0 && (errno == ENOENT || errno == ENOTDIR);
+        return !linkStatusOf(path) && (errno == ENOENT || errno == ENOTDIR);
     }
-    static Result<bool> is(const std::string& path, Present)
-    {
-        struct stat status = {};
-        return ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
-    }
+    static Result<bool> is(const std::string& path, Present) { return isOfKind(path, PathKind::Directory); }
     static Result<bool> is(const std::string& path, const Untouched& file)
     {
-        struct stat status = {};
-        return ::stat(path.c_str(), &status) == 0 && static_cast<std::uint64_t>(status.st_size) == file.size &&
-               status.st_mtim.tv_sec == file.mtimeSeconds && status.st_mtim.tv_nsec == file.mtimeNanoseconds;
+        const std::optional<PathStatus> status = statusOf(path);
+        return status && status->size == file.size && status->mtimeSeconds == file.mtimeSeconds &&
+               status->mtimeNanoseconds == file.mtimeNanoseconds;
     }
     Result<bool> is(const std::string& path, const Fingerprint& print) const
     {
@@ -267,13 +258,13 @@ Result<bool> isTailComingBack(const JournalStep& step, const std::string& path, 
     if (!head) {
         return head.error();
     }
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-    const OpenFile saved(::open(backup.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-    struct stat status = {};
-    if (!file || !saved || ::fstat(file.fd(), &status) != 0) {
+    const OpenFile file = sys::open(path, sys::Open::Read);
+    const OpenFile saved = sys::open(backup, sys::Open::Read);
+    const std::optional<PathStatus> status = file && saved ? statusOfOpen(file.fd()) : std::nullopt;
+    if (!status) {
         return ioError("read", file ? backup : path, errno);
     }
-    const auto size = static_cast<std::uint64_t>(status.st_size);
+    const std::uint64_t size = status->size;
     if (head.value() != step.after || size > step.size) {
         return false;
     }
@@ -282,12 +273,12 @@ Result<bool> isTailComingBack(const JournalStep& step, const std::string& path, 
     std::vector<std::byte> wanted(kBlock);
     for (std::uint64_t at = step.after->size; at < size;) {
         const std::size_t length = std::min<std::uint64_t>(kBlock, size - at);
-        const ssize_t got = ::pread(file.fd(), now.data(), length, static_cast<off_t>(at));
+        const std::int64_t got = sys::readAt(file.fd(), std::span(now).first(length), at);
         if (got <= 0) {
             return ioError("read", path, got < 0 ? errno : EIO);
         }
         const auto bytes = static_cast<std::size_t>(got);
-        if (::pread(saved.fd(), wanted.data(), bytes, static_cast<off_t>(at - step.after->size)) != got) {
+        if (sys::readAt(saved.fd(), std::span(wanted).first(bytes), at - step.after->size) != got) {
             return ioError("read", backup, errno);
         }
         for (std::size_t i = 0; i < bytes; ++i) {
@@ -527,31 +518,23 @@ Status checkDone(const Journal& journal, const RunContext& context)
 
 Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir)
 {
-    struct Close {
-        void operator()(DIR* stream) const { ::closedir(stream); }
-    };
     std::vector<TreeFile> files;
     std::vector<std::pair<std::string, int>> dirs = {{"", 0}};
     while (!dirs.empty()) {
         const auto [inner, depth] = dirs.back();
         dirs.pop_back();
         const std::string path = joinPath(dir, inner);
-        const std::unique_ptr<DIR, Close> stream(::opendir(path.c_str()));
-        if (stream == nullptr || depth > kMostDepth) {
-            return ioError("list", path, stream == nullptr ? errno : ELOOP);
+        const std::optional<std::vector<std::string>> names = sys::namesIn(path);
+        if (!names || depth > kMostDepth) {
+            return ioError("list", path, names ? ELOOP : errno);
         }
-        while (const dirent* entry = ::readdir(stream.get())) {
-            const std::string name = entry->d_name;
-            const std::string file = inner.empty() ? name : inner + "/" + name;
-            struct stat status = {};
-            if (name == "." || name == ".." || ::lstat(joinPath(dir, file).c_str(), &status) != 0) {
-                continue;
-            }
-            if (S_ISDIR(status.st_mode)) {
+        for (const std::string& name : *names) {
+            const std::string file = joinPath(inner, name);
+            const std::optional<PathStatus> status = linkStatusOf(joinPath(dir, file));
+            if (status && status->kind == PathKind::Directory) {
                 dirs.emplace_back(file, depth + 1);
-            } else {
-                files.push_back(
-                    {file, static_cast<std::uint64_t>(status.st_size), status.st_mtim.tv_sec, status.st_mtim.tv_nsec});
+            } else if (status) {
+                files.push_back({file, status->size, status->mtimeSeconds, status->mtimeNanoseconds});
             }
         }
     }

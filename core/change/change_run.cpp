@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "core/base/escape.h"
 #include "core/change/change_check.h"
 #include "core/change/change_store.h"
 #include "core/change/step_work.h"
 #include "core/io/path.h"
+#include "core/io/path_status.h"
 
 namespace core {
 
@@ -128,8 +128,7 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
 {
     const std::string path = realPath(pathOrJournal).value_or(pathOrJournal);
     const std::string file = isChangeDir(path) ? journalPathIn(path) : path;
-    struct stat status = {};
-    if (::stat(file.c_str(), &status) == 0 && S_ISREG(status.st_mode)) {
+    if (isOfKind(file, PathKind::File)) {
         return file;
     }
     if (const Status readable = requireReadableBackups(backupRoot); !readable) {

@@ -3,15 +3,10 @@
 #include <algorithm>
 #include <charconv>
 #include <ctime>
-#include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
 #include <map>
-#include <pwd.h>
 #include <set>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
@@ -19,13 +14,14 @@
 #include "core/change/change_group.h"
 #include "core/change/preflight.h"
 #include "core/io/directory.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
 namespace {
 
-constexpr mode_t kPrivateDir = 0700;
+constexpr std::uint32_t kPrivateDir = 0700;
 
 std::string hashOf(const std::string& path)
 {
@@ -86,10 +82,9 @@ std::set<std::string> namesOfChanged(const std::string& path, const std::string&
             names.insert(joinPath(realPath(parentPath(link)).value_or(""), link.filename()));
         }
     }
-    std::error_code failed;
-    for (fs::directory_iterator entry(resolved, failed); entry != fs::directory_iterator(); entry.increment(failed)) {
-        if (entry->is_symlink(failed) && entry->is_directory(failed)) {
-            names.insert(realPath(entry->path()).value_or(resolved));
+    for (const std::string& link : sys::linksIn(resolved)) {
+        if (isOfKind(joinPath(resolved, link), PathKind::Directory)) {
+            names.insert(realPath(joinPath(resolved, link)).value_or(resolved));
         }
     }
     return names;
@@ -124,18 +119,12 @@ ChangeRecord unreadableChange(const std::string& journal, std::int64_t startedMs
     return record;
 }
 
-int makeDir(const std::string& path)
-{
-    return makeStep("mkdir", path, [&] { return ::mkdir(path.c_str(), kPrivateDir); });
-}
-
 std::string homeDir()
 {
     if (const char* home = std::getenv("HOME"); home != nullptr && home[0] == '/') {
         return home;
     }
-    const passwd* const user = ::getpwuid(::geteuid());
-    return user != nullptr && user->pw_dir != nullptr ? user->pw_dir : "/";
+    return sys::homeOfUser().value_or("/");
 }
 
 } // namespace
@@ -165,9 +154,8 @@ std::string backupPathIn(const std::string& changeDir, std::size_t file)
 
 Status makeDirs(const std::string& path)
 {
-    struct stat status = {};
-    if (::stat(path.c_str(), &status) == 0) {
-        return S_ISDIR(status.st_mode) ? Status(Done{}) : Status(ioError("create", path, ENOTDIR));
+    if (const std::optional<PathStatus> status = statusOf(path)) {
+        return status->kind == PathKind::Directory ? Status(Done{}) : Status(ioError("create", path, ENOTDIR));
     }
     const std::string parent = parentPath(path);
     if (parent != path) {
@@ -175,7 +163,7 @@ Status makeDirs(const std::string& path)
             return done;
         }
     }
-    if (makeDir(path) != 0 && errno != EEXIST) {
+    if (!sys::makeDirectory(path, kPrivateDir) && errno != EEXIST) {
         return ioError("create", path, errno);
     }
     return syncDirectory(parent);
@@ -185,7 +173,7 @@ Result<std::string> makeChangeDir(const std::string& backupRoot, const std::stri
 {
     const std::string first = joinPath(backupRoot, timeName(nowMs) + "-" + hashOf(partitionPath));
     std::string path = first;
-    for (int i = 2; makeDir(path) != 0; ++i) {
+    for (int i = 2; !sys::makeDirectory(path, kPrivateDir); ++i) {
         if (errno != EEXIST) {
             return ioError("create", path, errno);
         }
@@ -232,11 +220,11 @@ Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::stri
     if (!own) {
         return own.error().code == Errc::Refused ? busy : own.error();
     }
-    OpenFile root(::open(rootPath.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    OpenFile root = sys::open(rootPath, sys::Open::Directory);
     if (!root) {
         return ioError("open", rootPath, errno);
     }
-    if (::flock(root.fd(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) { // some file systems have no such lock
+    if (!sys::lock(root.fd()) && errno == EWOULDBLOCK) { // some file systems have no such lock
         return busy;
     }
     Result<HeldLock> broker = lockLogDir(logDirPath, partitionPath);
@@ -262,7 +250,7 @@ Status GroupLocks::add(const std::string& backupRoot, const std::string& rootPat
 
 Status requireReadableBackups(const std::string& backupRoot)
 {
-    const bool readable = ::access(joinPath(backupRoot, ".").c_str(), R_OK | X_OK) == 0;
+    const bool readable = mayAccess(joinPath(backupRoot, "."), Access::Read | Access::Search);
     if (readable || errno == ENOENT) {
         return Done{};
     }
@@ -361,16 +349,12 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     }
     // The journal goes last: without it, nobody would know what the rest is.
     for (std::size_t i = 0; i < journal.value().steps.size(); ++i) {
-        std::error_code failed;
-        std::filesystem::remove_all(backupPathIn(changeDir, i), failed);
-        if (failed) {
-            return ioError("remove", backupPathIn(changeDir, i), failed.value());
+        if (const std::string backup = backupPathIn(changeDir, i); !sys::removeTree(backup)) {
+            return ioError("remove", backup, errno);
         }
     }
-    std::error_code failed;
-    std::filesystem::remove_all(changeDir, failed);
-    if (failed) {
-        return ioError("remove", changeDir, failed.value());
+    if (!sys::removeTree(changeDir)) {
+        return ioError("remove", changeDir, errno);
     }
     return change;
 }

@@ -1,7 +1,6 @@
 #include "core/change/executor.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "core/base/escape.h"
@@ -11,6 +10,7 @@
 #include "core/change/preflight.h"
 #include "core/change/step_work.h"
 #include "core/io/content_parts.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -91,8 +91,8 @@ public:
         }
         journal_.step = -1;
         const StepWork work(journal_, journalPath_);
-        if (std::error_code ignored; work.removeTemporaries() && work.restoreDirTimes()) {
-            std::filesystem::remove_all(parentPath(journalPath_), ignored);
+        if (work.removeTemporaries() && work.restoreDirTimes()) {
+            sys::removeTree(parentPath(journalPath_));
         }
     }
 

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 #include <vector>
 
 #include "core/base/escape.h"
 #include "core/base/running_checksum.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -54,29 +52,26 @@ Fingerprint fingerprintOf(const FileContent& content)
 Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, const FilePart& part,
                                                      const RunContext& context)
 {
-    struct stat status = {};
-    if (::lstat(path.c_str(), &status) != 0 && (errno == ENOENT || errno == ENOTDIR)) {
+    if (!linkStatusOf(path) && (errno == ENOENT || errno == ENOTDIR)) {
         return std::optional<Fingerprint>();
     }
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
-    if (!file || ::fstat(file.fd(), &status) != 0) {
+    const OpenFile file = sys::open(path, sys::Open::Read);
+    const std::optional<PathStatus> status = file ? statusOfOpen(file.fd()) : std::nullopt;
+    if (!status) {
         return ioError("read", path, errno);
     }
-    if (!S_ISREG(status.st_mode)) {
+    if (status->kind != PathKind::File) {
         return notRegularFile("read", path);
     }
     Measuring measuring;
-    const std::uint64_t longest = std::max(static_cast<std::uint64_t>(status.st_size), part.zeros);
+    const std::uint64_t longest = std::max(status->size, part.zeros);
     std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kBlockBytes));
     for (std::uint64_t done = 0; done < part.length;) {
         if (context.stopRequested()) {
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while reading files"));
         }
         const std::size_t wanted = std::min<std::uint64_t>(block.size(), part.length - done);
-        const ssize_t got = ::pread(file.fd(), block.data(), wanted, static_cast<off_t>(part.from + done));
-        if (got < 0 && errno == EINTR) {
-            continue;
-        }
+        const std::int64_t got = sys::readAt(file.fd(), std::span(block).first(wanted), part.from + done);
         if (got < 0) {
             Error error = ioError("read", path, errno);
             error.filePos = part.from + done;

@@ -2,16 +2,15 @@
 
 #include <algorithm>
 #include <charconv>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <set>
-#include <unistd.h>
 
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
 #include "core/change/change_names.h"
 #include "core/io/disk_file.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -55,7 +54,7 @@ Status saveJournal(const std::string& path, const Journal& journal)
 {
     const std::string text = journalText(journal);
     if (Status done = replaceFile(path, {reinterpret_cast<const std::byte*>(text.data()), text.size()},
-                                  {kPrivate, ::geteuid(), ::getegid(), 0, 0}, false);
+                                  {kPrivate, sys::userId(), sys::groupId(), 0, 0}, false);
         !done) {
         return done;
     }
@@ -74,7 +73,7 @@ Result<Journal> loadJournal(const std::string& path)
     if (!journal) {
         return makeError(Errc::Malformed, CORE_TEXT("core", "%1 is not a valid journal"), {arg::path(path)});
     }
-    if (::access(progressPath(path).c_str(), F_OK) == 0) {
+    if (statusOf(progressPath(path))) {
         const Result<FileContent> progress = openDiskFile(progressPath(path));
         if (!progress) {
             return progress.error();
@@ -90,19 +89,17 @@ Result<Journal> loadJournal(const std::string& path)
 Status moveTo(const std::string& journalPath, Journal& journal, std::int64_t step)
 {
     const std::string path = progressPath(journalPath);
-    const bool isNew = ::access(path.c_str(), F_OK) != 0;
-    const OpenFile file(makeStep("create", path, [&] {
-        return ::open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    }));
+    const bool isNew = !statusOf(path);
+    const OpenFile file = sys::create(path, sys::Create::Append, kPrivate);
     if (!file) {
         return ioError("create", path, errno);
     }
     const std::string line = "\n" + progressLine(journal.state, step); // behind what a kill cut off
-    const ssize_t written = makeStep("write", path, [&] { return ::write(file.fd(), line.data(), line.size()); });
+    const std::int64_t written = sys::write(file.fd(), std::as_bytes(std::span(line)), path);
     if (written < 0 || static_cast<std::size_t>(written) < line.size()) {
         return ioError("write", path, written < 0 ? errno : ENOSPC);
     }
-    if (makeStep("fsync", path, [&] { return ::fdatasync(file.fd()); }) != 0) {
+    if (!sys::sync(file.fd(), sys::Sync::Data, path)) {
         return ioError("write", path, errno);
     }
     journal.step = step;

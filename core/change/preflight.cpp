@@ -2,12 +2,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
 #include <map>
 #include <set>
-#include <sys/stat.h>
-#include <sys/statvfs.h>
-#include <unistd.h>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -19,6 +15,7 @@
 #include "core/io/lock.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -26,6 +23,8 @@ namespace {
 
 constexpr std::uint64_t kJournalRoom = std::uint64_t{1} << 20;
 
+constexpr Sentence kNotInPlace{
+    CORE_TEXT("core", "Seglens changes files in place only on Linux. Use --output DIR to write the result to a copy.")};
 constexpr Sentence kLockFree{CORE_TEXT("core", "No broker has locked %1.")};
 constexpr Sentence kLockAbsent{CORE_TEXT("core", "There is no %1, so no broker has this log directory open.")};
 constexpr Sentence kLockHeld{CORE_TEXT("core", "A broker has locked %1. Stop the broker first.")};
@@ -106,21 +105,27 @@ std::set<std::string> dirsOf(const RepairPlan& plan)
 }
 
 /// May give this owner and group to a file.
-bool mayKeepOwner(uid_t uid, gid_t gid)
+bool mayKeepOwner(std::uint32_t uid, std::uint32_t gid)
 {
-    if (::geteuid() == 0) {
-        return true;
-    }
-    gid_t groups[1024] = {};
-    const int count = ::getgroups(static_cast<int>(std::size(groups)), groups);
-    const gid_t* const end = groups + std::max(count, 0);
-    return uid == ::geteuid() && (gid == ::getegid() || std::find<const gid_t*>(groups, end, gid) != end);
+    const std::uint32_t user = sys::userId();
+    return user == 0 || (uid == user && sys::isInGroup(gid));
+}
+
+bool mayAddNamesTo(const std::string& dir)
+{
+    return mayAccess(dir, Access::Write | Access::Search);
+}
+
+std::optional<std::uint64_t> deviceOf(const std::string& path)
+{
+    const std::optional<PathStatus> status = statusOf(path);
+    return status ? std::optional(status->device) : std::nullopt;
 }
 
 /// What keeps a copy from being moved in with the owner and permissions of the original.
 std::optional<PreflightLine> whyNotMovable(const PlanStep& step)
 {
-    if (::access(parentPath(step.to).c_str(), W_OK | X_OK) != 0) {
+    if (!mayAddNamesTo(parentPath(step.to))) {
         return PreflightLine{false, {kNotWritable, {arg::path(parentPath(step.to))}}};
     }
     for (const TakenOver& entry : step.takenOver) {
@@ -137,25 +142,25 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
     if (step.kind == StepKind::MoveIn) {
         return whyNotMovable(step);
     }
-    struct stat status = {};
     const std::string path = joinPath(plan.rootPath, step.basePath);
-    if (step.basePath.empty() || ::stat(path.c_str(), &status) != 0) {
+    const std::optional<PathStatus> status = step.basePath.empty() ? std::nullopt : statusOf(path);
+    if (!status) {
         return std::nullopt; // it is new; checkFiles() tells of one that has gone
     }
     if (isImmutable(path)) {
         return PreflightLine{false, {kImmutable, {arg::path(path)}}};
     }
     const bool inPlace = step.only || step.kind == StepKind::Truncate || step.kind == StepKind::Extend;
-    if (inPlace && ::access(path.c_str(), W_OK) != 0) {
+    if (inPlace && !mayAccess(path, Access::Write)) {
         return PreflightLine{false, {kNotWritable, {arg::path(path)}}};
     }
     const bool comesBack = inPlace || step.kind == StepKind::Write || step.kind == StepKind::Unlink;
-    if (comesBack && !mayKeepOwner(status.st_uid, status.st_gid)) {
+    if (comesBack && !mayKeepOwner(status->uid, status->gid)) {
         return PreflightLine{false, {kNotKeptOwner, {arg::path(path)}}};
     }
-    if (step.kind == StepKind::Attributes && ::geteuid() != 0) {
-        const bool given = step.ownerAfter.uid != status.st_uid || step.ownerAfter.gid != status.st_gid;
-        if (given || status.st_uid != ::geteuid()) {
+    if (step.kind == StepKind::Attributes && sys::userId() != 0) {
+        const bool given = step.ownerAfter.uid != status->uid || step.ownerAfter.gid != status->gid;
+        if (given || status->uid != sys::userId()) {
             return PreflightLine{false, {kNotOwner, {arg::path(path)}}};
         }
     }
@@ -178,8 +183,7 @@ std::optional<std::string> firstLeftover(const RepairPlan& plan)
         }
         const std::string name = newDirs.contains(step.dir) ? step.dir + "." + step.file : step.path();
         std::string temporary = joinPath(plan.rootPath, name) + kTemporarySuffix;
-        struct stat status = {};
-        if (::lstat(temporary.c_str(), &status) == 0) {
+        if (linkStatusOf(temporary)) {
             return temporary;
         }
     }
@@ -228,6 +232,9 @@ bool hasInterruptedChange(const std::string& backupRoot)
 
 PreflightLine checkLock(const std::string& logDirPath, const std::string& partitionPath)
 {
+    if (!sys::repairsInPlace()) {
+        return {false, {kNotInPlace}};
+    }
     if (logDirPath.empty()) {
         const std::optional<std::string> linking = lockedLogDirLinkingTo(partitionPath);
         return {!linking, linking ? Text{kLockHeld, {arg::path(joinPath(*linking, kLockFile))}} : Text{kNoRoot},
@@ -261,8 +268,7 @@ PreflightLine checkFiles(const RepairPlan& plan)
         if (!dir && !freed && step.kind != StepKind::MoveIn && stampOf(path) != step.before) {
             return {false, {kChanged, {arg::path(path)}}};
         }
-        struct stat status = {};
-        if (dir && (::lstat(path.c_str(), &status) != 0 || (!S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)))) {
+        if (dir && !isOfKind(path, PathKind::Directory) && !isOfKind(path, PathKind::Link)) {
             return {false, {kChanged, {arg::path(path)}}}; // of a link checkPlaces() tells
         }
     }
@@ -276,9 +282,9 @@ PreflightLine checkFiles(const RepairPlan& plan)
 
 PreflightLine checkPlaces(const RepairPlan& plan)
 {
-    struct stat root = {};
+    const std::optional<std::uint64_t> root = deviceOf(plan.rootPath);
     const std::optional<std::uint32_t> system = fileSystemAt(plan.rootPath);
-    if (::stat(plan.rootPath.c_str(), &root) != 0 || !system) {
+    if (!root || !system) {
         return {false, {kGone, {arg::path(plan.rootPath)}}};
     }
     if (const char* const odd = withoutAtomicRename(*system)) {
@@ -286,20 +292,20 @@ PreflightLine checkPlaces(const RepairPlan& plan)
     }
     for (const std::string& dir : dirsOf(plan)) {
         const std::string path = joinPath(plan.rootPath, dir);
-        struct stat status = {};
-        if (::stat(path.c_str(), &status) == 0 && status.st_dev != root.st_dev && !plan.logDirPath.empty()) {
+        if (deviceOf(path).value_or(*root) != *root && !plan.logDirPath.empty()) {
             return {false, {kOtherDevice, {arg::path(path), arg::path(plan.rootPath)}}};
         }
     }
     for (const PlanStep& step : plan.steps) {
-        struct stat status = {};
-        if (step.kind != StepKind::MoveOut || ::lstat(plan.pathOf(step).c_str(), &status) != 0) {
+        const std::optional<PathStatus> status =
+            step.kind == StepKind::MoveOut ? linkStatusOf(plan.pathOf(step)) : std::nullopt;
+        if (!status) {
             continue;
         }
-        if (S_ISLNK(status.st_mode)) {
+        if (status->kind == PathKind::Link) {
             return {false, {kLink, {arg::path(plan.pathOf(step))}}};
         }
-        if (status.st_dev != root.st_dev) {
+        if (status->device != *root) {
             return {false, {kMountPoint, {arg::path(plan.pathOf(step))}}};
         }
     }
@@ -311,18 +317,17 @@ PreflightLine checkPlaces(const RepairPlan& plan)
             continue;
         }
         const std::string path = joinPath(plan.rootPath, step.basePath);
-        struct stat status = {};
-        if (::lstat(path.c_str(), &status) != 0) {
+        const std::optional<PathStatus> status = linkStatusOf(path);
+        if (!status) {
             continue; // checkFiles() tells
         }
-        if (S_ISLNK(status.st_mode)) {
+        if (status->kind == PathKind::Link) {
             return {false, {kLink, {arg::path(path)}}};
         }
-        if (S_ISREG(status.st_mode) && status.st_nlink > 1) {
-            return {false, {kHardLink, {arg::path(path), arg::count(static_cast<std::int64_t>(status.st_nlink))}}};
+        if (status->kind == PathKind::File && status->links > 1) {
+            return {false, {kHardLink, {arg::path(path), arg::count(static_cast<std::int64_t>(status->links))}}};
         }
-        struct stat parent = {};
-        if (::stat(parentPath(path).c_str(), &parent) == 0 && parent.st_dev != status.st_dev) {
+        if (deviceOf(parentPath(path)).value_or(status->device) != status->device) {
             return {false, {kOtherDevice, {arg::path(path), arg::path(parentPath(path))}}};
         }
     }
@@ -333,17 +338,17 @@ PreflightLine checkWritable(const RepairPlan& plan)
 {
     for (const std::string& dir : dirsOf(plan)) {
         const std::string path = joinPath(plan.rootPath, dir);
-        struct statvfs status = {};
-        if (::statvfs(path.c_str(), &status) != 0 && errno == ENOENT) {
+        const std::optional<DiskSpace> space = spaceAt(path);
+        if (!space && errno == ENOENT) {
             continue; // it is made
         }
-        if ((status.f_flag & ST_RDONLY) != 0) {
+        if (space && space->readOnly) {
             return {false, {kReadOnly, {arg::path(path)}}};
         }
         if (isImmutable(path)) {
             return {false, {kImmutable, {arg::path(path)}}};
         }
-        if (::access(path.c_str(), W_OK | X_OK) != 0) {
+        if (!mayAddNamesTo(path)) {
             return {false, {kNotWritable, {arg::path(path)}}};
         }
     }
@@ -376,25 +381,19 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
     if (!resolvedPath(backupRoot)) { // making NEW/../backup would leave NEW behind
         return {false, {kGone, {arg::path(backupRoot)}}};
     }
+    const std::optional<std::uint64_t> backups = deviceOf(existing);
+    const std::optional<std::uint64_t> root = deviceOf(plan.rootPath);
     for (const PlanStep& step : plan.steps) {
-        struct stat backup = {};
-        struct stat moved = {};
-        const std::string path = plan.pathOf(step);
-        struct stat root = {};
-        if (step.kind == StepKind::MoveOut && ::stat(existing.c_str(), &backup) == 0 &&
-            ::stat(path.c_str(), &moved) == 0 && backup.st_dev != moved.st_dev &&
-            ::stat(plan.rootPath.c_str(), &root) == 0 && root.st_dev == moved.st_dev) { // else checkPlaces() tells
-            return {false, {kBackupElsewhere, {arg::path(path), arg::path(backupRoot)}}};
+        if (step.kind == StepKind::MoveOut && backups && root && backups != root &&
+            deviceOf(plan.pathOf(step)) == root) { // else checkPlaces() tells
+            return {false, {kBackupElsewhere, {arg::path(plan.pathOf(step)), arg::path(backupRoot)}}};
         }
     }
     const std::optional<std::uint64_t> room = freeBytesAt(existing);
-    if (::access(existing.c_str(), W_OK | X_OK) != 0 || !room) {
+    if (!mayAddNamesTo(existing) || !room) {
         return {false, {kBackupUnusable, {arg::path(backupRoot)}}};
     }
-    struct stat backups = {};
-    struct stat files = {};
-    const bool shared = ::stat(existing.c_str(), &backups) == 0 && ::stat(plan.rootPath.c_str(), &files) == 0 &&
-                        backups.st_dev == files.st_dev; // the new contents take of the same room
+    const bool shared = backups && backups == root; // the new contents take of the same room
     const std::uint64_t needed = plan.backupBytes() + kJournalRoom;
     if (*room < needed) {
         return {false, {kNoRoom, {arg::fileSize(needed), arg::path(backupRoot), arg::fileSize(*room)}}};

@@ -6,6 +6,7 @@
 namespace core {
 
 /// Without a log dir, `partitionPath` may still be the target of a link in the log dir of a running broker.
+/// Every change in place asks this, so it is also what refuses them on other systems than Linux.
 PreflightLine checkLock(const std::string& logDirPath, const std::string& partitionPath);
 PreflightLine checkFiles(const RepairPlan& plan);
 /// Plain files on one file system that renames atomically.

@@ -2,15 +2,13 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "core/base/escape.h"
 #include "core/change/change_store.h"
 #include "core/io/copy_data.h"
 #include "core/io/disk_file.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -18,28 +16,20 @@ namespace {
 
 bool isThere(const std::string& path)
 {
-    struct stat status = {};
-    return ::lstat(path.c_str(), &status) == 0;
+    return linkStatusOf(path).has_value();
 }
 
 /// A link is written through; only changes of version 1 of the journal went through links.
 std::string targetOf(const std::string& path)
 {
-    struct stat status = {};
-    return ::lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode) ? realPath(path).value_or(path) : path;
-}
-
-bool isDirectory(const std::string& path)
-{
-    struct stat status = {};
-    return ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
+    return isOfKind(path, PathKind::Link) ? realPath(path).value_or(path) : path;
 }
 
 /// The time of a directory is no part of a change: other steps move it.
 bool hasAttributes(const std::string& path, const FileAttributes& wanted)
 {
     Result<FileAttributes> now = readAttributes(path);
-    if (now && isDirectory(path)) {
+    if (now && isOfKind(path, PathKind::Directory)) {
         now = FileAttributes{now.value().mode, now.value().uid, now.value().gid, wanted.mtimeSeconds,
                              wanted.mtimeNanoseconds};
     }
@@ -51,19 +41,20 @@ bool hasAttributes(const std::string& path, const FileAttributes& wanted)
 
 Status giveAttributes(const std::string& path, const FileAttributes& attributes)
 {
-    if (::access(path.c_str(), R_OK) != 0 && errno == EACCES &&
-        makeStep("chmod", path, [&] { return ::chmod(path.c_str(), (attributes.mode & 07777U) | S_IRUSR); }) != 0) {
+    constexpr std::uint32_t kOwnerReads = 0400;
+    if (!mayAccess(path, Access::Read) && errno == EACCES &&
+        !sys::setMode(path, (attributes.mode & 07777U) | kOwnerReads)) {
         return ioError("set the permissions of", path, errno); // it could not be opened before
     }
     // Opened before the mode may forbid it again.
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW));
+    const OpenFile file = sys::open(path, sys::Open::ReadNoLink);
     if (!file) {
         return ioError("open", path, errno);
     }
-    if (Status done = applyAttributes(path, attributes, !isDirectory(path)); !done) {
+    if (Status done = applyAttributes(path, attributes, !isOfKind(path, PathKind::Directory)); !done) {
         return done;
     }
-    if (makeStep("fsync", path, [&] { return ::fsync(file.fd()); }) != 0) {
+    if (!sys::sync(file.fd(), sys::Sync::File, path)) {
         return ioError("write", path, errno);
     }
     return Done{};
@@ -77,18 +68,6 @@ Status takeOver(const JournalStep& step, FileAttributes TakenOver::*which)
         if (Status done = isThere(path) ? applyAttributes(path, entry.*which, false) : Status(Done{}); !done) {
             return done;
         }
-    }
-    return Done{};
-}
-
-Status setTimes(int fd, std::int64_t seconds, std::int64_t nanoseconds, const std::string& path)
-{
-    timespec times[2] = {};
-    times[0].tv_nsec = UTIME_OMIT;
-    times[1].tv_sec = seconds;
-    times[1].tv_nsec = static_cast<long>(nanoseconds);
-    if (makeStep("utimens", path, [&] { return ::futimens(fd, times); }) != 0) {
-        return ioError("set the modification time of", path, errno);
     }
     return Done{};
 }
@@ -122,7 +101,6 @@ Result<bool> StepWork::isTaken(std::size_t step) const
 {
     const JournalStep& at = journal_.steps[step];
     const std::string path = pathOf(step);
-    struct stat status = {};
     switch (at.kind) {
     case StepKind::Unlink:
     case StepKind::Rename:
@@ -133,8 +111,10 @@ Result<bool> StepWork::isTaken(std::size_t step) const
     case StepKind::MoveIn:
         return isThere(path);
     case StepKind::Truncate:
-    case StepKind::Extend:
-        return ::stat(path.c_str(), &status) == 0 && static_cast<std::uint64_t>(status.st_size) == at.after->size;
+    case StepKind::Extend: {
+        const std::optional<PathStatus> status = statusOf(path);
+        return status && status->size == at.after->size;
+    }
     case StepKind::Attributes:
         return hasAttributes(path, *at.attributesAfter);
     case StepKind::Write:
@@ -151,7 +131,7 @@ Status StepWork::take(std::size_t step) const
     const std::string path = pathOf(step);
     switch (at.kind) {
     case StepKind::MakeDir:
-        if (makeStep("mkdir", path, [&] { return ::mkdir(path.c_str(), 0700); }) != 0 && errno != EEXIST) {
+        if (!sys::makeDirectory(path, 0700) && errno != EEXIST) {
             return ioError("create", path, errno);
         }
         if (Status done = applyAttributes(path, at.attributes, false); !done) {
@@ -192,7 +172,7 @@ Status StepWork::takeBack(std::size_t step, const RunContext& context) const
     const std::string path = pathOf(step);
     switch (at.kind) {
     case StepKind::MakeDir:
-        if (makeStep("rmdir", path, [&] { return ::rmdir(path.c_str()); }) != 0 && errno != ENOENT) {
+        if (!sys::removeDirectory(path) && errno != ENOENT) {
             return ioError("remove", path, errno);
         }
         return syncDirectory(parentPath(path));
@@ -243,19 +223,18 @@ Status StepWork::resize(std::size_t step, std::uint64_t size) const
 {
     const FileAttributes& attributes = journal_.steps[step].attributes;
     const std::string path = pathOf(step);
-    const OpenFile file(::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK));
-    struct stat status = {};
-    if (!file || ::fstat(file.fd(), &status) != 0) {
+    const OpenFile file = sys::open(path, sys::Open::WriteNoLink);
+    const std::optional<PathStatus> status = file ? statusOfOpen(file.fd()) : std::nullopt;
+    if (!status) {
         return ioError("open", path, errno);
     }
-    if (static_cast<std::uint64_t>(status.st_size) != size &&
-        makeStep("truncate", path, [&] { return ::ftruncate(file.fd(), static_cast<off_t>(size)); }) != 0) {
+    if (status->size != size && !sys::resize(file.fd(), size, path)) {
         return ioError("resize", path, errno);
     }
-    if (Status done = setTimes(file.fd(), attributes.mtimeSeconds, attributes.mtimeNanoseconds, path); !done) {
-        return done;
+    if (!sys::setModified(file.fd(), attributes.mtimeSeconds, attributes.mtimeNanoseconds, path)) {
+        return ioError("set the modification time of", path, errno);
     }
-    if (makeStep("fsync", path, [&] { return ::fsync(file.fd()); }) != 0) {
+    if (!sys::sync(file.fd(), sys::Sync::File, path)) {
         return ioError("write", path, errno);
     }
     return Done{};
@@ -271,8 +250,8 @@ Status StepWork::overwrite(std::size_t step, const std::string& source) const
         return content.error();
     }
     {
-        const OpenFile file(::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK));
-        if (!file || ::lseek(file.fd(), static_cast<off_t>(*at.pos), SEEK_SET) < 0) {
+        const OpenFile file = sys::open(path, sys::Open::WriteNoLink);
+        if (!file || !sys::seek(file.fd(), *at.pos)) {
             return ioError("open", path, errno);
         }
         if (Status done = writeAll(file.fd(), content.value().bytes(0, at.after->size), path); !done) {
@@ -288,8 +267,8 @@ Status StepWork::restoreTail(std::size_t step, const RunContext& context) const
     const std::string path = pathOf(step);
     const std::string backup = backupOf(step);
     {
-        const OpenFile source(::open(backup.c_str(), O_RDONLY | O_CLOEXEC));
-        const OpenFile file(::open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK));
+        const OpenFile source = sys::open(backup, sys::Open::Read);
+        const OpenFile file = sys::open(path, sys::Open::WriteNoLink);
         if (!source || !file) {
             return ioError("open", source ? path : backup, errno);
         }
@@ -333,13 +312,8 @@ Status StepWork::restoreDirTimes() const
 {
     for (const JournalDir& dir : journal_.dirs) {
         const std::string path = absolute(dir.path);
-        timespec times[2] = {};
-        times[0].tv_nsec = UTIME_OMIT;
-        times[1].tv_sec = dir.mtimeSeconds;
-        times[1].tv_nsec = static_cast<long>(dir.mtimeNanoseconds);
         // Another user's directory: its time is no part of the data.
-        if (makeStep("utimens", path, [&] { return ::utimensat(AT_FDCWD, path.c_str(), times, 0); }) != 0 &&
-            errno != EPERM) {
+        if (!sys::setModified(path, dir.mtimeSeconds, dir.mtimeNanoseconds) && errno != EPERM) {
             return ioError("set the modification time of", path, errno);
         }
     }

@@ -1,8 +1,6 @@
 #include "core/change/write_copy.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <unistd.h>
 
 #include "core/base/escape.h"
 #include "core/change/change_describe.h"
@@ -10,7 +8,7 @@
 #include "core/change/step_work.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path_status.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -96,7 +94,7 @@ std::vector<PreflightLine> preflightCopy(const RepairPlan& plan, const std::stri
         lines.push_back({false, {kCopyRefused, {arg::error(may.error())}}});
         return lines;
     }
-    if (::access(parent.c_str(), W_OK | X_OK) != 0) {
+    if (!mayAccess(parent, Access::Write | Access::Search)) {
         lines.push_back({false, {kCopyNotWritable, {arg::name(escapeName(parent))}}});
         return lines;
     }
@@ -150,7 +148,7 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
                 return own.error();
             }
             out.attributesAfter = attributesAfter(step, own.value());
-            if (::geteuid() != 0) { // only root can give the copy away
+            if (sys::userId() != 0) { // only root can give the copy away
                 out.attributesAfter->uid = own.value().uid;
                 out.attributesAfter->gid = own.value().gid;
             }
@@ -179,10 +177,8 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled; the copy is incomplete"));
         }
         if (steps[i].kind == StepKind::MoveOut) { // the original has it
-            std::error_code failed;
-            std::filesystem::remove_all(work.pathOf(i), failed);
-            if (failed) {
-                return ioError("remove", work.pathOf(i), failed.value());
+            if (const std::string path = work.pathOf(i); !sys::removeTree(path)) {
+                return ioError("remove", path, errno);
             }
             continue;
         }

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <fcntl.h>
-#include <sys/stat.h>
 
 #include "core/base/pieces.h"
 #include "core/base/plain_text.h"
@@ -17,7 +15,8 @@
 #include "core/io/archive_signature.h"
 #include "core/io/atomic_file.h"
 #include "core/io/disk_file.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 #include "core/io/text_blocks.h"
 #include "core/segment/open.h"
 
@@ -469,11 +468,10 @@ Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, Origin o
 std::optional<Status> addPipeAt(CaseEvidence& evidence, const std::string& path, Origin origin,
                                 const RunContext& context)
 {
-    struct stat status = {};
-    if (::stat(path.c_str(), &status) != 0 || !S_ISFIFO(status.st_mode)) {
+    if (!isOfKind(path, PathKind::Pipe)) {
         return std::nullopt;
     }
-    const OpenFile pipe(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    const OpenFile pipe = sys::open(path, sys::Open::Read);
     return pipe ? addPipe(evidence, pipe.fd(), path, origin, context) : Status(ioError("open", path, errno));
 }
 
@@ -591,7 +589,7 @@ Status addLogs(CaseEvidence& evidence, const std::string& path, const RunContext
     if (const std::optional<Status> piped = addPipeAt(evidence, path, Origin::Asked, context)) {
         return *piped;
     }
-    if (struct stat status = {}; ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
+    if (isOfKind(path, PathKind::Directory)) {
         const std::size_t before = evidence.logs.size();
         addEvidenceIn(evidence, *diskDirectory(path, false), context);
         if (evidence.logs.size() == before) {

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <ctime>
-#include <filesystem>
 #include <mutex>
 #include <set>
 
@@ -19,6 +17,7 @@
 #include "core/io/lock.h"
 #include "core/io/overlay.h"
 #include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -30,7 +29,7 @@ constexpr std::int64_t kFileClockMs = 12;       // file times advance with the k
 constexpr std::int64_t kInUseMs = 120'000;      // twice the default of file.delete.delay.ms
 constexpr std::uint64_t kWriteStepBytes = 4096; // a write becomes visible page by page
 constexpr std::uint64_t kLastFieldBytes = 4;    // of an offset or time index entry
-constexpr timespec kRetryPause = {0, 5'000'000};
+constexpr int kRetryPauseMs = 5;
 constexpr std::uint64_t kMostFrozenBytes = std::uint64_t{64} << 20; // of a text file, or after the last index entry
 
 /// File times come from the real clock, whatever reference time a check uses.
@@ -94,9 +93,8 @@ public:
         if (!whole_.changedWhileReading()) {
             return false;
         }
-        std::error_code error;
-        const std::uint64_t now = std::filesystem::file_size(path_, error);
-        return error || now < size_ || now >= whole_.size();
+        const std::optional<PathStatus> now = statusOf(path_);
+        return !now || now->size < size_ || now->size >= whole_.size();
     }
 
 private:
@@ -162,7 +160,7 @@ Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logD
     const TimestampMs start = systemTime();
     TimestampMs lastSteady = start;
     std::set<TimestampMs> appends;
-    for (;; ::nanosleep(&kRetryPause, nullptr)) {
+    for (;; sys::pause(kRetryPauseMs)) {
         const TimestampMs now = systemTime();
         const auto frozen = std::make_shared<FrozenDir>();
         frozen->path_ = joinPath(logDir, dir);
@@ -481,8 +479,7 @@ bool isRemovedByBroker(const Directory& logDir, const std::string& dir)
     if (const std::optional<PathStatus> status = statusOf(path)) {
         return dir.ends_with("-delete") && isWithin(kPauseMs, status->changedMs);
     }
-    std::error_code error;
-    return !std::filesystem::exists(path, error) && !error;
+    return errno == ENOENT || errno == ENOTDIR;
 }
 
 } // namespace core

@@ -1,13 +1,13 @@
 #include "core/io/atomic_file.h"
 
 #include <algorithm>
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/io/copy_data.h"
 #include "core/io/path.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -26,7 +26,7 @@ Status writeContent(int fd, const FileContent& whole, const std::string& path)
 {
     const Bytes content = whole.bytes();
     std::size_t givenBack = 0;
-    if (makeStep("truncate", path, [&] { return ::ftruncate(fd, static_cast<off_t>(content.size())); }) != 0) {
+    if (!sys::resize(fd, content.size(), path)) {
         return ioError("write", path, errno);
     }
     for (std::size_t at = 0; at < content.size();) {
@@ -43,8 +43,7 @@ Status writeContent(int fd, const FileContent& whole, const std::string& path)
             at += std::min(kHoleBlock, content.size() - at);
             continue;
         }
-        const ssize_t written = makeStep(
-            "write", path, [&] { return ::pwrite(fd, content.data() + at, end - at, static_cast<off_t>(at)); });
+        const std::int64_t written = sys::writeAt(fd, content.subspan(at, end - at), at, path);
         if (written < 0) {
             Error error = ioError("write", path, errno);
             error.filePos = at;
@@ -70,17 +69,11 @@ Status applyTo(int fd, const FileAttributes& attributes, bool keepTime, const st
             return done;
         }
     }
-    if (makeStep("chmod", path, [&] { return ::fchmod(fd, attributes.mode & 07777U); }) != 0) {
+    if (makeStep("chmod", path, [&] { return ::fchmod(fd, static_cast<mode_t>(attributes.mode & 07777U)); }) != 0) {
         return ioError("set the permissions of", path, errno);
     }
-    if (keepTime) {
-        timespec times[2] = {};
-        times[0].tv_nsec = UTIME_OMIT;
-        times[1].tv_sec = attributes.mtimeSeconds;
-        times[1].tv_nsec = static_cast<long>(attributes.mtimeNanoseconds);
-        if (makeStep("utimens", path, [&] { return ::futimens(fd, times); }) != 0) {
-            return ioError("set the modification time of", path, errno);
-        }
+    if (keepTime && !sys::setModified(fd, attributes.mtimeSeconds, attributes.mtimeNanoseconds, path)) {
+        return ioError("set the modification time of", path, errno);
     }
     return Done{};
 }
@@ -88,14 +81,9 @@ Status applyTo(int fd, const FileAttributes& attributes, bool keepTime, const st
 // A new file; what a killed process left under the name goes, as nobody else writes such names.
 OpenFile createFile(const std::string& path)
 {
-    const auto create = [&] {
-        return makeStep("create", path, [&] {
-            return ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-        });
-    };
-    OpenFile file(create());
-    if (!file && errno == EEXIST && makeStep("unlink", path, [&] { return ::unlink(path.c_str()); }) == 0) {
-        file = OpenFile(create());
+    OpenFile file = sys::create(path, sys::Create::New, 0600);
+    if (!file && errno == EEXIST && sys::unlink(path)) {
+        file = sys::create(path, sys::Create::New, 0600);
     }
     return file;
 }
@@ -106,7 +94,7 @@ Status finish(const OpenFile& file, Status done, const FileAttributes& attribute
     if (done) {
         done = applyTo(file.fd(), attributes, keepTime, path);
     }
-    if (done && makeStep("fsync", path, [&] { return ::fsync(file.fd()); }) != 0) {
+    if (done && !sys::sync(file.fd(), sys::Sync::File, path)) {
         done = ioError("write", path, errno);
     }
     if (!done) {
@@ -118,8 +106,7 @@ Status finish(const OpenFile& file, Status done, const FileAttributes& attribute
 // A link is followed: its target is replaced, the link stays.
 Result<std::string> finalTarget(const std::string& file)
 {
-    struct stat status = {};
-    if (::lstat(file.c_str(), &status) != 0 || !S_ISLNK(status.st_mode)) {
+    if (!isOfKind(file, PathKind::Link)) {
         return file;
     }
     if (std::optional<std::string> target = realPath(file)) {
@@ -149,17 +136,17 @@ Status replaceWith(const std::string& file, const std::function<Status(const std
 
 Result<FileAttributes> readAttributes(const std::string& file)
 {
-    struct stat status = {};
-    if (::stat(file.c_str(), &status) != 0) {
+    const std::optional<PathStatus> status = statusOf(file);
+    if (!status) {
         return ioError("read the attributes of", file, errno);
     }
-    return FileAttributes{status.st_mode & 07777U, status.st_uid,          status.st_gid,
-                          status.st_mtim.tv_sec,   status.st_mtim.tv_nsec, readExtendedAttributes(file)};
+    return FileAttributes{status->mode,         status->uid,              status->gid,
+                          status->mtimeSeconds, status->mtimeNanoseconds, readExtendedAttributes(file)};
 }
 
 Status applyAttributes(const std::string& path, const FileAttributes& attributes, bool keepTime)
 {
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW));
+    const OpenFile file = sys::open(path, sys::Open::ReadNoLink);
     if (!file) {
         return ioError("open", path, errno);
     }
@@ -179,7 +166,7 @@ Status writeTemporary(const std::string& temporary, const FileContent& content, 
 Status copyPart(const std::string& from, std::uint64_t pos, std::uint64_t length, const std::string& to,
                 const FileAttributes& attributes, const RunContext& context)
 {
-    const OpenFile source(::open(from.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    const OpenFile source = sys::open(from, sys::Open::Read);
     if (!source) {
         return ioError("read", from, errno);
     }
@@ -193,7 +180,7 @@ Status copyPart(const std::string& from, std::uint64_t pos, std::uint64_t length
 
 Status renameFile(const std::string& from, const std::string& to)
 {
-    if (makeStep("rename", to, [&] { return ::rename(from.c_str(), to.c_str()); }) != 0) {
+    if (!sys::rename(from, to)) {
         return ioError("rename", from, errno);
     }
     const std::string target = parentPath(to);
@@ -226,7 +213,7 @@ Status replaceFile(const std::string& file, const StreamedContent& source, const
 
 Status removeFile(const std::string& file)
 {
-    if (makeStep("unlink", file, [&] { return ::unlink(file.c_str()); }) != 0 && errno != ENOENT) {
+    if (!sys::unlink(file) && errno != ENOENT) {
         return ioError("remove", file, errno);
     }
     return syncDirectory(parentPath(file));
@@ -234,12 +221,12 @@ Status removeFile(const std::string& file)
 
 Status syncDirectory(const std::string& dir)
 {
-    const OpenFile handle(::open(dir.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const OpenFile handle = sys::open(dir, sys::Open::Directory);
     if (!handle) {
         return ioError("open", dir, errno);
     }
     // Some network file systems cannot sync a directory and say so; there is nothing more to be done there.
-    if (makeStep("fsync-dir", dir, [&] { return ::fsync(handle.fd()); }) != 0 && errno != EINVAL) {
+    if (!sys::sync(handle.fd(), sys::Sync::Directory, dir) && errno != EINVAL) {
         return ioError("write", dir, errno);
     }
     return Done{};

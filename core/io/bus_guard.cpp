@@ -5,11 +5,14 @@
 #include <mutex>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 #include <vector>
+#ifdef __linux__
+#include <sys/syscall.h>
+#endif
 
 #include "core/io/read_failures.h"
+#include "core/io/stat_times.h"
 
 namespace core {
 
@@ -77,8 +80,22 @@ bool isUnchanged(const GuardedFile& file)
     if (::stat(file.path, &now) != 0) {
         return errno == EIO;
     }
+    const timespec modified = timesOf(now).modified;
     return now.st_dev == file.device && now.st_ino == file.inode && now.st_size == file.size &&
-           now.st_mtim.tv_sec == file.modified.tv_sec && now.st_mtim.tv_nsec == file.modified.tv_nsec;
+           modified.tv_sec == file.modified.tv_sec && modified.tv_nsec == file.modified.tv_nsec;
+}
+
+// Writable, as a private mapping may be written to.
+bool mapZeros(std::uintptr_t page, std::uintptr_t length)
+{
+    constexpr int kProtection = PROT_READ | PROT_WRITE;
+    constexpr int kFlags = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED;
+#ifdef __linux__
+    // The bare call: the library's is not promised to a signal handler, and the thread sanitizer takes it for a write.
+    return ::syscall(SYS_mmap, page, length, kProtection, kFlags, -1, 0) == static_cast<long>(page);
+#else
+    return ::mmap(reinterpret_cast<void*>(page), length, kProtection, kFlags, -1, 0) != MAP_FAILED;
+#endif
 }
 
 void onBusError(int signal, siginfo_t* info, void* context)
@@ -87,10 +104,7 @@ void onBusError(int signal, siginfo_t* info, void* context)
     const auto address = reinterpret_cast<std::uintptr_t>(info->si_addr);
     BusGuard::Range* const range = info->si_code > 0 ? rangeOf(address) : nullptr; // > 0: from the kernel, not kill()
     const std::uintptr_t page = address & ~(pageBytes - 1);
-    // The bare call: the library's is not promised to a signal handler, and the thread sanitizer takes it for a write.
-    // Writable, as a private mapping may be written to.
-    if (range != nullptr && ::syscall(SYS_mmap, page, lostBytes(*range, page), PROT_READ | PROT_WRITE,
-                                      MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) == static_cast<long>(page)) {
+    if (range != nullptr && mapZeros(page, lostBytes(*range, page))) {
         range->lost.store(true);
         if (isUnchanged(range->file) && !range->unreadable.exchange(true)) {
             ++unreadableRanges;
@@ -107,7 +121,7 @@ void installHandler()
     struct sigaction action = {};
     action.sa_sigaction = onBusError;
     action.sa_flags = SA_SIGINFO | SA_ONSTACK;
-    ::sigemptyset(&action.sa_mask);
+    sigemptyset(&action.sa_mask);
     ::sigaction(SIGBUS, &action, &previousAction);
 }
 

@@ -2,20 +2,21 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <linux/fs.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <vector>
+#ifdef __linux__
+#include <linux/fs.h>
+#endif
 
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 
 namespace core {
 
 namespace {
 
 constexpr std::size_t kBlockBytes = std::size_t{1} << 20;
-constexpr std::uint64_t kMostAtOnce = std::uint64_t{64} << 20; // between two looks at the stop token
 
 class DataCopy {
 public:
@@ -38,6 +39,7 @@ public:
         if (::fstat(ends_.target, &target) != 0) {
             return ioError("write", ends_.targetPath, errno);
         }
+#ifdef __linux__
         const bool whole = range_.from == 0 && range_.to == 0 && target.st_size == 0 &&
                            range_.length == static_cast<std::uint64_t>(source.st_size);
         if (whole && range_.length > 0 &&
@@ -45,10 +47,9 @@ public:
             tell(range_.length);
             return Done{};
         }
+#endif
         const std::uint64_t end = range_.to + range_.length;
-        if (static_cast<std::uint64_t>(target.st_size) < end &&
-            makeStep("truncate", ends_.targetPath,
-                     [&] { return ::ftruncate(ends_.target, static_cast<off_t>(end)); }) != 0) {
+        if (static_cast<std::uint64_t>(target.st_size) < end && !sys::resize(ends_.target, end, ends_.targetPath)) {
             return ioError("write", ends_.targetPath, errno);
         }
         return copyStretches(
@@ -91,6 +92,8 @@ private:
         if (context_.stopRequested()) {
             return makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"), {}, at);
         }
+#ifdef __linux__
+        constexpr std::uint64_t kMostAtOnce = std::uint64_t{64} << 20; // between two looks at the stop token
         auto sourceAt = static_cast<off_t>(at);
         auto targetAt = static_cast<off_t>(range_.to + (at - range_.from));
         // The kernel shares the blocks where the file system can.
@@ -102,6 +105,7 @@ private:
             tell(static_cast<std::uint64_t>(shared));
             return static_cast<std::uint64_t>(shared);
         }
+#endif
         return copyByHand(at, end);
     }
 
@@ -109,7 +113,7 @@ private:
     {
         block_.resize(kBlockBytes);
         const std::size_t wanted = std::min<std::uint64_t>(block_.size(), end - at);
-        const ssize_t got = ::pread(ends_.source, block_.data(), wanted, static_cast<off_t>(at));
+        const std::int64_t got = sys::readAt(ends_.source, std::span(block_).first(wanted), at);
         if (got < 0) {
             Error error = ioError("read", ends_.sourcePath, errno);
             error.filePos = at;
@@ -118,9 +122,8 @@ private:
         const auto bytes = static_cast<std::size_t>(got);
         const std::uint64_t target = range_.to + (at - range_.from);
         for (std::size_t done = 0; done < bytes;) {
-            const ssize_t written = makeStep("write", ends_.targetPath, [&] {
-                return ::pwrite(ends_.target, block_.data() + done, bytes - done, static_cast<off_t>(target + done));
-            });
+            const std::int64_t written =
+                sys::writeAt(ends_.target, Bytes(block_).subspan(done, bytes - done), target + done, ends_.targetPath);
             if (written < 0) {
                 Error error = ioError("write", ends_.targetPath, errno);
                 error.filePos = target + done;
@@ -159,7 +162,7 @@ Status writeAll(int fd, Bytes bytes, const std::string& path)
     constexpr std::size_t kWriteBlock = std::size_t{1} << 20;
     while (!bytes.empty()) {
         const std::size_t length = std::min(bytes.size(), kWriteBlock);
-        const ssize_t written = makeStep("write", path, [&] { return ::write(fd, bytes.data(), length); });
+        const std::int64_t written = sys::write(fd, bytes.first(length), path);
         if (written < 0) {
             return ioError("write", path, errno);
         }

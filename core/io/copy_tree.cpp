@@ -16,7 +16,8 @@
 #include "core/io/directory.h"
 #include "core/io/path.h"
 #include "core/io/read_failures.h"
-#include "core/io/syscalls.h"
+#include "core/io/stat_times.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -48,7 +49,7 @@ public:
         if (::stat(from.c_str(), &status) != 0) {
             return ioError("read", from, errno);
         }
-        if (makeStep("mkdir", to, [&] { return ::mkdir(to.c_str(), 0700); }) != 0 && errno != EEXIST) {
+        if (!sys::makeDirectory(to, 0700) && errno != EEXIST) {
             return ioError("create", to, errno);
         }
         const Status copied = forEach(from, depth, [&](const DirEntry& entry) -> Status {
@@ -97,8 +98,7 @@ private:
         if (!source || ::fstat(source.fd(), &status) != 0) {
             return ioError("read", from, errno);
         }
-        const OpenFile target(
-            makeStep("create", to, [&] { return ::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600); }));
+        const OpenFile target = sys::create(to, sys::Create::New, 0600);
         if (!target) {
             return ioError("create", to, errno);
         }
@@ -107,7 +107,7 @@ private:
         if (Status copied = copyData(ends, range, context_, [this](std::uint64_t bytes) { report(bytes); }); !copied) {
             return copied;
         }
-        if (makeStep("fsync", to, [&] { return ::fsync(target.fd()); }) != 0) {
+        if (!sys::sync(target.fd(), sys::Sync::File, to)) {
             return ioError("write", to, errno);
         }
         return keepAttributes(from, to, status);
@@ -125,10 +125,10 @@ private:
         }
         // The repair is made in the copy, also when the source is read-only.
         const mode_t own = root ? 0 : S_ISDIR(status.st_mode) ? S_IRWXU : S_IRUSR | S_IWUSR;
-        if (makeStep("chmod", path, [&] { return ::chmod(path.c_str(), (status.st_mode & 07777U) | own); }) != 0) {
+        if (!sys::setMode(path, (status.st_mode & 07777U) | own)) {
             return ioError("set the permissions of", path, errno);
         }
-        const std::array<timespec, 2> times = {status.st_atim, status.st_mtim};
+        const std::array<timespec, 2> times = {timesOf(status).accessed, timesOf(status).modified};
         if (makeStep("utimens", path, [&] { return ::utimensat(AT_FDCWD, path.c_str(), times.data(), 0); }) != 0) {
             return ioError("set the modification time of", path, errno);
         }

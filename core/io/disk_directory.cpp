@@ -10,6 +10,7 @@
 #include "core/io/directory.h"
 #include "core/io/disk_file.h"
 #include "core/io/read_failures.h"
+#include "core/io/stat_times.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -42,7 +43,8 @@ void fill(DirEntry& entry, const struct stat& status)
 {
     entry.size = static_cast<std::uint64_t>(status.st_size);
     entry.allocated = static_cast<std::uint64_t>(status.st_blocks) * 512; // st_blocks counts so whatever the block size
-    entry.mtimeMs = std::int64_t{status.st_mtim.tv_sec} * 1000 + status.st_mtim.tv_nsec / 1'000'000;
+    const timespec modified = timesOf(status).modified;
+    entry.mtimeMs = std::int64_t{modified.tv_sec} * 1000 + modified.tv_nsec / 1'000'000;
     entry.mode = status.st_mode & 07777U;
     entry.uid = status.st_uid;
     entry.gid = status.st_gid;

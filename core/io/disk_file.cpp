@@ -13,6 +13,7 @@
 #include "core/base/escape.h"
 #include "core/io/bus_guard.h"
 #include "core/io/read_failures.h"
+#include "core/io/stat_times.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -36,15 +37,20 @@ struct FileKey {
 
 FileKey keyOf(const struct stat& status)
 {
-    return {status.st_dev, status.st_ino, status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
+    const timespec modified = timesOf(status).modified;
+    return {status.st_dev, status.st_ino, status.st_size, modified.tv_sec, modified.tv_nsec};
 }
 
 /// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
 int openForReading(const std::string& path)
 {
     constexpr int kFlags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
-    const int fd = ::open(path.c_str(), kFlags | O_NOATIME);
-    return fd < 0 && errno == EPERM ? ::open(path.c_str(), kFlags) : fd;
+#ifdef __linux__
+    if (const int fd = ::open(path.c_str(), kFlags | O_NOATIME); fd >= 0 || errno != EPERM) {
+        return fd;
+    }
+#endif
+    return ::open(path.c_str(), kFlags);
 }
 
 GuardedFile guardedFile(const std::string& path, const FileKey& key)
@@ -112,7 +118,9 @@ public:
     {
         if (!sparse_ && size() >= std::uint64_t{4} << 20) {
             ::madvise(address_, size(), MADV_SEQUENTIAL);
+#ifdef __linux__
             ::madvise(address_, size(), MADV_HUGEPAGE);
+#endif
         }
     }
 

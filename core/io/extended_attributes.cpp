@@ -3,11 +3,31 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#ifdef __linux__
 #include <sys/xattr.h>
+#endif
 
 #include "core/io/syscalls.h"
 
 namespace core {
+
+namespace {
+
+bool isSecurityLabel(const std::string& name)
+{
+    return name.starts_with("security.");
+}
+
+} // namespace
+
+ExtendedAttributes accessAttributesOf(ExtendedAttributes attributes)
+{
+    std::erase_if(attributes,
+                  [](const auto& each) { return !isSecurityLabel(each.first) && !each.first.starts_with("system."); });
+    return attributes;
+}
+
+#ifdef __linux__
 
 namespace {
 
@@ -23,11 +43,6 @@ std::optional<std::string> fetchSized(Call call)
     }
     bytes.resize(static_cast<std::size_t>(got));
     return bytes;
-}
-
-bool isSecurityLabel(const std::string& name)
-{
-    return name.starts_with("security.");
 }
 
 } // namespace
@@ -77,13 +92,6 @@ Status applyExtendedAttributes(int fd, const ExtendedAttributes& wanted, const s
     return Done{};
 }
 
-ExtendedAttributes accessAttributesOf(ExtendedAttributes attributes)
-{
-    std::erase_if(attributes,
-                  [](const auto& each) { return !isSecurityLabel(each.first) && !each.first.starts_with("system."); });
-    return attributes;
-}
-
 void setMark(const std::string& dir, const char* mark, const std::string& value)
 {
     ::setxattr(dir.c_str(), mark, value.data(), value.size(), 0);
@@ -93,5 +101,26 @@ std::optional<std::string> markOf(const std::string& dir, const char* mark)
 {
     return fetchSized([&](char* buffer, std::size_t size) { return ::getxattr(dir.c_str(), mark, buffer, size); });
 }
+
+#else // as on a file system without them
+
+std::optional<ExtendedAttributes> readExtendedAttributes(const std::string&)
+{
+    return ExtendedAttributes();
+}
+
+Status applyExtendedAttributes(int, const ExtendedAttributes& wanted, const std::string& path)
+{
+    return wanted.empty() ? Status(Done{}) : ioError("set the permissions of", path, ENOTSUP);
+}
+
+void setMark(const std::string&, const char*, const std::string&) {}
+
+std::optional<std::string> markOf(const std::string&, const char*)
+{
+    return std::nullopt;
+}
+
+#endif
 
 } // namespace core

@@ -1,6 +1,8 @@
 #include "core/io/heap.h"
 
+#ifdef __linux__
 #include <malloc.h>
+#endif
 
 namespace core {
 

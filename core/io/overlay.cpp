@@ -2,14 +2,11 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 #include <utility>
 
 #include "core/base/escape.h"
 #include "core/io/copy_data.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -493,7 +490,7 @@ Status Overlay::writeOut(const std::string& path) const
             files.push_back(entry.name);
         } else if (entry.kind == EntryKind::Directory) {
             const std::string dir = joinPath(path, entry.name);
-            if (makeStep("mkdir", dir, [&] { return ::mkdir(dir.c_str(), kNewDirMode); }) != 0) {
+            if (!sys::makeDirectory(dir, kNewDirMode)) {
                 return ioError("make", dir, errno);
             }
             const auto inner = list(entry.name);
@@ -517,9 +514,7 @@ Status Overlay::writeOut(const std::string& path) const
             return made.error();
         }
         const std::string target = joinPath(path, file);
-        const OpenFile out(makeStep("create", target, [&] {
-            return ::open(target.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kNewFileMode);
-        }));
+        const OpenFile out = sys::create(target, sys::Create::New, kNewFileMode);
         if (!out) {
             return ioError("create", target, errno);
         }
@@ -528,8 +523,7 @@ Status Overlay::writeOut(const std::string& path) const
         if (Status written = writeAll(out.fd(), content.value().bytes(0, kept), target); !written) {
             return written;
         }
-        if (kept < size &&
-            makeStep("truncate", target, [&] { return ::ftruncate(out.fd(), static_cast<off_t>(size)); }) != 0) {
+        if (kept < size && !sys::resize(out.fd(), size, target)) {
             return ioError("resize", target, errno);
         }
     }

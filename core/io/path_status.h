@@ -1,11 +1,13 @@
 #pragma once
-// Who owns a path on disk, who may do what with it, and how much room its file system has.
+// What a path on disk is, who owns it, who may do what with it, and how much room its file system has.
 
 #include <cstdint>
 #include <optional>
 #include <string>
 
 namespace core {
+
+enum class PathKind : std::uint8_t { File, Directory, Link, Pipe, Other };
 
 struct PathStatus {
     std::uint32_t uid = 0;
@@ -15,14 +17,35 @@ struct PathStatus {
     std::uint64_t inode = 0;
     std::int64_t modifiedMs = 0;
     std::int64_t changedMs = 0; // ctime, which a rename sets too
+    PathKind kind = PathKind::Other;
+    std::uint64_t size = 0;
+    std::uint64_t allocated = 0; // bytes on disk
+    std::uint64_t links = 0;
+    std::int64_t mtimeSeconds = 0;
+    std::int64_t mtimeNanoseconds = 0;
 };
-/// Nothing when it cannot be asked.
+/// Nothing when it cannot be asked, and errno says why. Links are followed.
 std::optional<PathStatus> statusOf(const std::string& path);
+/// Of a link itself.
+std::optional<PathStatus> linkStatusOf(const std::string& path);
+std::optional<PathStatus> statusOfOpen(int fd);
+/// Links are followed, unless a link is asked for.
+bool isOfKind(const std::string& path, PathKind kind);
+/// False if one of them is absent.
+bool isSameFile(const std::string& one, const std::string& other);
+/// At any depth, where their links lead. Neither needs to exist.
+bool liesBelow(const std::string& path, const std::string& dir);
 
 /// Immutable or append-only (chattr): not even root can replace it.
 bool isImmutable(const std::string& path);
 
-/// Bytes that a user without privileges can still write to the file system of `path`.
+struct DiskSpace {
+    std::uint64_t freeBytes = 0; // that a user without privileges can still write
+    std::uint64_t capacityBytes = 0;
+    bool readOnly = false;
+};
+/// Of the file system of `path`.
+std::optional<DiskSpace> spaceAt(const std::string& path);
 std::optional<std::uint64_t> freeBytesAt(const std::string& path);
 
 /// The magic number of the file system of `path` (statfs); nothing when it cannot be asked.
@@ -40,5 +63,7 @@ constexpr Access operator|(Access a, Access b)
 /// Whether `user` may do all of `access`. Which groups a user is in is not known: its own files count by their owner
 /// bits, others by any; user 0 may everything.
 bool permits(std::uint32_t owner, std::uint32_t mode, std::uint32_t user, Access access);
+/// Whether this process may; otherwise errno says why not.
+bool mayAccess(const std::string& path, Access access);
 
 } // namespace core

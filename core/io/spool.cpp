@@ -12,6 +12,7 @@
 
 #include "core/base/escape.h"
 #include "core/io/disk_file.h"
+#include "core/io/system.h"
 
 namespace core {
 
@@ -23,13 +24,14 @@ constexpr std::uint64_t kRoomForOthers = std::uint64_t{256} << 20;
 
 OpenFile openNameless(const std::string& dir)
 {
-    OpenFile file(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_EXCL | O_CLOEXEC, 0600));
-    if (file) {
-        return file;
+#ifdef __linux__
+    if (OpenFile nameless(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_EXCL | O_CLOEXEC, 0600)); nameless) {
+        return nameless;
     }
+#endif
     // Some file systems have only files with names: this one has it for a moment.
     std::string path = dir + "/seglens-XXXXXX";
-    file = OpenFile(::mkostemp(path.data(), O_CLOEXEC));
+    OpenFile file(::mkostemp(path.data(), O_CLOEXEC));
     if (file) {
         ::unlink(path.c_str());
     }
@@ -92,9 +94,7 @@ Status Spool::writeRun(std::uint64_t pos, Bytes bytes)
         nextLook_ = written_ + kLookEvery;
     }
     for (std::size_t done = 0; done < bytes.size();) {
-        const ssize_t wrote = makeStep("write", dir_, [&] {
-            return ::pwrite(file_.fd(), bytes.data() + done, bytes.size() - done, static_cast<off_t>(pos + done));
-        });
+        const std::int64_t wrote = sys::writeAt(file_.fd(), bytes.subspan(done), pos + done, dir_);
         if (wrote < 0) {
             return ioError("extract into", dir_, errno);
         }

@@ -84,7 +84,11 @@ StepObserver* stepObserver()
 
 Error ioError(std::string_view doing, const std::string& path, int errorNumber)
 {
-    const char* reason = ::strerrordesc_np(errorNumber);
+#ifdef __GLIBC__
+    const char* reason = ::strerrordesc_np(errorNumber); // never translated
+#else
+    const char* reason = std::strerror(errorNumber);
+#endif
     return failedOperation(doing, path,
                            reason != nullptr ? arg::text(sentence(reason))
                                              : arg::words(fmt::format("error {}", errorNumber)));

@@ -55,6 +55,19 @@ Status readCompressedText(const FileContent& content, const std::string& name, c
     return Done{};
 }
 
+/// Only Linux can do that.
+ssize_t peekAtPipe([[maybe_unused]] int fd, [[maybe_unused]] std::span<std::byte> head)
+{
+#ifdef __linux__
+    if (std::array<int, 2> ends = {}; ::pipe2(ends.data(), O_CLOEXEC) == 0) {
+        const OpenFile out(ends[0]);
+        const OpenFile in(ends[1]);
+        return ::tee(fd, in.fd(), head.size(), SPLICE_F_NONBLOCK) > 0 ? ::read(out.fd(), head.data(), head.size()) : 0;
+    }
+#endif
+    return 0;
+}
+
 } // namespace
 
 Status readTextBlocks(const FileContent& content, const std::string& name, const RunContext& context,
@@ -89,11 +102,8 @@ bool continuesWithText(int fd, const RunContext& context)
     ssize_t got = 0;
     if (const off_t at = ::lseek(fd, 0, SEEK_CUR); at >= 0) {
         got = ::pread(fd, head.data(), head.size(), at);
-    } else if (std::array<int, 2> ends = {}; ::pipe2(ends.data(), O_CLOEXEC) == 0) {
-        const OpenFile out(ends[0]);
-        const OpenFile in(ends[1]);
-        got = ::tee(fd, in.fd(), head.size(), SPLICE_F_NONBLOCK);
-        got = got > 0 ? ::read(out.fd(), head.data(), head.size()) : 0;
+    } else {
+        got = peekAtPipe(fd, head);
     }
     // A whole line tells it from the first bytes of an archive, which may come alone.
     const Bytes start = Bytes(head).first(static_cast<std::size_t>(std::max<ssize_t>(got, 0)));

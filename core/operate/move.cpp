@@ -1,10 +1,6 @@
 #include "core/operate/move.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
-#include <filesystem>
-#include <fstream>
 #include <map>
 #include <numeric>
 
@@ -12,9 +8,10 @@
 #include "core/base/release_rules.h"
 #include "core/base/shell_word.h"
 #include "core/io/copy_tree.h"
+#include "core/io/file_writer.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -469,7 +466,7 @@ Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned
 std::optional<std::size_t> findLogDir(const Storage& storage, const std::string& path)
 {
     for (std::size_t i = 0; i < storage.logDirs.size(); ++i) {
-        if (std::error_code error; std::filesystem::equivalent(storage.logDirs[i].path, path, error)) {
+        if (isSameFile(storage.logDirs[i].path, path)) {
             return i;
         }
     }
@@ -485,15 +482,11 @@ Status saveReassignment(const MovePlan& plan, const std::string& file)
     if (Status outside = requireOutsideLogDir(file); !outside) {
         return outside;
     }
-    std::ofstream out(file);
-    out << reassignmentJson(plan.reassignment) << '\n';
-    out.close();
-    if (!out) {
-        Error error = ioError("write", file, errno);
-        std::remove(file.c_str());
-        return error;
+    Status written = writeTextFile(file, reassignmentJson(plan.reassignment) + '\n');
+    if (!written) {
+        sys::unlink(file);
     }
-    return Done{};
+    return written;
 }
 
 std::vector<std::string> moveCommands(const Storage& storage, const std::string& file,

@@ -1,14 +1,13 @@
 #include "core/repair/place.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <sys/stat.h>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/io/atomic_file.h"
+#include "core/io/path_status.h"
 #include "core/io/read_failures.h"
 #include "core/repair/handover.h"
 #include "core/repair/place_check.h"
@@ -67,10 +66,9 @@ Status mayTakePlace(const PlacedDir& copy, const PlacedDir& original)
                          CORE_TEXT("core", "one of %1 and %2 is a log directory, the other a partition directory"),
                          {arg::path(copy.path), arg::path(original.path)});
     }
-    struct stat from = {};
-    struct stat to = {};
-    if (::stat(copy.path.c_str(), &from) != 0 || ::stat(parentPath(original.path).c_str(), &to) != 0 ||
-        from.st_dev != to.st_dev) {
+    const std::optional<PathStatus> from = statusOf(copy.path);
+    const std::optional<PathStatus> to = statusOf(parentPath(original.path));
+    if (!from || !to || from->device != to->device) {
         return makeError(
             Errc::Refused,
             CORE_TEXT("core",
@@ -136,8 +134,7 @@ private:
     Status add(const std::string& path, const FileAttributes& model)
     {
         const std::string inCopy = joinPath(copy_, path);
-        std::error_code failed;
-        if (std::filesystem::is_symlink(inCopy, failed)) {
+        if (isOfKind(inCopy, PathKind::Link)) {
             return isAtOrBelow(resolvedPath(inCopy).value_or(""), original_)
                        ? Status(makeError(Errc::Refused, CORE_TEXT("core", "%1 is a link into the original"),
                                           {arg::path(inCopy)}))
@@ -157,7 +154,7 @@ private:
         if (after != before.value()) {
             entries_.push_back({path, before.value(), after});
         }
-        return std::filesystem::is_directory(inCopy, failed) ? addEntries(path, after) : Done{};
+        return isOfKind(inCopy, PathKind::Directory) ? addEntries(path, after) : Done{};
     }
 
     Status addEntries(const std::string& dir, FileAttributes ofDir)
@@ -231,8 +228,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     if (!from) {
         return from.error();
     }
-    std::error_code ignored;
-    if (std::filesystem::is_symlink(copy.substr(0, copy.find_last_not_of('/') + 1), ignored)) {
+    if (isOfKind(copy.substr(0, copy.find_last_not_of('/') + 1), PathKind::Link)) {
         return makeError(Errc::Refused,
                          CORE_TEXT("core", "%1 is a link, not a copy, so place would remove the directory %2"),
                          {arg::path(copy), arg::path(from.value().path)});

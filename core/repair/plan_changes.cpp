@@ -5,7 +5,6 @@
 #include <map>
 #include <random>
 #include <set>
-#include <sys/stat.h>
 #include <utility>
 
 #include "core/base/escape.h"
@@ -13,6 +12,7 @@
 #include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
+#include "core/io/path_status.h"
 #include "core/repair/handover.h"
 #include "core/start/start_model.h"
 
@@ -382,13 +382,12 @@ private:
     void setBefore(PlanStep& step, const std::string& path, std::int64_t mtimeMs)
     {
         const std::string onDisk = joinPath(plan_.rootPath, path);
-        struct stat status = {};
         step.basePath = path;
         step.before = stampOf(onDisk);
         const bool kept =
             step.kind == StepKind::Rename || step.kind == StepKind::Extend || step.kind == StepKind::Attributes;
-        if (!kept && ::stat(onDisk.c_str(), &status) == 0) {
-            step.backupBytes = std::min(step.before.size, static_cast<std::uint64_t>(status.st_blocks) * 512);
+        if (const std::optional<PathStatus> status = kept ? std::nullopt : statusOf(onDisk)) {
+            step.backupBytes = std::min(step.before.size, status->allocated);
         }
         const DirEntry* const listed = before(path);
         const std::int64_t stampMs = step.before.mtimeSeconds * 1000 + step.before.mtimeNanoseconds / 1'000'000;
@@ -491,16 +490,11 @@ private:
 
 FileStamp stampOf(const std::string& path)
 {
-    struct stat status = {};
-    if (::stat(path.c_str(), &status) != 0) {
+    const std::optional<PathStatus> status = statusOf(path);
+    if (!status) {
         return {};
     }
-    return {true,
-            static_cast<std::uint64_t>(status.st_size),
-            status.st_mtim.tv_sec,
-            status.st_mtim.tv_nsec,
-            status.st_ino,
-            status.st_dev};
+    return {true, status->size, status->mtimeSeconds, status->mtimeNanoseconds, status->inode, status->device};
 }
 
 Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& verb, const std::string& command,

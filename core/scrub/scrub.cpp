@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 #include <optional>
 #include <set>
@@ -14,10 +13,11 @@
 #include "core/input/log_dir_set.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
+#include "core/io/file_writer.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/read_failures.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 #include "core/scrub/scrub_parts.h"
 #include "core/segment/nested_data.h"
 #include "core/segment/open_input.h"
@@ -68,13 +68,12 @@ public:
     /// Removes only what run() may have created.
     void discard() const
     {
-        std::error_code ignored;
         for (auto each = dirs_.rbegin(); each != dirs_.rend(); ++each) {
             for (const NamedFile& file : each->second.files) {
-                fs::remove(fs::path(output_) / each->first / file.entry.name, ignored);
+                sys::unlink(fs::path(output_) / each->first / file.entry.name);
             }
             for (fs::path dir = each->first; dir.has_relative_path(); dir = dir.parent_path()) {
-                fs::remove(output_ / dir, ignored);
+                sys::removeDirectory(output_ / dir);
             }
         }
     }
@@ -135,9 +134,8 @@ private:
 
     Status copyDir(const SourceDir& source)
     {
-        std::error_code error;
-        if (fs::create_directories(joinPath(output_, source.target), error); error) {
-            return ioError("create", joinPath(output_, source.target), error.value());
+        if (const std::string dir = joinPath(output_, source.target); !sys::makeDirectories(dir)) {
+            return ioError("create", dir, errno);
         }
         setMark(joinPath(output_, source.target), kScrubbedMark, "1");
         const std::optional<PartitionDirName> name = parsePartitionDirName(source.dir);
@@ -177,43 +175,29 @@ private:
     Status copyFile(const NamedFile& file, const FileContent& content)
     {
         const std::string path = joinPath(output_, state_.file);
-        std::ofstream out(path, std::ios::binary);
-        std::uint64_t size = 0;
-        const ScrubSink sink = [&](Bytes bytes) {
-            size += bytes.size();
-            return write(out, bytes);
-        };
+        FileWriter out(path);
+        const ScrubSink sink = [&](Bytes bytes) { return write(out, bytes); };
         if (!holdsBatches(file)) {
             scrubSideFile(content, file.name.kind, state_, sink);
         } else if (Status done = scrubLog(content, file.name.base.value_or(Offset{}), state_, context_, sink); !done) {
             return done;
         }
-        if (out.close(); !out) {
-            return ioError("write", path, errno);
-        }
-        std::error_code error;
-        if (fs::resize_file(path, size, error); error) {
-            return ioError("write", path, error.value());
+        if (Status written = out.finish(); !written) {
+            return written;
         }
         ++state_.result.files;
         context_.report(state_.result.bytes, totalBytes_);
         return context_.stopRequested() ? Error{Errc::Cancelled, "cancelled"} : setModified(path, file.entry.mtimeMs);
     }
 
-    /// Preallocated files stay sparse.
-    bool write(std::ofstream& out, Bytes bytes)
+    bool write(FileWriter& out, Bytes bytes)
     {
-        if (bytes.size() >= 4096 && bytes[0] == std::byte{0} &&
-            std::memcmp(bytes.data(), &bytes[1], bytes.size() - 1) == 0) {
-            out.seekp(std::ssize(bytes), std::ios::cur);
-        } else {
-            out.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes));
-        }
+        const bool written = out.append(bytes);
         state_.result.bytes += bytes.size();
         if (state_.result.bytes % (1 << 20) < bytes.size()) {
             context_.report(state_.result.bytes, totalBytes_);
         }
-        return out.good() && !context_.stopRequested();
+        return written && !context_.stopRequested();
     }
 
     static Status setModified(const std::string& path, std::int64_t ms)
@@ -304,7 +288,6 @@ void ScrubState::lose(ScrubLoss kind, std::uint64_t count)
 
 Result<ScrubResult> scrub(const Opened& input, const std::string& output, const RunContext& context)
 {
-    std::error_code error;
     const std::string target = resolvedPath(output).value_or("");
     if (target.empty()) {
         return ioError("create", output, ENOENT);
@@ -312,9 +295,9 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
     if (const Status may = mayWriteTo(input, output); !may) {
         return may.error();
     }
-    const bool created = fs::create_directory(target, error);
-    if (error) {
-        return ioError("create", output, error.value());
+    const bool created = sys::makeDirectory(target, 0777);
+    if (!created && errno != EEXIST) {
+        return ioError("create", output, errno);
     }
     TreeScrub tree(input, target, context);
     Result<ScrubResult> result = ioError("write", output, ENOMEM);
@@ -332,7 +315,7 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
     if (!result) {
         tree.discard();
         if (created) {
-            fs::remove(target, error);
+            sys::removeDirectory(target);
         }
     }
     return result;

@@ -45,7 +45,8 @@ std::vector<BatchPart> storedParts(const FileContent& log, const BatchHeader& he
     using Kind = BatchPart::Kind;
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const bool compressed = header.codec() != CodecId::None;
-    const std::uint64_t body = header.end() - std::min(header.size, payloadOf(log.bytes(), header).size());
+    const std::uint64_t body =
+        header.end() - std::min<std::uint64_t>(header.size, payloadOf(log.bytes(), header).size());
     std::vector<BatchPart> parts;
     if (compressed) {
         parts.push_back({Kind::Compressed, body, header.end() - body, header.baseOffset, header.count});

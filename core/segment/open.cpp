@@ -1,7 +1,6 @@
 #include "core/segment/open.h"
 
 #include <algorithm>
-#include <sys/stat.h>
 #include <utility>
 
 #include "core/base/escape.h"
@@ -9,6 +8,7 @@
 #include "core/io/archive_reader.h"
 #include "core/io/archive_signature.h"
 #include "core/io/disk_file.h"
+#include "core/io/path_status.h"
 #include "core/io/syscalls.h"
 #include "core/segment/nested_data.h"
 #include "core/segment/open_archive.h"
@@ -203,15 +203,15 @@ DirEvidence evidenceOf(const std::vector<DirEntry>& entries)
 
 Result<Opened> openPath(const std::string& path, const RunContext& context)
 {
-    struct stat status = {};
-    if (::stat(path.c_str(), &status) != 0) {
+    const std::optional<PathStatus> status = statusOf(path);
+    if (!status) {
         return ioError("open", path, errno);
     }
     const std::optional<Location> place = placeOf(path);
     if (!place) {
         return ioError("open", path, errno);
     }
-    if (S_ISREG(status.st_mode)) {
+    if (status->kind == PathKind::File) {
         if (const std::optional<FileContent> content = archiveAt(path)) {
             return openArchive(*content, path, context);
         }
@@ -221,7 +221,7 @@ Result<Opened> openPath(const std::string& path, const RunContext& context)
         const std::optional<Location> dir = placeOf(place->parent);
         return dir ? openFileIn(*dir, place->name) : Result<Opened>(ioError("open", path, errno));
     }
-    if (!S_ISDIR(status.st_mode)) {
+    if (status->kind != PathKind::Directory) {
         return makeError(Errc::Io, CORE_TEXT("core", "cannot open %1: neither a directory nor a regular file"),
                          {arg::path(path)});
     }

@@ -1,7 +1,6 @@
 #include "ui/plan/plan_work.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 
 #include "core/change/change_store.h"
@@ -11,6 +10,7 @@
 #include "core/io/copy_tree.h"
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
+#include "core/io/system.h"
 #include "core/repair/plan_repair.h"
 #include "core/report/tables/change_rows.h"
 #include "ui/document/change_work.h"
@@ -176,8 +176,7 @@ ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupR
         if (written) {
             return {{}, output, {}};
         }
-        std::error_code ignored; // half a copy helps nobody; nothing but ours can be in it
-        std::filesystem::remove_all(output, ignored);
+        core::sys::removeTree(output); // half a copy helps nobody; nothing but ours can be in it
         return {{}, {}, written.error()};
     }
     core::Executed all = core::executeAll(planned.plans(), backupRoot, context);

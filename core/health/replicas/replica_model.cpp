@@ -60,7 +60,7 @@ bool isElectableWithElr(const PartitionReplicas& partition, std::int32_t node)
     if (state.isr.empty()) {
         return noCleanElr && hasNode(state.lastKnownElr, node);
     }
-    const std::int64_t minIsr = std::min(partition.assignment->minIsr, std::ssize(state.replicas));
+    const std::int64_t minIsr = std::min<std::int64_t>(partition.assignment->minIsr, std::ssize(state.replicas));
     const std::int64_t uncleanInIsr = std::ranges::count_if(state.isr, unclean);
     return inIsr && (uncleanInIsr >= minIsr || (uncleanInIsr == std::ssize(state.isr) && noCleanElr));
 }

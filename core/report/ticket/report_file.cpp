@@ -1,19 +1,16 @@
 #include "core/report/ticket/report_file.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <span>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "core/base/escape.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 
 namespace core {
-
-namespace fs = std::filesystem;
 
 bool liesIn(const std::string& file, const Opened& opened)
 {
@@ -26,13 +23,8 @@ bool liesIn(const std::string& file, const Opened& opened)
     if (!logDir) {
         return false;
     }
-    const fs::path directory =
-        opened.directory->hasRootFiles() ? fs::path(*logDir) : *logDir / fs::path(opened.partitionDir);
-    std::error_code failed;
-    const fs::path place = fs::weakly_canonical(fs::absolute(file, failed), failed);
-    const fs::path inside = fs::weakly_canonical(directory, failed);
-    const auto [end, rest] = std::mismatch(inside.begin(), inside.end(), place.begin(), place.end());
-    return end == inside.end() && rest != place.end();
+    const std::string directory = opened.directory->hasRootFiles() ? *logDir : joinPath(*logDir, opened.partitionDir);
+    return liesBelow(file, directory);
 }
 
 Status writeUserFile(const std::string& file, std::string_view content)
@@ -45,13 +37,12 @@ Status writeUserFile(const std::string& file, const StreamedContent& source)
     if (Status outside = requireOutsideLogDir(file); !outside) {
         return outside;
     }
-    FileAttributes attributes{.uid = ::geteuid(), .gid = ::getegid()};
-    struct stat status = {};
-    if (::stat(file.c_str(), &status) == 0) {
-        if (!S_ISREG(status.st_mode)) { // a FIFO or a device would be replaced by a file
+    FileAttributes attributes{.uid = sys::userId(), .gid = sys::groupId()};
+    if (const std::optional<PathStatus> status = statusOf(file)) {
+        if (status->kind != PathKind::File) { // a FIFO or a device would be replaced by a file
             return makeError(Errc::Io, CORE_TEXT("core", "cannot write %1: not a regular file"), {arg::path(file)});
         }
-        attributes.mode = status.st_mode & 07777U;
+        attributes.mode = status->mode;
     }
     return replaceFile(file, source, attributes);
 }

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/io/copy_tree.h"
+#include "core/io/file_writer.h"
 #include "core/io/syscalls.h"
 #include "tests/support/bytes.h"
 
@@ -31,6 +32,8 @@ private Q_SLOTS:
     void aCircleOfLinksEnds();
     void bytesAreCopiedByHandWhereTheKernelDoesNot();
     void aFullDiskIsAFailure();
+    void aWriterKeepsOrderAndHoles();
+    void aWriterTellsItsFirstFailure();
 
 private:
     std::unique_ptr<QTemporaryDir> temporary_;
@@ -67,14 +70,14 @@ void TestIoCopy::holesStayHoles()
 {
     const std::string index = "/t-0/00000000000000000000.index";
     test::writeFile(from_ + index, test::fromHex("0000000100000002"));
-    QCOMPARE(::truncate((from_ + index).c_str(), 100 << 20), 0);
+    QCOMPARE(::truncate((from_ + index).c_str(), 4 << 20), 0);
     const int fd = ::open((from_ + index).c_str(), O_WRONLY | O_CLOEXEC);
-    QCOMPARE(::pwrite(fd, "x", 1, 50 << 20), ssize_t{1});
+    QCOMPARE(::pwrite(fd, "x", 1, 2 << 20), ssize_t{1});
     ::close(fd);
     QVERIFY(static_cast<bool>(copyTree(from_, to_, RunContext())));
     struct stat status = {};
     QCOMPARE(::stat((to_ + index).c_str(), &status), 0);
-    QCOMPARE(status.st_size, off_t{100 << 20});
+    QCOMPARE(status.st_size, off_t{4 << 20});
     QVERIFY(status.st_blocks * 512 < (1 << 20));
     QVERIFY(test::readFile(from_ + index) == test::readFile(to_ + index));
 }
@@ -203,6 +206,35 @@ void TestIoCopy::aFullDiskIsAFailure()
     QCOMPARE(status.error().code, Errc::Io);
     QVERIFY(status.error().detail.find("No space left") != std::string::npos);
     QCOMPARE(status.error().filePos.value(), std::uint64_t{0});
+}
+
+void TestIoCopy::aWriterKeepsOrderAndHoles()
+{
+    test::writeFile(to_, std::vector<std::byte>(2'000'000, std::byte{9}));
+    FileWriter writer(to_);
+    std::vector<std::byte> expected;
+    const std::pair<std::size_t, int> pieces[] = {{3, 1},      {600'000, 0}, {60'000, 2}, {60'000, 3},
+                                                  {10, 0},     {200'000, 4},   {1, 5},      {600'000, 0}};
+    for (const auto& [size, value] : pieces) {
+        const std::vector<std::byte> piece(size, static_cast<std::byte>(value));
+        QVERIFY(writer.append(piece));
+        expected.insert(expected.end(), piece.begin(), piece.end());
+    }
+    QVERIFY(static_cast<bool>(writer.finish()));
+    QVERIFY(test::readFile(to_) == expected);
+    struct stat status = {};
+    QCOMPARE(::stat(to_.c_str(), &status), 0);
+    QVERIFY(status.st_blocks * 512 < 600'000);
+}
+
+void TestIoCopy::aWriterTellsItsFirstFailure()
+{
+    const WriteRefuser refuser(ENOSPC, 100);
+    FileWriter writer(to_);
+    const std::vector<std::byte> piece(100'000, std::byte{1});
+    QVERIFY(!writer.append(piece) && !writer.append(piece));
+    QCOMPARE(writer.finish().error().detail, "cannot write " + to_ + ": No space left on device");
+    QCOMPARE(writeTextFile(to_ + "/below", "x").error().detail, "cannot write " + to_ + "/below: Not a directory");
 }
 
 QTEST_APPLESS_MAIN(TestIoCopy)

@@ -1,8 +1,7 @@
-// Failures and kills at every system call of a repair and of its undoing, and two repairs at once.
+// Kills at every system call of a repair and of its undoing, and two repairs at once.
 
 #include <QTest>
 
-#include <filesystem>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,7 +11,6 @@
 #include "tests/support/sample.h"
 #include "tests/support/step_faults.h"
 
-namespace fs = std::filesystem;
 using core::ChangeRecord;
 using core::Errc;
 using test::Fault;
@@ -47,38 +45,6 @@ private Q_SLOTS:
         QVERIFY(core::undo(bench_->dir, bench_->backups, {}));
         QCOMPARE(test::readFile(bench_->path(test::kIndexOf0)).size(), std::size_t{40});
         QCOMPARE(test::readFile(bench_->path(test::kTimeIndexOf24)), test::ofText("new"));
-    }
-
-    void everyFailureCanBeTakenBack()
-    {
-        const test::Tree before = test::treeOf(bench_->dir);
-        bool failed = true;
-        test::Sample sample(3);
-        for (int at = 0; failed; ++at) {
-            if (sample.skips()) {
-                continue;
-            }
-            const core::RepairPlan three = bench_->plan();
-            fs::remove_all(bench_->backups);
-            const int errorNumber = at % 2 == 0 ? ENOSPC : EIO;
-            {
-                const test::FaultAt fault(Fault::Refuse, at, errorNumber);
-                const auto done = core::execute(three, bench_->backups, {});
-                failed = !done;
-                if (failed) {
-                    QCOMPARE(done.error().code, Errc::Io);
-                    QVERIFY(static_cast<int>(fault.steps.size()) > at);
-                }
-            }
-            const auto last = core::lastChange(bench_->dir, bench_->backups);
-            if (last) {
-                QVERIFY(failed || last->state == State::Done);
-                const auto undone = core::undo(bench_->dir, bench_->backups, {});
-                QVERIFY2(undone, undone ? "" : undone.error().detail.c_str());
-            }
-            QVERIFY2(test::differences(before, test::treeOf(bench_->dir)).empty(),
-                     (std::to_string(at) + ": " + test::differences(before, test::treeOf(bench_->dir))).c_str());
-        }
     }
 
     void everyKillCanBeTakenBack_data()

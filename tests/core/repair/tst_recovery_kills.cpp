@@ -3,6 +3,7 @@
 // verb.
 
 #include <QTest>
+#include <cstring>
 
 #include <filesystem>
 
@@ -19,6 +20,44 @@ namespace fs = std::filesystem;
 using core::Errc;
 using test::Fault;
 using State = core::ChangeRecord::State;
+
+namespace {
+
+/// Fails the call with this number among those of some kinds. If the same call follows at once, that fails too: what
+/// the kernel does not copy is written by hand.
+class FailingCall : public core::StepObserver {
+public:
+    FailingCall(const QString& kinds, int number, int errorNumber)
+        : kinds_(' ' + kinds.toStdString() + ' ')
+        , left_(number)
+        , errorNumber_(errorNumber)
+        , previous_(core::setStepObserver(this))
+    {
+    }
+    FailingCall(const FailingCall&) = delete;
+    FailingCall& operator=(const FailingCall&) = delete;
+    ~FailingCall() override { core::setStepObserver(previous_); }
+
+    bool struck() const { return left_ < 0; }
+
+    int before(std::string_view step, const std::string& path) override
+    {
+        const std::string kind = ' ' + std::string(step) + ' ';
+        const bool fails = kinds_.find(kind) != std::string::npos && (left_-- == 0 || failed_ == kind + path);
+        failed_ = fails ? kind + path : std::string();
+        return fails ? errorNumber_ : 0;
+    }
+    void after(std::string_view, const std::string&) override {}
+
+private:
+    std::string kinds_;
+    int left_;
+    int errorNumber_;
+    std::string failed_;
+    core::StepObserver* previous_;
+};
+
+} // namespace
 
 class TestRecoveryKills : public QObject {
     Q_OBJECT
@@ -142,31 +181,45 @@ private:
 private Q_SLOTS:
     void init() { bench_ = std::make_unique<test::ChangeBench>(); }
 
-    void everyFailureIsTakenBack()
+    void everyFailureIsToldAndTakenBack_data()
     {
+        QTest::addColumn<QString>("kinds");
+        QTest::addColumn<int>("stride");
+        QTest::newRow("write") << QStringLiteral("write") << 1;
+        QTest::newRow("rename") << QStringLiteral("rename") << 1;
+        QTest::newRow("sync") << QStringLiteral("fsync fsync-dir") << 1;
+        QTest::newRow("others") << QStringLiteral("create truncate chown chmod utimens unlink mkdir rmdir") << 10;
+    }
+    void everyFailureIsToldAndTakenBack()
+    {
+        QFETCH(QString, kinds);
+        QFETCH(int, stride);
         const test::Tree before = bench_->tree();
-        bool failed = true;
-        int at = 0;
-        for (; failed; ++at) {
-            if (sample_.skips()) {
+        test::Sample sample(stride);
+        for (int call = 0;; ++call) {
+            if (sample.skips()) {
                 continue;
             }
             bench_->reset();
             const core::RepairPlan plan = bench_->plan();
             constexpr int kErrors[] = {ENOSPC, EIO, EACCES};
+            const int errorNumber = kErrors[call % 3];
             {
-                const test::FaultAt fault(Fault::Refuse, at, kErrors[at % 3]);
+                const FailingCall failing(kinds, call, errorNumber);
                 const auto done = core::execute(plan, bench_->backups, {});
-                // A refused clone is no failure: the bytes are copied.
-                failed = static_cast<int>(fault.steps.size()) > at;
-                QVERIFY(done || done.error().code == Errc::Io);
+                if (!failing.struck()) {
+                    QVERIFY(done && call > 10);
+                    return;
+                }
+                QVERIFY2(!done && done.error().code == Errc::Io, at(call, "no failure of I/O was told").c_str());
+                QVERIFY2(done.error().detail.find(std::strerror(errorNumber)) != std::string::npos,
+                         at(call, done.error().detail).c_str());
             }
-            undoes(at, before);
+            undoes(call, before);
             if (QTest::currentTestFailed()) {
                 return;
             }
         }
-        QVERIFY(at > 100);
     }
 
     void everyKillIsTakenBack_data() { bothFaults(); }

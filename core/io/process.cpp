@@ -1,0 +1,84 @@
+#include "core/io/process.h"
+
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+namespace core::sys {
+
+namespace {
+
+sigset_t stopSignals()
+{
+    sigset_t signals;
+    sigemptyset(&signals);
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+        sigaddset(&signals, signal);
+    }
+    return signals;
+}
+
+} // namespace
+
+bool occupyClosedStreams()
+{
+    for (const int stream : {kStandardInput, kStandardOutput, kStandardError}) {
+        if (::fcntl(stream, F_GETFD) < 0 && ::open("/", O_RDONLY) < 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+int print(int stream, std::string_view text)
+{
+    while (!text.empty()) {
+        const ssize_t written = ::write(stream, text.data(), text.size());
+        if (written < 0 && errno != EINTR) {
+            return errno;
+        }
+        text.remove_prefix(written < 0 ? 0 : static_cast<std::size_t>(written));
+    }
+    return 0;
+}
+
+bool isTerminal(int stream)
+{
+    return ::isatty(stream) != 0;
+}
+
+bool isClosed(int stream)
+{
+    pollfd output = {stream, 0, 0};
+    return ::poll(&output, 1, 0) > 0 && (output.revents & (POLLERR | POLLHUP)) != 0;
+}
+
+std::size_t columnsOf(int stream)
+{
+    winsize size = {};
+    return ::ioctl(stream, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
+void ignoreWriteSignals()
+{
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGXFSZ, SIG_IGN);
+}
+
+void holdStopSignals(bool held)
+{
+    const sigset_t signals = stopSignals();
+    ::pthread_sigmask(held ? SIG_BLOCK : SIG_UNBLOCK, &signals, nullptr);
+}
+
+bool waitForStopSignal()
+{
+    const sigset_t signals = stopSignals();
+    int signal = 0;
+    return ::sigwait(&signals, &signal) == 0;
+}
+
+} // namespace core::sys

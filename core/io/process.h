@@ -1,0 +1,31 @@
+#pragma once
+// The standard streams and signals of this process, for the main function of a program.
+
+#include <cstddef>
+#include <string_view>
+
+namespace core::sys {
+
+inline constexpr int kStandardInput = 0;
+inline constexpr int kStandardOutput = 1;
+inline constexpr int kStandardError = 2;
+
+/// The next file that is opened would get the number of a closed standard stream, and with it our output. A directory
+/// in its place fails every read and write, as the closed stream did. False if that is not possible.
+bool occupyClosedStreams();
+/// All of it: 0, or the errno of what went wrong.
+int print(int stream, std::string_view text);
+bool isTerminal(int stream);
+/// Nobody reads it any more.
+bool isClosed(int stream);
+/// 0 if it is no terminal.
+std::size_t columnsOf(int stream);
+
+/// A closed pipe or a file that gets too large is then a failure to write, not the end.
+void ignoreWriteSignals();
+/// SIGINT, SIGTERM and SIGHUP, for this thread and those that it starts later.
+void holdStopSignals(bool held);
+/// For one of those that are held.
+bool waitForStopSignal();
+
+} // namespace core::sys
