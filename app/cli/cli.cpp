@@ -61,7 +61,7 @@ constexpr auto kCommands = std::to_array<Command>({
 
 int runCli(const std::vector<std::string>& args, const CliStreams& streams)
 {
-    const ParsedArguments parsed = parseArguments(args);
+    const ParsedArguments parsed = parseArguments(args, usualLanguage(streams));
     if (!parsed.arguments) {
         streams.err(parsed.err);
         const int problem = parsed.out.empty() ? 0 : streams.out(parsed.out);
@@ -74,7 +74,7 @@ int runCli(const std::vector<std::string>& args, const CliStreams& streams)
     try {
         command->run(session);
     } catch (const std::bad_alloc&) {
-        session.fail({core::Errc::Io, "out of memory"});
+        session.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "out of memory")));
     }
     return session.finish();
 }

@@ -143,6 +143,10 @@ be undone any more.
 Interrupted.
 .SH ENVIRONMENT
 .TP
+.B LANG, LC_MESSAGES, LC_ALL, LANGUAGE
+With a Chinese UTF\-8 locale, text on a terminal is in Chinese. Output to a pipe or a file is in English unless
+\fB\-\-lang zh_CN\fR is given. JSON and the output of \fBdump\fR are never translated.
+.TP
 .B NO_COLOR
 When it is set and not empty, no colours are used unless \fB\-\-color=always\fR asks for them.
 .TP

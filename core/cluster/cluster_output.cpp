@@ -1,7 +1,7 @@
 #include "core/cluster/cluster_output.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <iterator>
 
 #include "core/report/tables/answer_text.h"
 
@@ -9,33 +9,39 @@ namespace core {
 
 namespace {
 
-std::string quantity(std::uint64_t count, std::string_view noun)
-{
-    return fmt::format("{} {}{}", readableCount(count), noun, count == 1 ? "" : "s");
-}
-
-std::vector<std::string> replicaNotes(const ClusterReport& report)
+std::vector<Text> replicaNotes(const ClusterReport& report)
 {
     const ReplicaCounts& counts = report.counts;
-    std::vector<std::string> notes;
-    const auto note = [&notes](std::uint64_t count, std::string_view noun, std::string_view rest) {
+    std::vector<Text> notes;
+    const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
         if (count > 0) {
-            notes.push_back(fmt::format("{} {}", quantity(count, noun), rest));
+            notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
         }
     };
-    note(counts.clusters > 1 ? counts.clusters : 0, "cluster ID",
-         "found: replicas were compared only within a cluster.");
-    note(counts.single, "partition", "found on one node only: nothing to compare.");
-    note(counts.unusable, "partition",
-         "with a replica that was left out: its log end or leader epochs are corrupt or unreadable.");
-    note(counts.withoutEpochs, "partition", "without leader epochs for the common offsets: divergence would not show.");
-    note(counts.running, "replica",
-         "on running brokers: compared up to the high watermark. Their log end offsets were read at different times "
-         "and are not judged.");
+    note(counts.clusters > 1 ? counts.clusters : 0,
+         {CORE_TEXT_N("core", "%n cluster IDs found: replicas were compared only within a cluster.")});
+    note(counts.single, {CORE_TEXT_N("core", "%n partitions found on one node only: nothing to compare."),
+                         "%n partition found on one node only: nothing to compare."});
+    note(
+        counts.unusable,
+        {CORE_TEXT_N(
+             "core",
+             "%n partitions with a replica that was left out: its log end or leader epochs are corrupt or unreadable."),
+         "%n partition with a replica that was left out: its log end or leader epochs are corrupt or unreadable."});
+    note(counts.withoutEpochs,
+         {CORE_TEXT_N("core", "%n partitions without leader epochs for the common offsets: divergence would not show."),
+          "%n partition without leader epochs for the common offsets: divergence would not show."});
+    note(counts.running, {CORE_TEXT_N("core", "%n replicas on running brokers: compared up to the high watermark. "
+                                              "Their log end offsets were read at different times and are not judged."),
+                          "%n replica on running brokers: compared up to the high watermark. Their log end offsets "
+                          "were read at different times and are not judged."});
     if (const RunningLag& lag = report.largestRunningLag; lag.offsets > 0) {
-        notes.push_back(fmt::format("Furthest behind is {} on {}, by {}. Confirm with kafka-topics.sh --describe "
-                                    "--under-replicated-partitions.",
-                                    lag.partition, report.hosts[lag.host].name, quantity(lag.offsets, "offset")));
+        note(lag.offsets,
+             {CORE_TEXT_N("core", "Furthest behind is %1 on %2, by %n offsets. Confirm with kafka-topics.sh --describe "
+                                  "--under-replicated-partitions."),
+              "Furthest behind is %1 on %2, by %n offset. Confirm with kafka-topics.sh --describe "
+              "--under-replicated-partitions."},
+             {arg::name(lag.partition), arg::name(report.hosts[lag.host].name)});
     }
     return notes;
 }
@@ -116,11 +122,13 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
     json.member("complete", assessment.verdict.complete);
     json.member("partitions", report.counts.partitions);
     json.member("replicas", report.counts.replicas);
-    writeStrings(json, "notes", replicaNotes(report));
+    std::vector<std::string> notes;
+    std::ranges::transform(replicaNotes(report), std::back_inserter(notes), readable);
+    writeStrings(json, "notes", notes);
     json.endObject();
 }
 
-void writeClusterText(DocumentWriter& document, const ClusterReport& report, std::size_t columns)
+void writeClusterText(DocumentWriter& document, const ClusterReport& report, std::size_t columns, const RowWording& say)
 {
     const Assessment& assessment = report.assessment;
     // A fetch must not be left out before its repair, so every problem is listed.
@@ -128,26 +136,29 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
                                   [&report](const Finding& each) {
                                       return FindingOrigin{report.hosts[each.input].name, each.dir};
                                   },
-                              .read = {readable(assessment.summary)},
+                              .read = {say(assessment.summary)},
                               .columns = columns,
                               .limit = UINT64_MAX,
-                              .findingsListed = true};
+                              .findingsListed = true,
+                              .say = say};
     for (const TonedLine& line : answerLines(assessment, layout)) {
-        document.line(line.text, line.tone);
+        document.line(say(sentence("%1", {arg::words(line.text)})), line.tone); // `say` may add --lang to a command
     }
-    std::vector<std::string> notes = replicaNotes(report);
+    std::vector<Text> notes = replicaNotes(report);
     if (report.counts.partitions > report.counts.single) {
-        notes.insert(notes.begin(), "Replicas were compared by topic ID, leader epochs and offsets, not by content.");
+        notes.insert(notes.begin(),
+                     sentence(CORE_TEXT(
+                         "core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
     }
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind != Incident::Kind::Problem) {
-            notes.push_back(fmt::format("NOTE  {}: {}",
-                                        report.hosts[assessment.findings[incident.first.cause].input].name,
-                                        readable(incident.title)));
+            notes.push_back(sentence(CORE_TEXT("core", "NOTE  %1: %2"),
+                                     {arg::name(report.hosts[assessment.findings[incident.first.cause].input].name),
+                                      arg::text(incident.title)}));
         }
     }
-    for (const std::string& note : notes) {
-        for (const std::string& line : wrapped(note, columns)) {
+    for (const Text& note : notes) {
+        for (const std::string& line : wrapped(say(note), columns)) {
             document.line(line, Tone::Dim);
         }
     }
@@ -155,10 +166,11 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
 
 } // namespace
 
-void writeClusterReport(DocumentWriter& document, const ClusterReport& report, std::size_t columns)
+void writeClusterReport(DocumentWriter& document, const ClusterReport& report, std::size_t columns,
+                        const RowWording& say)
 {
     if (document.isText()) {
-        writeClusterText(document, report, columns);
+        writeClusterText(document, report, columns, say);
         return;
     }
     document.beginRows("causes");

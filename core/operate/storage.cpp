@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 #include <limits>
 #include <set>
 
@@ -151,10 +150,9 @@ StorageDir storageDirOf(const std::shared_ptr<const Directory>& directory, const
     }
     if (const std::optional<std::string> path = directory->diskPath()) {
         dir.directory = diskDirectory(*path, directory->hasRootFiles()); // a lone partition hides its siblings
-        std::error_code error;
-        if (const std::filesystem::space_info space = std::filesystem::space(*path, error); !error) {
-            dir.freeBytes = static_cast<std::int64_t>(space.available);
-            dir.capacityBytes = static_cast<std::int64_t>(space.capacity);
+        if (const std::optional<DiskSpace> space = spaceAt(*path)) {
+            dir.freeBytes = static_cast<std::int64_t>(space->freeBytes);
+            dir.capacityBytes = static_cast<std::int64_t>(space->capacityBytes);
             dir.device = statusOf(*path).value_or(PathStatus{}).device;
         }
     }
@@ -313,9 +311,9 @@ Text largestTopicText(const Storage& storage)
     std::int64_t total = 0;
     const PartitionStorage* largest = nullptr;
     for (const PartitionStorage& partition : storage.partitions) {
-        total += partition.use.logBytes;
+        total += partition.use.diskBytes;
         if (partition.state() == PartitionDirState::Live && partition.topic() != kMetadataTopic) {
-            const std::int64_t bytes = topics[partition.topic()] += partition.use.logBytes;
+            const std::int64_t bytes = topics[partition.topic()] += partition.use.diskBytes;
             largest = bytes > (largest != nullptr ? topics[largest->topic()] : 0) ? &partition : largest;
         }
     }

@@ -148,6 +148,15 @@ private:
         work_.omit(finding.segment, finding.file, {kProposal, {arg::words(finding.id), arg::text(why)}});
     }
 
+    /// In a list of planned changes, advice would read as a further step. It is the answer only if it was asked for.
+    void leave(const Finding& finding)
+    {
+        tell(finding,
+             request_.ids.empty()
+                 ? sentence(CORE_TEXT("core", "The plan does not repair this. `seglens check` lists the steps for it."))
+                 : finding.repair.how);
+    }
+
     /// A refusal concerns this step alone.
     void attempt(const Finding& finding, const std::function<void()>& step)
     {
@@ -207,16 +216,19 @@ private:
     {
         for (const Finding* finding : findings_) {
             if (finding->repair.verb == RepairVerb::Propose) {
-                tell(*finding, finding->repair.how);
+                leave(*finding);
             }
         }
         for (const Finding* finding : with(RepairVerb::Salvage)) {
-            tell(*finding, finding->repair.how);
+            leave(*finding);
         }
         if (!with(RepairVerb::Salvage).empty()) {
-            work_.omit({}, {},
-                       {{CORE_TEXT("core", "Removing corrupt bytes from a log loses their records. Restore them "
-                                           "with --replica, or add --accept-loss.")}});
+            work_.omit(
+                {}, {},
+                {{CORE_TEXT(
+                    "core",
+                    "The corrupt bytes stay in the log, because removing them loses their records. With --replica, "
+                    "repair restores those from another replica; with --accept-loss, it gives them up.")}});
         }
     }
 
@@ -315,7 +327,7 @@ private:
         const Finding* last = nullptr;
         for (const Finding* finding : with(RepairVerb::Truncate)) {
             if (!finding->segment || finding->places.empty()) {
-                tell(*finding, finding->repair.how);
+                leave(*finding);
                 continue;
             }
             std::uint64_t& pos = cuts.try_emplace(*finding->segment, UINT64_MAX).first->second;
@@ -428,7 +440,7 @@ private:
         } else if (file != nullptr && !recoveryPoint) {
             setCheckpointLine(work_, file, std::nullopt, finding.sentence);
         } else {
-            tell(finding, finding.repair.how);
+            leave(finding);
         }
     }
 
@@ -451,7 +463,7 @@ private:
         for (const Finding* finding : with(RepairVerb::HandOver)) {
             // A start that checks a damaged log cuts it at the damage, so that is only done when it is asked for.
             if (finding->has(Trait::SkippedByRecovery) && request_.ids.empty()) {
-                tell(*finding, finding->repair.how);
+                leave(*finding);
             } else if (finding->segment) {
                 handOverFrom(*finding->segment);
             } else if (!partition.segments.empty() && finding->severity != Severity::Info) {
@@ -471,8 +483,8 @@ private:
             return;
         }
         work_.omit({}, {},
-                   {{CORE_TEXT("core", "The next startup runs log recovery and truncates the log at the first corrupt "
-                                       "batch. Repair it before starting the broker.")}});
+                   {{CORE_TEXT("core", "This plan leaves a corrupt batch in the log. If the broker starts before that "
+                                       "is repaired, log recovery truncates the log there.")}});
     }
 
     RepairWork& work_;

@@ -147,9 +147,9 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     case ScanOutcome::End::Found:
     case ScanOutcome::End::Undecodable:
         step.text = {
-            {CORE_TEXT_N("core", "The broker reads from position %1, skips %n batches and finds the target in the "
-                                 "batch at position %2."),
-             "The broker reads from position %1, skips %n batch and finds the target in the batch at position %2."},
+            {CORE_TEXT_N("core",
+                         "The broker reads from position %1, skips %n batches and stops at the batch at position %2."),
+             "The broker reads from position %1, skips %n batch and stops at the batch at position %2."},
             {start, end},
             count};
         break;
@@ -163,6 +163,19 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
         break;
     case ScanOutcome::End::EndOfData:
     case ScanOutcome::End::Stopped:
+        if (outcome.endPos < segment.log.size) {
+            step.text = text(CORE_TEXT("core", "No complete batch starts at position %1, so the broker stops reading "
+                                               "there and skips the remaining %2 of the segment."),
+                             {end, arg::fileSize(segment.log.size - outcome.endPos)});
+            break;
+        }
+        if (outcome.endPos > segment.log.size) {
+            step.text = text(
+                CORE_TEXT("core",
+                          "Position %1 is beyond the end of the file, so the broker reads nothing in this segment."),
+                {end});
+            break;
+        }
         step.text = {{CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches and reaches the end "
                                           "of the data at position %2 without a match."),
                       "Scanning from position %1, the broker skips %n batch and reaches the end of the data at "
@@ -198,8 +211,9 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
                          {arg::offset(place.offset.value), batch});
     } else {
         step.text = text(
-            CORE_TEXT("core",
-                      "There is no record with offset %1; the next one is offset %2, in the batch at position %3."),
+            CORE_TEXT(
+                "core",
+                "The broker finds no record with offset %1. The next one is offset %2, in the batch at position %3."),
             {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), batch});
     }
     result_.steps.push_back(std::move(step));
@@ -263,7 +277,7 @@ Result<LookupResult> Lookup::offset()
         next.segment = segment->base;
         next.file = segment->log.name;
         next.text = text(
-            CORE_TEXT("core", "That segment ends before offset %1, so the broker continues with segment %2."),
+            CORE_TEXT("core", "The broker has not found offset %1 in that segment, so it continues with segment %2."),
             {arg::offset(target.value), arg::offset(segment->base.value)});
         result_.steps.push_back(std::move(next));
     }

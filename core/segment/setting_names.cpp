@@ -118,6 +118,9 @@ bool isSettingName(std::string_view name)
 
 std::string closestSettingName(std::string_view name)
 {
+    if (name == "log.segment.ms") { // many articles teach it, and the closest by spelling is a size
+        return "log.roll.ms";
+    }
     return std::string(
         *std::ranges::min_element(kNames, {}, [&](std::string_view known) { return distance(name, known); }));
 }

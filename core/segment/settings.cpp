@@ -204,8 +204,10 @@ std::vector<std::string> settingWarnings(const Settings& settings)
     for (const Minimum& minimum : {Minimum{"segment.bytes", 1'048'576, 4}, Minimum{"segment.ms", 1, 2}}) {
         const std::optional<std::int64_t> value = givenNumber(settings, {minimum.name});
         if (value && *value < minimum.least && settings.release.major >= minimum.sinceMajor) {
-            warnings.push_back(fmt::format("Kafka {} rejects {}={} (the minimum is {}); the value is used anyway",
-                                           releaseText(settings.release), minimum.name, *value, minimum.least));
+            warnings.push_back(english(
+                sentence(CORE_TEXT("core", "Kafka %1 rejects %2=%3 (the minimum is %4); the value is used anyway"),
+                         {arg::name(releaseText(settings.release)), arg::name(minimum.name), arg::number(*value),
+                          arg::number(minimum.least)})));
         }
     }
     return warnings;

@@ -515,7 +515,7 @@
     </message>
     <message>
         <source>Recovery point</source>
-        <translation>恢复点（recovery point）</translation>
+        <translation>恢复点</translation>
     </message>
     <message>
         <source>Leader epoch of the batch</source>
@@ -22502,6 +22502,10 @@
     <message>
         <source>The broker has not found offset %1 in that segment, so it continues with segment %2.</source>
         <translation>broker 未在该日志段中找到偏移量 %1，因此继续查找日志段 %2。</translation>
+    </message>
+    <message>
+        <source>The plan does not repair this. `seglens check` lists the steps for it.</source>
+        <translation>此方案不修复这一项。`seglens check` 会列出它的处理步骤。</translation>
     </message>
 </context>
 <context>

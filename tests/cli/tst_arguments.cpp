@@ -30,6 +30,7 @@ private Q_SLOTS:
     void wrongUsage();
     void emptyArgumentsAreWrongUsage();
     void numbersAreDecimal();
+    void shortOptionsAndTheEndOfOptions();
     void whatCannotBeRead_data();
     void whatCannotBeRead();
     void archivesAreNamedAsSuch();
@@ -38,7 +39,6 @@ private Q_SLOTS:
     void namesInMessagesAreEscaped();
     void onePathThatFailsDoesNotStopTheOthers();
     void aFailureIsInTheDocument();
-    void chineseIsForTextOnly();
 };
 
 void TestArguments::helpListsTheCommands()
@@ -48,9 +48,15 @@ void TestArguments::helpListsTheCommands()
         QVERIFY(run.out.starts_with("Start here") && run.out == runCli({}).out && runCli({}).exitCode == 2);
         QCOMPARE(run.exitCode, 0);
         QCOMPARE(run.err, std::string());
+        const std::string all = runCli({option, "--all"}).out;
+        int shown = 0;
         for (const app::CommandSpec& command : app::commandSpecs()) {
-            QVERIFY2(run.out.find(std::string("\n  ") + command.name + " ") != std::string::npos, command.name);
+            const std::string entry = std::string("\n  ") + command.name + " ";
+            QVERIFY2(all.find(entry) != std::string::npos, command.name);
+            shown += run.out.find(entry) != std::string::npos ? 1 : 0;
         }
+        QCOMPARE(shown, 10);
+        QVERIFY(run.out.find("seglens-gui") != std::string::npos && run.out.find("help --all") != std::string::npos);
     }
 }
 
@@ -113,7 +119,7 @@ void TestArguments::wrongUsage_data()
                             << QString::fromLatin1(says);
     };
     row("no command", "--json", "a command is required");
-    row("only a language", "--lang zh_CN", "a command is required");
+    row("only a language", "--lang en", "a command is required");
     row("option before the command", "--release 3.9 check x", "options go after the command: seglens check --release");
     row("language before the command", "--lang zh check x", "zh is not one of en, zh_CN");
     row("swapped letters", "chekc x", "did you mean check?");
@@ -151,6 +157,8 @@ void TestArguments::wrongUsage_data()
     row("release before 0.8", "check x --release 0.7", "--release");
     row("release that is not there yet", "check x --release 9.9", "from 0.8 to 4.4, such as 3.9 or 3.9.1, not 9.9");
     row("setting that Kafka does not have", "preview x --config segmnt.bytes=1", "the closest is segment.bytes");
+    row("setting that articles invented", "preview x --config log.segment.ms=1", "the closest is log.roll.ms");
+    row("two searches", "records x --key a --bytes 00", "only one of");
     row("setting without a value", "check x --config retention.ms", "NAME=VALUE");
     row("setting that is no number", "check x --config retention.ms=long", "--config");
     row("kind that is not rebuilt", "rebuild x --only log", "--only");
@@ -184,19 +192,22 @@ void TestArguments::emptyArgumentsAreWrongUsage()
     }
 }
 
-void TestArguments::chineseIsForTextOnly()
+void TestArguments::shortOptionsAndTheEndOfOptions()
 {
-    const std::string demo = test::sourceDir() + "/resources/demo";
-    const QRegularExpression english(QStringLiteral("\\b(the|is|of|and)\\b "));
-    for (std::vector<std::string> args : {std::vector<std::string>{"check", demo, "--verbose"},
-                                          {"repair", demo + "/orders-0", "--dry-run"},
-                                          {"explain", "idx-positions-not-increasing", demo},
-                                          {"lab", "13"}}) {
-        args.insert(args.end(), {"--lang", "zh_CN"});
-        const QString text = QString::fromStdString(runCli(args).out);
-        QVERIFY2(text.contains(u"。") && !text.contains(english), qPrintable(text));
-        args.emplace_back("--json");
-        QVERIFY2(runCli(args).out.find("。") == std::string::npos, args[0].c_str());
+    using Words = std::vector<std::string>;
+    const auto parsed = [](const Words& words) { return app::parseArguments(words).arguments.value(); };
+    QVERIFY(parsed({"repair", "x", "-y"}).yes && !parsed({"repair", "x", "-y"}).dryRun);
+    QVERIFY(parsed({"undo", "-n", "x"}).dryRun && parsed({"repair", "x", "-yn"}).dryRun);
+    QVERIFY(parsed({"check", "-v", "x"}).verbose);
+    QVERIFY(parsed({"records", "x", "-n", "5"}).limit == 5U && parsed({"records", "-n7", "x"}).limit == 7U);
+    QVERIFY(parsed({"find", "x", "--key", "-n"}).key == "-n");
+    QCOMPARE(parsed({"check", "a", "--", "-v", "--json", "--", "check"}).paths,
+             (Words{"a", "-v", "--json", "--", "check"}));
+    QCOMPARE(parsed({"undo", "--", "-y"}).paths, Words{"-y"});
+    QVERIFY(!parsed({"undo", "--", "-y"}).yes && parsed({"find", "x", "--key", "--"}).key == "--");
+    QCOMPARE(runCli({"-v"}).out, runCli({"--version"}).out);
+    for (const Words& words : {Words{"repair", "x", "--backup", "-n", "-y"}, {"repair", "x", "--topic-id", "-ny"}}) {
+        QVERIFY(app::parseArguments(words).err.find("is followed by -n") != std::string::npos);
     }
 }
 

@@ -121,7 +121,9 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(out).count(u"DATA LOSS"), 1);
         QVERIFY(mentions(runCli({"preview", copy.path}).out, "no longer serves: __consumer_offsets-9, orders-0"));
         const std::string plan = copy.change("repair").out;
-        QVERIFY2(mentions(plan, "Restore the old") && !mentions(plan, "--topic-id"), plan.c_str());
+        QVERIFY2(mentions(plan, "kraft-metadata-reset: The plan does not repair this.") &&
+                     !mentions(plan, "--topic-id"),
+                 plan.c_str());
     }
 
     void olderVersions()

@@ -215,7 +215,10 @@ private Q_SLOTS:
             const QString chinese = sourceText("resources/docs/" + name + ".md");
             QVERIFY2(headings(english) == headings(chinese), page.name);
             const QStringList wanted = commands(english);
-            const QStringList given = commands(chinese);
+            QStringList given = commands(chinese);
+            if (name.starts_with("glossary")) { // it also stands in for the pages that are not translated
+                given.removeIf([&wanted](const QString& command) { return !wanted.contains(command); });
+            }
             const auto [missing, surplus] = std::ranges::mismatch(wanted, given);
             QVERIFY2(wanted == given, qPrintable(u"%1: '%2' in English, '%3' in Chinese"_s.arg(
                                           QString::fromStdString(name), wanted.value(missing - wanted.begin()),
@@ -271,6 +274,14 @@ private Q_SLOTS:
             unresolved(u"LogSegment,FileRecords,OffsetIndex,mmap,zero copy,零拷贝,基准偏移量,位移,incident,verdict,"
                        "normal state,root files"_s.split(u',')),
             QString());
+        QCOMPARE(
+            unresolved(u"偏移量索引,时间索引,事务索引,日志压实,保留策略,滚动,截断,重建索引,基偏移量,索引密度,预分配,"
+                       "varint,index density"_s.split(u',')),
+            QString());
+        for (const bool chinese : {false, true}) {
+            const std::string answer = core::Manual(core::inEnglish, chinese).find("log.segment.ms").at(0).markdown;
+            QVERIFY(answer.find("log.roll.ms") != std::string::npos);
+        }
         QVERIFY(core::Manual(core::inEnglish, true).find("cases").at(0).link == "cases.zh_CN.md");
         QVERIFY(core::Manual().find("cases").at(0).link == "cases.md");
     }

@@ -218,7 +218,7 @@ void TestOutput::progressInWords()
 void TestOutput::progressOnATerminal()
 {
     std::string shown;
-    app::ProgressLine line([&](std::string_view text) { shown += text; });
+    app::ProgressLine line([&](std::string_view text) { shown += text; }, app::wordingOf("en"));
     line.update(100, 1000);
     QCOMPARE(shown, std::string()); // nothing within the first half second
     QTest::qSleep(520);
@@ -229,7 +229,7 @@ void TestOutput::progressOnATerminal()
     QCOMPARE(shown.size(), before); // not more often than ten times a second
     line.clear();
     QVERIFY(shown.ends_with("\r\x1b[K"));
-    app::ProgressLine none({});
+    app::ProgressLine none({}, app::wordingOf("en"));
     none.update(1, 2);
     none.clear();
 }

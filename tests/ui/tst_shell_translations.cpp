@@ -175,7 +175,7 @@ void TestShellTranslations::usesKafkaTerms()
     static const QRegularExpression retired(
         u"\\b(anew|mend(s|ed)?|(?<!--)torn|damaged|orderly|end markers?|way out|own topics|readers|look-ups?|start-up|"
         "(next|clean|unclean) start|at byte %\\d|taken? back|whole number|(this|every|broker) release)\\b|"
-        "位移|干净|纪元|整理|活动段|日志起点|截短|结束标记|读取者"_s,
+        "位移|干净|纪元|整理|活动段|日志起点|截短|结束标记|读取者|(?<![列图])表项|磁盘用量|清理器|结果错误"_s,
         QRegularExpression::CaseInsensitiveOption);
     QFETCH(QString, path);
     QStringList found;

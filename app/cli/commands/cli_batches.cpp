@@ -18,7 +18,7 @@ public:
     explicit BatchList(Session& session)
         : session_(session)
         , format_(session.rowFormat(core::batchColumns()))
-        , row_(core::batchColumns().size(), session.format())
+        , row_(format_.newRow())
         , range_({session.arguments().from, session.arguments().to})
         , left_(session.arguments().limit.value_or(~std::uint64_t{0}))
     {
@@ -93,7 +93,7 @@ private:
         if (!summary) {
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
-            session_.note(core::escapeName(segment.log.name) + " changed while it was being read");
+            session_.note(CORE_TEXT("core", "%1 changed while it was being read"), {core::arg::path(segment.log.name)});
         }
         return goOn();
     }

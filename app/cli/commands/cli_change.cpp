@@ -13,6 +13,12 @@
 
 namespace app {
 
+core::TextArg fileCount(std::size_t files)
+{
+    return core::arg::text(core::sentence(files == 1 ? CORE_TEXT("core", "%1 file") : CORE_TEXT("core", "%1 files"),
+                                          {core::arg::count(static_cast<std::int64_t>(files))}));
+}
+
 bool mayChange(Session& session, const std::string& question)
 {
     const Arguments& arguments = session.arguments();
@@ -32,7 +38,7 @@ bool mayChange(Session& session, const std::string& question)
     session.streams().err(question + " [y/N] ");
     std::string answer = session.streams().readLine().value_or("");
     std::erase_if(answer, [](unsigned char c) { return std::isspace(c) != 0; });
-    if (::strcasecmp(answer.c_str(), "y") == 0 || ::strcasecmp(answer.c_str(), "yes") == 0) {
+    if (::strcasecmp(answer.c_str(), "y") == 0 || ::strcasecmp(answer.c_str(), "yes") == 0 || answer == "是") {
         return true;
     }
     session.document().line(session.say(core::sentence(CORE_TEXT("core", "Nothing was changed."))));
@@ -50,11 +56,15 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
     }
     const std::string journal = core::shellPath(change->journal);
     if (change->state == core::ChangeRecord::State::Started) {
-        session.note("the change is incomplete: " +
-                     (change->resumable ? "seglens resume " + journal + " completes it, " : std::string()) +
-                     "seglens undo " + journal + " reverts it");
+        session.note(
+            change->resumable
+                ? CORE_TEXT("core",
+                            "the change is incomplete: seglens resume %1 completes it, seglens undo %1 reverts it")
+                : CORE_TEXT("core", "the change is incomplete: seglens undo %1 reverts it"),
+            {core::arg::name(journal)});
     } else if (change->state == core::ChangeRecord::State::Undoing) {
-        session.note("the change is only partly undone: seglens undo " + journal + " continues the undo");
+        session.note(CORE_TEXT("core", "the change is only partly undone: seglens undo %1 continues the undo"),
+                     {core::arg::name(journal)});
     }
 }
 
@@ -74,7 +84,7 @@ bool PlanRun::begin()
     }
     if (!outputDir_.empty()) {
         if (path_.opened.what == core::Opened::What::File) {
-            session_.failUsage("--output requires PATH to be a directory");
+            session_.failUsage(CORE_TEXT("core", "--output requires PATH to be a directory"));
             return false;
         }
         if (const core::Status may = core::mayCopyTree(session_.arguments().paths.front(), outputDir_); !may) {
@@ -156,9 +166,7 @@ std::size_t PlanRun::steps() const
 
 std::string PlanRun::question(std::size_t steps) const
 {
-    const core::TextArg files =
-        core::arg::text(core::sentence(steps == 1 ? CORE_TEXT("core", "%1 file") : CORE_TEXT("core", "%1 files"),
-                                       {core::arg::count(static_cast<std::int64_t>(steps))}));
+    const core::TextArg files = fileCount(steps);
     const bool loses = std::ranges::any_of(plans_, [](const core::RepairPlan& plan) {
         return !plan.transactions.empty() ||
                std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
@@ -195,10 +203,11 @@ void PlanRun::executeAll()
         }
         document_.object([&](core::JsonWriter& json) { core::writeChange(json, change); });
         const std::string undo = "seglens undo " + core::shellPath(change.journal);
-        document_.line(session_.say(core::sentence(
-            plan.group.empty() ? CORE_TEXT("core", "Written: %1, files %2. To revert: %3")
-                               : CORE_TEXT("core", "Written: %1, files %2."),
-            {core::arg::path(plan.partitionPath), core::arg::count(std::ssize(change.files)), core::arg::name(undo)})));
+        const core::Text changed{{CORE_TEXT_N("core", "Changed %n files in %1."), "Changed %n file in %1."},
+                                 {core::arg::path(plan.partitionPath)},
+                                 std::ssize(change.files)};
+        document_.line(session_.say(core::sentence(plan.group.empty() ? CORE_TEXT("core", "%1 To revert: %2") : "%1",
+                                                   {core::arg::text(changed), core::arg::name(undo)})));
         undoAll = plan.group.empty() ? "" : undo;
     };
     const core::Executed executed = core::executeAll(plans_, backupRoot_, session_.context(), show);
@@ -232,9 +241,9 @@ void PlanRun::writeCopy()
     for (const core::RepairPlan& plan : plans_) {
         const core::Status written = core::takeStepsInCopy(plan, source, outputDir_, session_.context());
         if (!written) {
-            core::Error error = written.error();
-            error.detail += "; the copy is incomplete";
-            session_.fail(error);
+            const core::Error& error = written.error();
+            session_.fail(core::makeError(error.code, CORE_TEXT("core", "%1; the copy is incomplete"),
+                                          {core::arg::error(error)}, error.filePos));
             return;
         }
     }

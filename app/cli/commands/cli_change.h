@@ -12,6 +12,9 @@
 
 namespace app {
 
+/// "1 file", "2 files"
+core::TextArg fileCount(std::size_t files);
+
 /// Whether the change that was shown may be made: --yes, or an answer at the terminal. --dry-run is a no. Neither a
 /// terminal nor --yes is a usage failure.
 bool mayChange(Session& session, const std::string& question);

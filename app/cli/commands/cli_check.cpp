@@ -27,7 +27,7 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
     options.workingDir = core::workingDir().value_or("");
     for (const std::string& id : session.arguments().only) {
         if (core::findCheck(id) == nullptr) {
-            session.failUsage("--only: there is no finding " + core::escapeName(id));
+            session.failUsage(CORE_TEXT("core", "--only: there is no finding %1"), {core::arg::path(id)});
             return std::nullopt;
         }
         options.only.insert(id);
@@ -214,7 +214,7 @@ private:
     void writeLines(const std::vector<core::TonedLine>& lines)
     {
         for (const core::TonedLine& line : lines) {
-            document_.line(line.text, line.tone);
+            document_.line(session_.withLanguage(line.text), line.tone);
         }
     }
 
@@ -280,7 +280,8 @@ void runCheck(Session& session)
     core::Case subject(std::move(sorted.inputs), *given, session.context(), &sorted.evidence);
     subject.readChanges(backupRootOf(session.arguments()), session.context());
     if (!first.empty() && holdsNothing(subject)) {
-        session.fail({core::Errc::Io, core::escapeName(first) + " holds no partition"});
+        session.fail(
+            core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"), {core::arg::path(first)}));
     }
     CheckRun(session, subject, *options).run(start);
 }

@@ -1,10 +1,10 @@
 #include <algorithm>
-#include <filesystem>
 
 #include "app/cli/commands/cli_commands.h"
 #include "core/base/escape.h"
 #include "core/cluster/cluster_output.h"
 #include "core/cluster/cluster_page.h"
+#include "core/io/path_status.h"
 #include "core/io/saved_text.h"
 #include "core/report/ticket/report_file.h"
 
@@ -37,38 +37,37 @@ std::string mergedFileContent(Session& session, const core::ClusterReport& repor
 }
 
 /// Empty if the arguments are usable.
-std::string mergeUsageProblem(const Arguments& arguments)
+core::Text mergeUsageProblem(const Arguments& arguments)
 {
     const std::string& file = arguments.reportFile;
     if (!(arguments.depth + arguments.release + arguments.now + arguments.payload).empty() ||
         !arguments.config.empty() || !arguments.configFiles.empty() || arguments.start != "auto") {
-        return "--from merges finished results: options that affect the check must be given to check";
+        return core::sentence(
+            CORE_TEXT("core", "--from merges finished results: options that affect the check must be given to check"));
     }
     if (!arguments.backup.empty()) {
-        return "--from cannot be combined with --backup";
+        return core::sentence(CORE_TEXT("core", "--from cannot be combined with --backup"));
     }
     const bool isPage = isHtmlName(file) || file.ends_with(".md");
-    if (!isPage && (!(arguments.reportLength + arguments.ticket + arguments.note).empty() ||
-                    arguments.reportLanguage == "zh_CN")) {
-        return "with --from, the options --length, --lang, --ticket and --note need --output with a .html or .md file";
+    if (!isPage && !(arguments.reportLength + arguments.ticket + arguments.note).empty()) {
+        return core::sentence(CORE_TEXT(
+            "core", "with --from, the options --length, --ticket and --note need --output with a .html or .md file"));
     }
     if (!file.empty() && !isPage && !file.ends_with(".json")) {
-        return "--output expects a file that ends in .html, .md or .json, not " + core::escapeName(file);
+        return core::sentence(CORE_TEXT("core", "--output expects a file that ends in .html, .md or .json, not %1"),
+                              {core::arg::path(file)});
     }
-    const auto isOutput = [&file](const std::string& path) {
-        std::error_code absent;
-        return std::filesystem::equivalent(path, file, absent);
-    };
+    const auto isOutput = [&file](const std::string& path) { return core::isSameFile(path, file); };
     return std::ranges::any_of(arguments.paths, isOutput)
-               ? "--output: " + core::escapeName(file) + " is one of the results"
-               : "";
+               ? core::sentence(CORE_TEXT("core", "--output: %1 is one of the results"), {core::arg::path(file)})
+               : core::Text();
 }
 
 void runClusterReport(Session& session)
 {
     const Arguments& arguments = session.arguments();
-    if (const std::string problem = mergeUsageProblem(arguments); !problem.empty()) {
-        session.failUsage(problem);
+    if (const core::Text problem = mergeUsageProblem(arguments); !problem.empty()) {
+        session.failUsage(session.say(problem));
         return;
     }
     const core::Result<core::ClusterReport> merged =
@@ -78,7 +77,7 @@ void runClusterReport(Session& session)
         return;
     }
     const core::ClusterReport& report = merged.value();
-    core::writeClusterReport(session.document(), report, session.streams().columns);
+    core::writeClusterReport(session.document(), report, session.streams().columns, session.wording(core::readable));
     const core::Verdict& verdict = report.assessment.verdict;
     session.setResult(verdict.problem.severity || !verdict.complete ? kExitFindings : kExitDone);
     if (!arguments.reportFile.empty()) {
@@ -86,7 +85,7 @@ void runClusterReport(Session& session)
         if (const core::Status written = core::writeUserFile(arguments.reportFile, mergedFileContent(session, report));
             written) {
             session.document().member("file", [&shown](core::JsonWriter& json) { json.value(shown); });
-            session.document().line("Written: " + shown);
+            session.print(CORE_TEXT("core", "Written: %1"), {core::arg::name(shown)});
         } else {
             session.fail(written.error());
         }
@@ -101,7 +100,7 @@ void runAnyReport(Session& session)
     if (arguments.fromResults) {
         runClusterReport(session);
     } else if (arguments.reportFile.empty()) {
-        session.failUsage("--output is required");
+        session.failUsage(CORE_TEXT("core", "--output is required"));
     } else {
         runReport(session);
     }

@@ -1,7 +1,6 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/report/sheets/compare_sheet.h"
-#include "core/report/sheets/sheet_text.h"
 
 namespace app {
 
@@ -15,11 +14,11 @@ bool holdsBatches(const core::FileName& name)
 }
 
 void printComparison(Session& session, core::Sheet sheet, const std::array<std::string, 2>& names,
-                     std::string_view more = {})
+                     const char* more = "")
 {
     sheet.facts.insert(sheet.facts.begin(), {core::cell::fact("A", core::arg::name(names[0])),
                                              core::cell::fact("B", core::arg::name(names[1]))});
-    core::writeSheet(session.document(), sheet, more);
+    session.print(std::move(sheet), more);
 }
 
 void compareLogs(Session& session)
@@ -34,10 +33,11 @@ void compareLogs(Session& session)
     }
     if (targets.size() != 2) {
         const bool firstIsWhole = targets.size() > 1 && targets[0].path == targets[1].path;
-        session.fail(
-            {core::Errc::Unsupported,
-             session.arguments().paths[firstIsWhole ? 0 : 1] +
-                 " contains more than one partition; compare expects a partition directory or one of its files"});
+        session.fail(core::makeError(
+            core::Errc::Unsupported,
+            CORE_TEXT("core",
+                      "%1 contains more than one partition; compare expects a partition directory or one of its files"),
+            {core::arg::path(session.arguments().paths[firstIsWhole ? 0 : 1])}));
         return;
     }
     const core::Result<core::Comparison> result =
@@ -83,7 +83,7 @@ void compareFiles(Session& session, const OpenedPath& pathA, const OpenedPath& p
     const core::EntryComparison& comparison = result.value();
     const core::Sheet sheet = core::compareAnswer(comparison);
     core::DocumentWriter& document = session.document();
-    printComparison(session, sheet, {pathA.shown, pathB.shown}, "--limit lists more");
+    printComparison(session, sheet, {pathA.shown, pathB.shown}, CORE_TEXT("core", "--limit lists more"));
     document.members([&](core::JsonWriter& json) {
         json.member("outcome", comparison.first ? "different" : "same");
         json.member("sentence", core::english(sheet.answer.front()));
@@ -113,7 +113,7 @@ void runCompare(Session& session)
 {
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage("compare requires two paths: A and B");
+        session.failUsage(CORE_TEXT("core", "compare requires two paths: A and B"));
         return;
     }
     std::vector<OpenedPath> small;
@@ -133,8 +133,11 @@ void runCompare(Session& session)
     }
     if (small.size() == 1 ||
         core::parseFileName(small[0].opened.file).kind != core::parseFileName(small[1].opened.file).kind) {
-        session.fail({core::Errc::Unsupported,
-                      "compare expects two partition directories, two log files, or two other files of the same type"});
+        session.fail(core::makeError(
+            core::Errc::Unsupported,
+            CORE_TEXT(
+                "core",
+                "compare expects two partition directories, two log files, or two other files of the same type")));
         return;
     }
     compareFiles(session, small[0], small[1]);

@@ -46,11 +46,12 @@ std::optional<core::DumpOptions> dumpOptions(Session& session)
     const auto keyDecoder = decoderOf(arguments.keyDecoder);
     const auto valueDecoder = decoderOf(arguments.valueDecoder);
     if (!keyDecoder || !valueDecoder) {
-        session.failUsage("the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder");
+        session.failUsage(
+            CORE_TEXT("core", "the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder"));
         return std::nullopt;
     }
     if (arguments.maxBytes < 0) {
-        session.failUsage("--max-bytes expects a number of bytes");
+        session.failUsage(CORE_TEXT("core", "--max-bytes expects a number of bytes"));
         return std::nullopt;
     }
     core::DumpOptions options;
@@ -100,11 +101,7 @@ void dumpOne(Session& session, const std::string& path, const core::DumpOptions&
 {
     const std::string shown = session.streams().outIsTerminal ? core::escapeName(javaPath(path)) : javaPath(path);
     const std::optional<OpenedPath> target = openTarget(session, path);
-    if (!target) {
-        return;
-    }
-    if (target->opened.what != core::Opened::What::File) {
-        session.fail({core::Errc::Io, manyFilesWords(*target) + "; dump expects files"});
+    if (!target || refuseManyFiles(session, *target)) {
         return;
     }
     const core::DumpSink sink{[&](std::string_view text) {
@@ -127,7 +124,7 @@ void runDump(Session& session)
     std::erase(files, std::string()); // between two commas
     files.insert(files.end(), session.arguments().paths.begin(), session.arguments().paths.end());
     if (files.empty() || std::ranges::count(files, std::string()) > 0) {
-        session.failUsage("dump requires a file");
+        session.failUsage(CORE_TEXT("core", "dump requires a file"));
         return;
     }
     const std::optional<core::DumpOptions> options = dumpOptions(session);

@@ -7,6 +7,7 @@
 #include "core/base/pieces.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/repair_command.h"
+#include "core/io/path_status.h"
 #include "core/manual/diagnosis.h"
 #include "core/manual/manual.h"
 #include "core/manual/setting_lookup.h"
@@ -53,15 +54,14 @@ private:
     /// Also one that does not exist, so that a mistyped path is not taken for an unknown message.
     bool isPath(const std::string& text) const
     {
-        std::error_code ignored;
         const std::filesystem::path path(text);
         const std::size_t suffix = text.rfind(".log");
         const std::string rest = suffix == std::string::npos ? "x" : text.substr(suffix + 4);
         const bool logName = rest.empty() || rest == ".gz" || rest.find_first_of("0123456789") == 1;
         const bool looksLikeOne = text.find_first_of(" \n") == std::string::npos &&
                                   (logName || text.ends_with(".out") || path.is_absolute() ||
-                                   std::filesystem::is_directory(path.parent_path(), ignored));
-        return looksLikeOne || std::filesystem::exists(text, ignored);
+                                   core::isOfKind(path.parent_path(), core::PathKind::Directory));
+        return looksLikeOne || core::statusOf(text);
     }
 
     /// False after a failure.
@@ -94,8 +94,8 @@ private:
             return false;
         }
         if (others_.size() > 1) {
-            session_.failUsage(
-                "explain takes WHAT or log files, and at most one PATH; put a log line or a term in quotes");
+            session_.failUsage(CORE_TEXT(
+                "core", "explain takes WHAT or log files, and at most one PATH; put a log line or a term in quotes"));
             return false;
         }
         path_ = others_.empty() ? "" : others_.front();
@@ -124,7 +124,8 @@ private:
         } else if (const core::LogPlace place = core::placeOfPath(what_); matches_.empty() && !place.file.empty()) {
             diagnoses_.push_back({.place = place});
         } else if (matches_.empty()) {
-            session_.note("PATH is only checked for a log message, a finding id, a file name or a setting");
+            session_.note(
+                CORE_TEXT("core", "PATH is only checked for a log message, a finding id, a file name or a setting"));
             return;
         }
         diskPath_ = path->opened.directory->diskPath();
@@ -191,15 +192,15 @@ private:
         request.lossless = true; // as in the steps of check
         request.start.settings = given_->settings;
         const std::string path = (std::filesystem::path(*diskPath_) / finding.dir).string();
-        return session_.say(
-                   core::sentence(CORE_TEXT("core", "To plan the repair: %1"),
-                                  {core::arg::name(core::markdownEscaped(core::commandLineOf(request, path)))})) +
+        return say_(core::sentence(CORE_TEXT("core", "To plan the repair: %1"),
+                                   {core::arg::name(core::markdownEscaped(
+                                       session_.withLanguage(core::commandLineOf(request, path))))})) +
                "\n\n";
     }
 
     void writeMessages()
     {
-        print(core::matchesMarkdown(matches_, diagnoses_, session_.wording(),
+        print(core::matchesMarkdown(matches_, diagnoses_, say_,
                                     [this](std::size_t index) { return repairHint(diagnoses_[index]); }));
         document_.beginRows("messages");
         for (const core::LogMatch& match : matches_) {
@@ -248,7 +249,7 @@ private:
         document_.beginRows("places");
         for (const core::Diagnosis& each : diagnoses_) {
             if (each.message == nullptr) {
-                print(core::diagnosisMarkdown(each, session_.wording()) + repairHint(each));
+                print(core::diagnosisMarkdown(each, say_) + repairHint(each));
             }
             document_.object([&](core::JsonWriter& json) {
                 json.member("message", nameOrNull(each.message == nullptr ? "" : each.message->id));
@@ -288,7 +289,7 @@ private:
             document_.line(session_.say(core::sentence(CORE_TEXT("core", "These sections contain its words:"))));
         }
         for (std::size_t i = 0; i < std::min(hits.size(), kMaxHits); ++i) {
-            document_.line("  seglens explain " + hits[i].link);
+            document_.line(session_.withLanguage("  seglens explain " + hits[i].link));
         }
     }
 
@@ -297,7 +298,8 @@ private:
     std::vector<std::string> others_; // the operands after the first
     std::string what_;
     std::string path_;
-    core::Manual manual_{session_.wording(), session_.speaksChinese()};
+    const Wording say_ = wordingOf(session_.speaksChinese() ? "zh_CN" : "en"); // the manual's commands are examples
+    core::Manual manual_{say_, session_.speaksChinese()};
     std::optional<core::StartOptions> given_;
     std::optional<std::string> diskPath_;
     core::CaseEvidence logs_;

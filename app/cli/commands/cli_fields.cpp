@@ -20,7 +20,7 @@ public:
         : session_(session)
         , schemas_(std::move(schemas))
         , format_(session.rowFormat(core::fieldColumns()))
-        , row_(core::fieldColumns().size(), session.format())
+        , row_(format_.newRow())
         , source_({bytes, payloadForm(session.arguments())})
         , left_(session.arguments().limit.value_or(kNoLimit))
     {
@@ -135,7 +135,8 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
         return;
     }
     if (!batch.value()) {
-        session.fail({core::Errc::Malformed, file.shown + " has no batch at that position", at});
+        session.fail(core::makeError(core::Errc::Malformed, CORE_TEXT("core", "%1 has no batch at that position"),
+                                     {core::arg::name(file.shown)}, at));
         return;
     }
     const core::Result<std::shared_ptr<const core::RecordStream>> stream =
@@ -150,15 +151,16 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
     const std::uint64_t first = session.arguments().record.value_or(0);
     const std::uint64_t count = session.arguments().record ? 1 : records.records();
     if (session.arguments().record && first >= records.records()) {
-        session.fail(
-            {core::Errc::Malformed,
-             file.shown + ": no such record; readable records in this batch: " + std::to_string(records.records()),
-             static_cast<std::uint64_t>(records.header().pos.value)});
+        session.fail(core::makeError(core::Errc::Malformed,
+                                     CORE_TEXT("core", "%1: no such record; readable records in this batch: %2"),
+                                     {core::arg::name(file.shown), core::arg::name(std::to_string(records.records()))},
+                                     static_cast<std::uint64_t>(records.header().pos.value)));
         return;
     }
     if (records.fault() != core::RecordFault::None || records.state() != core::Decompressed::State::Whole) {
-        session.note(file.shown + ": the records of this batch cannot be read beyond byte " +
-                     std::to_string(records.faultPos()) + " of the record data");
+        session.note(
+            CORE_TEXT("core", "%1: the records of this batch cannot be read beyond byte %2 of the record data"),
+            {core::arg::name(file.shown), core::arg::name(std::to_string(records.faultPos()))});
     }
     for (std::uint64_t next = first; next < first + count; next += kRecordsAtOnce) {
         const bool last = next + kRecordsAtOnce >= first + count;
@@ -186,7 +188,8 @@ void showFile(Session& session, const FieldFile& file)
     if (!done) {
         session.fail(done.error());
     } else if (options.at && list.added() == 0) {
-        session.fail({core::Errc::Malformed, file.shown + " ends before that position", *options.at});
+        session.fail(core::makeError(core::Errc::Malformed, CORE_TEXT("core", "%1 ends before that position"),
+                                     {core::arg::name(file.shown)}, *options.at));
     }
     list.finish();
 }
@@ -196,11 +199,7 @@ void showFile(Session& session, const FieldFile& file)
 void runFields(Session& session)
 {
     const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
-    if (!path) {
-        return;
-    }
-    if (path->opened.what != core::Opened::What::File) {
-        session.fail({core::Errc::Io, manyFilesWords(*path) + "; fields expects a file"});
+    if (!path || refuseManyFiles(session, *path)) {
         return;
     }
     const core::Result<core::FileContent> content = path->opened.directory->open(filePathOf(path->opened));
@@ -220,7 +219,7 @@ void runFields(Session& session)
                          subject.schemasOf(partition)};
     const bool inside = session.arguments().record || session.arguments().decompressed;
     if (inside && !file.holdsBatches()) {
-        session.failUsage("--record and --decompressed apply only to .log and .checkpoint files");
+        session.failUsage(CORE_TEXT("core", "--record and --decompressed apply only to .log and .checkpoint files"));
         return;
     }
     session.document().member("file", [&](core::JsonWriter& json) { json.value(file.shown); });

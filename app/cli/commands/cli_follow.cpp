@@ -18,7 +18,7 @@ public:
     FollowRun(Session& session, const core::PartitionDir& partition)
         : session_(session)
         , format_(session.rowFormat(core::batchColumns()))
-        , row_(core::batchColumns().size(), session.format())
+        , row_(format_.newRow())
         , follower_(partition,
                     session.arguments().from ? std::optional(core::Offset{*session.arguments().from}) : std::nullopt)
         , left_(session.arguments().limit.value_or(~std::uint64_t{0}))
@@ -67,7 +67,8 @@ private:
             --left_;
         } else {
             const bool routine = event.kind == Kind::Roll || event.kind == Kind::Deleted;
-            document.line(core::readable(event.message), routine ? core::Tone::Strong : core::Tone::Warning);
+            document.line(session_.wording(core::readable)(event.message),
+                          routine ? core::Tone::Strong : core::Tone::Warning);
             document.object([&](core::JsonWriter& json) {
                 json.member("event", core::followEventName(event.kind));
                 json.member("segment", event.segment.value);
@@ -101,7 +102,8 @@ void runFollow(Session& session)
         return;
     }
     if (partitions.size() != 1 || !partitions.front().directory->diskPath()) {
-        session.failUsage("follow expects one partition directory on disk, such as /var/lib/kafka/orders-0");
+        session.failUsage(
+            CORE_TEXT("core", "follow expects one partition directory on disk, such as /var/lib/kafka/orders-0"));
         return;
     }
     session.document().beginRows("rows");

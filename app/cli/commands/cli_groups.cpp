@@ -10,7 +10,6 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/report/sheets/case_sheets.h"
-#include "core/report/sheets/sheet_text.h"
 
 namespace app {
 
@@ -35,22 +34,23 @@ std::map<std::string, ClusterFiles> clustersOf(Session& session)
         files.addLogDir(partition.directory, broker);
         files.select(partition, broker, now, session.context());
         if (!partition.name) {
-            session.fail(
-                {core::Errc::Unsupported, core::escapeName(partition.dir) +
-                                              " is skipped: this command needs a directory named TOPIC-PARTITION"});
+            session.fail(core::makeError(
+                core::Errc::Unsupported,
+                CORE_TEXT("core", "%1 is skipped: this command needs a directory named TOPIC-PARTITION"),
+                {core::arg::path(partition.dir)}));
         }
         return !session.mustEnd();
     });
     return clusters;
 }
 
-void printGroups(core::DocumentWriter& document, std::span<const core::GroupRow> rows, const core::GroupTable& table)
+void printGroups(Session& session, std::span<const core::GroupRow> rows, const core::GroupTable& table)
 {
-    core::writeSheet(document, core::groupsAnswer(rows, table));
+    session.print(core::groupsAnswer(rows, table));
     // In pieces, because a broker can hold more offsets than a sheet should keep in memory.
     for (std::size_t count = 0; !rows.empty(); rows = rows.subspan(count)) {
         count = std::min(rows.size(), core::SheetTable::kMaxRows);
-        core::writeSheet(document, core::offsetsAnswer(rows.first(count)));
+        session.print(core::offsetsAnswer(rows.first(count)));
     }
 }
 
@@ -63,9 +63,9 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
     }
     for (const auto& [key, read] : table.sources) {
         if (!read.intact) {
-            session.note(key.shown() +
-                         " is corrupt, unreadable, lacks its .log files or has too many groups: offsets may be "
-                         "missing or outdated");
+            session.note(CORE_TEXT("core", "%1 is corrupt, unreadable, lacks its .log files or has too many groups: "
+                                           "offsets may be missing or outdated"),
+                         {core::arg::name(key.shown())});
         }
     }
     const std::vector<core::GroupRow> rows =
@@ -76,13 +76,13 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
         }
         return;
     }
-    printGroups(session.document(), rows, table);
+    printGroups(session, rows, table);
     const core::ClusterTopic* const topic = replicas.metadataOf(core::kOffsetsTopic);
     const std::size_t here = replicas.partitionsOf(core::kOffsetsTopic).size();
     if (!table.sources.empty() && (topic == nullptr || here < topic->partitions.size())) {
-        session.document().line("Partitions of __consumer_offsets here: " + std::to_string(here) +
-                                    ". Other brokers may hold more groups.",
-                                core::Tone::Dim);
+        session.print(
+            CORE_TEXT("core", "Partitions of __consumer_offsets here: %1. Other brokers may hold more groups."),
+            {core::arg::name(std::to_string(here))}, core::Tone::Dim);
     }
 }
 
@@ -92,7 +92,9 @@ void listTransactions(Session& session, const ClusterFiles& files)
     const auto visited = [&](const core::PartitionKey& key, std::uint64_t bytes, bool whole) {
         if (!whole && !session.mustEnd()) {
             intact = false;
-            session.note(key.shown() + " is corrupt or unreadable: transactions that began earlier may be missing");
+            session.note(
+                CORE_TEXT("core", "%1 is corrupt or unreadable: transactions that began earlier may be missing"),
+                {core::arg::name(key.shown())});
         }
         session.progress().pieceDone(bytes);
         return !session.mustEnd();
@@ -105,7 +107,7 @@ void listTransactions(Session& session, const ClusterFiles& files)
         session.document().object([&row](core::JsonWriter& json) { core::writeTransactionRow(json, row); });
     }
     if (!rows.empty() || !session.failed()) {
-        core::writeSheet(session.document(), core::transactionsAnswer(rows, files.broker.settings.release, intact));
+        session.print(core::transactionsAnswer(rows, files.broker.settings.release, intact));
     }
 }
 

@@ -10,15 +10,15 @@ namespace {
 
 constexpr std::size_t kMostFitted = 1000; // entries that the widths for people are taken from
 
-void writeFacts(core::DocumentWriter& document, const OpenedPath& path, const core::FileName& name,
-                const core::EntryList& list)
+void writeFacts(Session& session, const OpenedPath& path, const core::FileName& name, const core::EntryList& list)
 {
+    core::DocumentWriter& document = session.document();
     document.member("file", [&](core::JsonWriter& json) { json.value(path.shown); });
     document.member("kind", [&](core::JsonWriter& json) { json.value(core::kindName(name.kind)); });
     document.line(path.shown, core::Tone::Strong);
     for (const core::FileFact& fact : list.facts) {
         document.member(fact.key, [&](core::JsonWriter& json) { json.raw(fact.json); });
-        document.line(std::string("  ") + fact.title + " " + core::english(fact.shown),
+        document.line("  " + session.say(fact.title) + " " + session.say(fact.shown),
                       fact.wrong ? core::Tone::Bad : core::Tone::Plain);
     }
     document.line();
@@ -56,11 +56,7 @@ void writeEntries(Session& session, const core::EntryTable& table)
 void runIndex(Session& session)
 {
     const std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
-    if (!path) {
-        return;
-    }
-    if (path->opened.what != core::Opened::What::File) {
-        session.fail({core::Errc::Io, manyFilesWords(*path) + "; index expects a file"});
+    if (!path || refuseManyFiles(session, *path)) {
         return;
     }
     const core::FileName name = core::parseFileName(path->opened.file);
@@ -74,7 +70,7 @@ void runIndex(Session& session)
         session.fail(list.error());
         return;
     }
-    writeFacts(session.document(), *path, name, list.value());
+    writeFacts(session, *path, name, list.value());
     writeEntries(session, *list.value().table);
 }
 

@@ -6,7 +6,6 @@
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/report/sheets/info_sheet.h"
-#include "core/report/sheets/sheet_text.h"
 
 namespace app {
 
@@ -97,8 +96,8 @@ private:
             }
             json.endArray();
         });
-        core::writeSheet(document_, core::logDirSheet(member.empty() ? path.shown : core::joinPath(path.shown, member),
-                                                      *root, listing.value()));
+        session_.print(core::logDirSheet(member.empty() ? path.shown : core::joinPath(path.shown, member), *root,
+                                         listing.value()));
         document_.flush(); // the table can take seconds
         core::Sheet list{.tables = {core::partitionList()}};
         for (const std::string& dir : listing.value().partitionDirs) {
@@ -118,7 +117,7 @@ private:
                 list.tables.front().rows.push_back(core::partitionRow(info));
             }
         }
-        core::writeSheet(document_, list);
+        session_.print(list);
     }
 
     void showPartition(const OpenedPath& path, const std::shared_ptr<const core::RootState>& root)
@@ -131,7 +130,7 @@ private:
         }
         const core::PartitionInfo info = core::lookAt(partition.value());
         writeObject(path, info, {});
-        core::writeSheet(document_, core::partitionSheet(path.shown, info));
+        session_.print(core::partitionSheet(path.shown, info));
     }
 
     void showFile(const OpenedPath& path)
@@ -143,7 +142,8 @@ private:
         }
         const auto entry = std::ranges::find(entries.value(), path.opened.file, &core::DirEntry::name);
         if (entry == entries.value().end()) {
-            session_.fail({core::Errc::Io, path.shown + " no longer exists"});
+            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 no longer exists"),
+                                          {core::arg::name(path.shown)}));
             return;
         }
         const core::FileName name = core::parseFileName(entry->name);
@@ -154,7 +154,7 @@ private:
             core::writeFileInfo(json, *entry, name);
             core::writeContentVerdict(json, content);
         });
-        core::writeSheet(document_, core::fileSheet(path.shown, *entry, content));
+        session_.print(core::fileSheet(path.shown, *entry, content));
     }
 
     /// What cannot be read has no content that could be told.

@@ -43,7 +43,8 @@ void runPlace(Session& session)
     }
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage("place requires two directories: the copy and the directory that it replaces");
+        session.failUsage(
+            CORE_TEXT("core", "place requires two directories: the copy and the directory that it replaces"));
         return;
     }
     const std::optional<OpenedPath> original = openTarget(session, paths[1], PathUse::Write);

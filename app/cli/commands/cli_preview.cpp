@@ -13,7 +13,6 @@
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/report/sheets/info_sheet.h"
-#include "core/report/sheets/sheet_text.h"
 #include "core/report/sheets/startup_sheet.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/tables/start_rows.h"
@@ -60,17 +59,17 @@ std::optional<core::Severity> severityOf(const core::StartPrediction& prediction
 struct LogDirPreview {
     std::string path; // within a set of log dirs
     core::StartPrediction prediction;
-    std::vector<std::string> notes = {};
+    std::vector<core::Text> notes = {};
 
     void note(const core::Text& text)
     {
         if (!text.empty()) {
-            notes.push_back(core::english(text));
+            notes.push_back(text);
         }
     }
 
     /// The details of a partition can be hundreds of lines further down.
-    void notePartitions(const std::string& label, bool (*affected)(const core::PartitionStart&))
+    void notePartitions(const char* pattern, bool (*affected)(const core::PartitionStart&))
     {
         constexpr std::size_t kNamed = 5;
         std::string names;
@@ -81,8 +80,10 @@ struct LogDirPreview {
             }
         }
         if (count > 0) {
-            notes.push_back(label + names +
-                            (count > kNamed ? " and " + std::to_string(count - kNamed) + " more." : "."));
+            const core::Text list =
+                core::sentence(count > kNamed ? CORE_TEXT("core", "%1 and %2 more") : "%1",
+                               {core::arg::name(names), core::cell::count(count - std::min(count, kNamed))});
+            notes.push_back(core::sentence(pattern, {core::arg::text(list)}));
         }
     }
 
@@ -91,7 +92,8 @@ struct LogDirPreview {
         const auto root = core::readRoot(*logDir);
         if (!prediction.failure && options.cluster == nullptr && root &&
             core::usesKraftBy(*root.value(), prediction.release) == core::Tri::Yes) {
-            notes.emplace_back("The metadata log was not read: this assumes that the KRaft metadata is intact.");
+            notes.push_back(core::sentence(
+                CORE_TEXT("core", "The metadata log was not read: this assumes that the KRaft metadata is intact.")));
         }
         note(options.onlyDir ? core::Text{} : core::downgradeNote(options.cluster.get()));
     }
@@ -100,8 +102,8 @@ struct LogDirPreview {
     {
         core::writeStart(json, prediction);
         json.key("notes").beginArray();
-        for (const std::string& text : notes) {
-            json.value(text);
+        for (const core::Text& text : notes) {
+            json.value(core::english(text));
         }
         json.endArray();
     }
@@ -120,7 +122,8 @@ public:
     void run()
     {
         if (case_.brokers().size() > 1 && !session_.arguments().logDirs.empty()) {
-            session_.failUsage("--log-dir adds a disk to one broker, but " + path_.shown + " holds several brokers");
+            session_.failUsage(CORE_TEXT("core", "--log-dir adds a disk to one broker, but %1 holds several brokers"),
+                               {core::arg::name(path_.shown)});
             return;
         }
         for (const core::Broker& broker : case_.brokers()) {
@@ -129,7 +132,8 @@ public:
             }
         }
         if (previews_.empty()) {
-            session_.fail({core::Errc::Io, path_.shown + " holds no partition"});
+            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"),
+                                          {core::arg::name(path_.shown)}));
             return;
         }
         std::ranges::stable_sort(previews_, {}, [](const LogDirPreview& each) {
@@ -164,8 +168,9 @@ private:
             if (fatal != disks.end() && !aborts(disk)) {
                 disk.prediction.outcome = fatal->prediction.outcome;
                 disk.prediction.failure = fatal->prediction.failure;
-                disk.notes = {"The cause is in " + core::escapeName(fatal->path) +
-                              ". The actions here apply if this log dir is loaded first."};
+                disk.notes = {core::sentence(
+                    CORE_TEXT("core", "The cause is in %1. The actions here apply if this log dir is loaded first."),
+                    {core::arg::path(fatal->path)})};
             }
         }
         return true;
@@ -192,8 +197,9 @@ private:
             return false;
         }
         LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
-        preview.notePartitions("Startup discards records of ", losesRecords);
-        preview.notePartitions("Stray partitions, which the broker no longer serves: ", becomesStray);
+        preview.notePartitions(CORE_TEXT("core", "Startup discards records of %1."), losesRecords);
+        preview.notePartitions(CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
+                               becomesStray);
         preview.noteVersions(logDir.value(), options);
         for (const core::Text& note :
              core::predictFirstMinutes(case_, index, logDir.value(), preview.prediction, context)) {
@@ -225,24 +231,22 @@ private:
     {
         if (const std::string& whatIf = session_.arguments().whatIf; !whatIf.empty()) {
             document_.member("whatIf", [&](core::JsonWriter& json) { json.value(whatIf); });
-            document_.line("Assuming that all .index and .timeindex files are deleted first. `seglens rebuild` "
-                           "replaces them without truncating any log.");
+            session_.print(CORE_TEXT("core", "Assuming that all .index and .timeindex files are deleted first. "
+                                             "`seglens rebuild` replaces them without truncating any log."));
         }
         document_.members([&](core::JsonWriter& json) { writeOutcomes(json); });
         for (const LogDirPreview& preview : previews_) {
             core::Sheet sheet = core::startupAnswer(preview.prediction);
             if (previews_.size() > 1) {
                 const std::string name = preview.path.empty() ? path_.shown : core::escapeName(preview.path);
-                sheet.answer.front() =
-                    core::sentence("%1: %2", {core::arg::name(name), core::arg::text(sheet.answer.front())});
+                sheet.answer.front() = core::sentence(CORE_TEXT("core", "%1: %2"),
+                                                      {core::arg::name(name), core::arg::text(sheet.answer.front())});
             }
-            for (const std::string& note : preview.notes) {
-                sheet.explanation.push_back(core::cell::asText(core::arg::words(note)));
-            }
+            sheet.explanation.insert(sheet.explanation.end(), preview.notes.begin(), preview.notes.end());
             if (&preview != &previews_.front()) {
                 document_.line();
             }
-            core::writeSheet(document_, sheet);
+            session_.print(sheet);
         }
     }
 
@@ -277,7 +281,10 @@ private:
                     eventful = true;
                     printPartition(partition, core::escapeName(partition.dir), core::toldSettings(partition.settings));
                     if (next != nullptr) {
-                        printPartition(*next, core::escapeName(partition.dir) + " at the following startup", {});
+                        printPartition(*next,
+                                       session_.say(CORE_TEXT("core", "%1 at the following startup"),
+                                                    {core::arg::path(partition.dir)}),
+                                       {});
                     }
                 } else if (isEmpty(partition)) {
                     ++empty;
@@ -291,7 +298,7 @@ private:
                            core::toldSettings(routine.front()->settings));
         } else if (!routine.empty()) {
             document_.line();
-            core::writeSheet(document_, core::routineStartupAnswer(routine));
+            session_.print(core::routineStartupAnswer(routine));
         }
         noteEmptyPartitions(session_, empty);
     }
@@ -306,7 +313,7 @@ private:
                 each.name, core::withSource(core::cell::asText(core::arg::path(each.value)), each.source)));
         }
         document_.line();
-        core::writeSheet(document_, sheet);
+        session_.print(sheet);
     }
 
     Session& session_;
@@ -329,8 +336,10 @@ void runPreview(Session& session)
         return;
     }
     if (path->opened.what == core::Opened::What::File) {
-        session.fail({core::Errc::Unsupported,
-                      path->shown + " is a file; preview expects a partition directory or a log directory"});
+        session.fail(
+            core::makeError(core::Errc::Unsupported,
+                            CORE_TEXT("core", "%1 is a file; preview expects a partition directory or a log directory"),
+                            {core::arg::name(path->shown)}));
         return;
     }
     if (path->opened.logDirs != nullptr) {

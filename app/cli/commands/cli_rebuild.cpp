@@ -37,7 +37,8 @@ std::optional<core::RebuildRequest> requestOf(Session& session)
         } else if (kind == "snapshot") {
             request.kinds.insert(core::IndexKind::Snapshot);
         } else {
-            session.failUsage("--only expects index, timeindex, txnindex and snapshot, not " + core::escapeName(kind));
+            session.failUsage(CORE_TEXT("core", "--only expects index, timeindex, txnindex and snapshot, not %1"),
+                              {core::arg::path(kind)});
             return std::nullopt;
         }
     }
@@ -71,7 +72,8 @@ private:
         if (!target.file.empty()) {
             const std::optional<core::Offset> base = core::parseFileName(target.file).base;
             if (!base) {
-                session_.fail({core::Errc::Unsupported, path_.shown + " is not a segment file"});
+                session_.fail(core::makeError(core::Errc::Unsupported, CORE_TEXT("core", "%1 is not a segment file"),
+                                              {core::arg::name(path_.shown)}));
                 return false;
             }
             request.segments = {*base};

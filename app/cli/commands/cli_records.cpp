@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_search.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
@@ -46,12 +47,29 @@ public:
         : session_(session)
         , format_(session.rowFormat(core::recordColumns()))
         , payload_(payload)
-        , range_({session.arguments().from, session.arguments().to})
         , left_(session.arguments().limit.value_or(kNoLimit))
     {
     }
 
-    bool prepare() { return case_.readSchemaFiles(); }
+    /// False after a failure, which has been told.
+    bool prepare()
+    {
+        const Arguments& arguments = session_.arguments();
+        const int searches = (arguments.key ? 1 : 0) + (arguments.bytes.empty() ? 0 : 1) + (arguments.filter ? 1 : 0);
+        if (searches > 1) {
+            session_.failUsage(CORE_TEXT(
+                "core",
+                "records takes only one of --key, --bytes and --filter; a filter can combine conditions with 'and'"));
+            return false;
+        }
+        if (!arguments.timestamp.empty()) {
+            since_ = readTimeOption(session_, "--timestamp", arguments.timestamp);
+        }
+        if (searches > 0) {
+            wanted_ = searchTargetOf(session_, case_);
+        }
+        return !session_.failed() && (wanted_ || case_.readSchemaFiles());
+    }
 
     bool list(const Target& target)
     {
@@ -60,6 +78,13 @@ public:
             decoder_ = core::InternalDecoder(topicOf(target), case_.brokerOf(target.partition).cluster);
         }
         beginTable(target);
+        if (!chooseRange(target)) {
+            return goOn();
+        }
+        if (wanted_) {
+            listMatches(target);
+            return goOn();
+        }
         beginTransactions(target);
         for (const core::Segment& segment : target.segments) {
             if (reads(segment) && goOn() && !(consumer_ && consumer_->ended())) {
@@ -69,14 +94,14 @@ public:
         }
         if (consumer_ && goOn()) {
             for (const core::Text& note : consumer_->notes()) {
-                notes_.push_back(core::escapeName(target.partition.dir) + ": " + core::english(note));
-                session_.note(notes_.back());
+                addNote(core::sentence(CORE_TEXT("core", "%1: %2"),
+                                       {core::arg::path(target.partition.dir), core::arg::text(note)}));
             }
         }
         return goOn();
     }
 
-    /// Why a consumer gets less than the logs hold.
+    /// Why a consumer gets less than the logs hold, and what could not be searched.
     const std::vector<std::string>& notes() const { return notes_; }
 
 private:
@@ -89,11 +114,74 @@ private:
 
     bool goOn() const { return left_ > 0 && !session_.mustEnd(); }
 
-    /// A transaction that is open below the log start offset still blocks consumers, so only --from skips segments.
-    bool reads(const core::Segment& segment) const
+    void addNote(const core::Text& note)
     {
-        return core::OffsetRange{session_.arguments().from, range_.to}.meets(segment);
+        notes_.push_back(core::english(note));
+        session_.note(note);
     }
+
+    /// The offsets that --from, --to, --offset and --timestamp leave. False if no record is that late.
+    bool chooseRange(const Target& target)
+    {
+        const Arguments& arguments = session_.arguments();
+        from_ = std::max(arguments.from, arguments.offset);
+        if (since_) {
+            const core::Result<core::LookupResult> found =
+                core::findTimestamp(target.partition, *since_, session_.context());
+            if (!found) {
+                session_.fail(found.error());
+            }
+            if (!found || !found.value().truth) {
+                return false;
+            }
+            from_ = std::max(from_, std::optional(found.value().truth->offset.value));
+        }
+        range_ = {from_,
+                  arguments.offset ? std::min(*arguments.offset, arguments.to.value_or(INT64_MAX)) : arguments.to};
+        return true;
+    }
+
+    bool isOfProducer(const core::BatchHeader& header) const
+    {
+        const std::optional<std::int64_t>& producer = session_.arguments().producer;
+        return !producer || (!header.isLegacy() && header.producerId == *producer);
+    }
+
+    void listMatches(Target target)
+    {
+        if (from_ && !session_.arguments().readCommitted &&
+            target.file.empty()) { // only a consumer needs what came before
+            std::erase_if(target.segments, [this](const core::Segment& each) {
+                return !core::OffsetRange{from_, {}}.meets(each);
+            });
+            target.partition.segments = target.segments;
+        }
+        core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
+        std::optional<core::RecordRowWriter> writer;
+        std::optional<core::Offset> segment;
+        const auto take = [&](const core::SearchHit& hit) {
+            const core::RecordPlace& place = hit.place;
+            if (std::exchange(segment, place.segment) != place.segment) {
+                writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, decoder_, payload_);
+            }
+            if (hit.damage != nullptr) {
+                writer->append(out, *hit.damage, left_);
+            } else if (hit.record != nullptr && range_.holds(place.offset.value) && isOfProducer(place.batch)) {
+                writer->append(out, place.batch, place.transaction, *hit.record);
+                --left_;
+            }
+            return goOn() && place.segment.value <= range_.to.value_or(INT64_MAX);
+        };
+        const std::vector<core::Text> notes =
+            searchIn(session_, target, *wanted_, case_.schemasOf(target.partition), take);
+        write(out.text());
+        session_.document().flush();
+        session_.progress().pieceDone(target.logBytes());
+        std::ranges::for_each(notes, [this](const core::Text& note) { addNote(note); });
+    }
+
+    /// A transaction that is open below the log start offset still blocks consumers, so only --from skips segments.
+    bool reads(const core::Segment& segment) const { return core::OffsetRange{from_, range_.to}.meets(segment); }
 
     void beginTransactions(const Target& target)
     {
@@ -102,7 +190,7 @@ private:
         if (!session_.arguments().readCommitted || target.segments.empty()) {
             return;
         }
-        const core::Offset from{std::max(session_.arguments().from.value_or(0), target.segments.front().base.value)};
+        const core::Offset from{std::max(from_.value_or(0), target.segments.front().base.value)};
         consumer_.emplace(target.partition, *outcomes_, from, session_.context());
         range_.from = consumer_->start().value;
     }
@@ -120,7 +208,7 @@ private:
                     return true;
                 }
                 const core::TxnOutcome outcome = outcomes_->of(segment.base, header, context);
-                if (!consumer_ || consumer_->delivers(batch, outcome)) {
+                if ((!consumer_ || consumer_->delivers(batch, outcome)) && isOfProducer(header)) {
                     found_.push_back({&batch, nullptr, outcome});
                 }
                 return true;
@@ -175,7 +263,7 @@ private:
         if (!summary) {
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
-            session_.note(core::escapeName(segment.log.name) + " changed while it was being read");
+            session_.note(CORE_TEXT("core", "%1 changed while it was being read"), {core::arg::path(segment.log.name)});
         }
     }
 
@@ -223,6 +311,9 @@ private:
     LazyCase case_{session_};
     core::RowFormat format_;
     core::PayloadForm payload_;
+    std::optional<core::SearchTarget> wanted_;
+    std::optional<core::TimestampMs> since_;
+    std::optional<std::int64_t> from_; // as asked for; a consumer can start later
     core::OffsetRange range_;
     core::InternalDecoder decoder_{std::string_view()};
     std::uint64_t left_;

@@ -25,8 +25,10 @@ std::optional<OpenedPath> openDirectory(Session& session)
 {
     std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front(), PathUse::Write);
     if (path && path->opened.what == core::Opened::What::File) {
-        session.fail({core::Errc::Unsupported, path->shown + " is a file; " + session.arguments().command +
-                                                   " expects a partition directory or a log directory"});
+        session.fail(
+            core::makeError(core::Errc::Unsupported,
+                            CORE_TEXT("core", "%1 is a file; %2 expects a partition directory or a log directory"),
+                            {core::arg::name(path->shown), core::arg::name(session.arguments().command)}));
         return std::nullopt;
     }
     return path && refuseArchive(session, *path) ? std::nullopt : path;
@@ -91,7 +93,7 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     }
     core::RepairPlan& plan = planned.value().plan;
     if (!request.ids.empty() && plan.steps.empty() && !plan.omissions.empty() && !session.failed()) {
-        session.fail({core::Errc::Refused, core::english(plan.omissions.front().why)});
+        session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
     }
     plans.add(std::move(plan));
 }
@@ -100,7 +102,7 @@ bool mayDowngrade(Session& session, const core::StartOptions& start)
 {
     const core::Status allowed = session.arguments().downgrade ? core::checkDowngrade(start) : core::Done{};
     if (!allowed) {
-        session.fail({core::Errc::Refused, "--downgrade: " + allowed.error().detail});
+        session.fail(core::makeError(core::Errc::Refused, "--downgrade: %1", {core::arg::error(allowed.error())}));
     }
     return static_cast<bool>(allowed);
 }
@@ -113,14 +115,16 @@ void runRequest(Session& session, RequestVerb verb)
         return;
     }
     if (verb == RequestVerb::Truncate && path->opened.what != core::Opened::What::PartitionDir) {
-        session.fail(
-            {core::Errc::Unsupported, path->shown + " is a log directory; truncate expects a partition directory"});
+        session.fail(core::makeError(core::Errc::Unsupported,
+                                     CORE_TEXT("core", "%1 is a log directory; truncate expects a partition directory"),
+                                     {core::arg::name(path->shown)}));
         return;
     }
     if (session.arguments().downgrade &&
         (path->opened.what != core::Opened::What::LogDir || core::rulesOf(start->settings.release).directoryIds)) {
-        session.failUsage(
-            "--downgrade needs a log dir and a --release below 3.7; later versions need no change to meta.properties");
+        session.failUsage(CORE_TEXT(
+            "core",
+            "--downgrade needs a log dir and a --release below 3.7; later versions need no change to meta.properties"));
         return;
     }
     if (!addLogDirs(session, *start)) {
@@ -156,7 +160,8 @@ bool isCase(Session& session)
 std::optional<OpenedPath> changedPathOf(Session& session, const core::Case& subject)
 {
     if (!subject.hasData()) {
-        session.fail({core::Errc::Unsupported, "repair needs a log directory or a partition directory"});
+        session.fail(core::makeError(core::Errc::Unsupported,
+                                     CORE_TEXT("core", "repair needs a log directory or a partition directory")));
         return std::nullopt;
     }
     std::optional<OpenedPath> path;
@@ -182,7 +187,8 @@ void repairCase(Session& session)
     if (!arguments.outputDir.empty() || arguments.downgrade ||
         (!oneDirectory &&
          (!arguments.replicas.empty() || (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
-        session.failUsage("--replica, --output, --topic-id and --downgrade take one log dir or partition directory");
+        session.failUsage(CORE_TEXT(
+            "core", "--replica, --output, --topic-id and --downgrade take one log dir or partition directory"));
         return;
     }
     const core::RepairRequest request = repairRequestOf(session, RequestVerb::Findings, subject->given());
@@ -217,18 +223,19 @@ void runRecover(Session& session)
 void runRepair(Session& session)
 {
     if (session.arguments().downgrade && !session.arguments().findings.empty()) {
-        session.failUsage("--downgrade cannot be combined with --finding");
+        session.failUsage(CORE_TEXT("core", "--downgrade cannot be combined with --finding"));
         return;
     }
     for (const std::string& id : session.arguments().findings) {
         if (core::findCheck(id) == nullptr) {
-            session.failUsage("--finding: unknown finding id " + core::escapeName(id));
+            session.failUsage(CORE_TEXT("core", "--finding: unknown finding id %1"), {core::arg::path(id)});
             return;
         }
     }
     const Arguments& arguments = session.arguments();
     if ((!arguments.replicas.empty() || arguments.acceptLoss) && (!arguments.findings.empty() || arguments.downgrade)) {
-        session.failUsage("--replica and --accept-loss cannot be combined with --finding or --downgrade");
+        session.failUsage(
+            CORE_TEXT("core", "--replica and --accept-loss cannot be combined with --finding or --downgrade"));
         return;
     }
     isCase(session) ? repairCase(session) : runRequest(session, RequestVerb::Findings);
@@ -237,7 +244,7 @@ void runRepair(Session& session)
 void runSalvage(Session& session)
 {
     if (session.arguments().outputDir.empty()) {
-        session.failUsage("salvage never writes in place and requires --output DIR");
+        session.failUsage(CORE_TEXT("core", "salvage never writes in place and requires --output DIR"));
         return;
     }
     runRequest(session, RequestVerb::Salvage);
@@ -246,7 +253,7 @@ void runSalvage(Session& session)
 void runTruncate(Session& session)
 {
     if (!session.arguments().toOffset) {
-        session.failUsage("truncate requires --to-offset O");
+        session.failUsage(CORE_TEXT("core", "truncate requires --to-offset O"));
         return;
     }
     runRequest(session, RequestVerb::Truncate);

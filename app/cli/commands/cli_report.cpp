@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/unread_data.h"
+#include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
 
@@ -72,7 +73,8 @@ void runReport(Session& session)
     const std::string& file = session.arguments().reportFile;
     const std::optional<Form> form = formOf(file);
     if (!form || (file == "-" && !session.document().isText())) {
-        session.failUsage("--output expects a file that ends in .html, .md or .json, not " + core::escapeName(file));
+        session.failUsage(CORE_TEXT("core", "--output expects a file that ends in .html, .md or .json, not %1"),
+                          {core::arg::path(file)});
         return;
     }
     std::optional<core::StartOptions> given = startOptionsOf(session);
@@ -86,15 +88,14 @@ void runReport(Session& session)
         return;
     }
     if (file != "-" && !sorted.inputs.empty() && core::liesIn(file, sorted.inputs.front().opened)) {
-        session.failUsage("--output: " + core::escapeName(file) + " is inside the directory being reported on");
+        session.failUsage(CORE_TEXT("core", "--output: %1 is inside the directory being reported on"),
+                          {core::arg::path(file)});
         return;
     }
-    const auto isOutput = [&file](const std::string& path) {
-        std::error_code absent;
-        return std::filesystem::equivalent(path, file, absent);
-    };
+    const auto isOutput = [&file](const std::string& path) { return core::isSameFile(path, file); };
     if (std::ranges::any_of(sorted.evidence.paths, isOutput)) {
-        session.failUsage("--output: " + core::escapeName(file) + " is one of the files being reported on");
+        session.failUsage(CORE_TEXT("core", "--output: %1 is one of the files being reported on"),
+                          {core::arg::path(file)});
         return;
     }
     if (!addLogDirs(session, *given)) {
@@ -125,10 +126,10 @@ void runReport(Session& session)
         session.fail(written.error());
         return;
     }
+    const Wording say = session.wording(core::readable);
     session.document().member("file", [&](core::JsonWriter& json) { json.value(core::escapeName(file)); });
-    session.document().line(core::readable(core::frontPageOf(report.value(), core::readable).headline),
-                            core::Tone::Strong);
-    session.document().line("Written: " + core::escapeName(file));
+    session.document().line(say(core::frontPageOf(report.value(), say).headline), core::Tone::Strong);
+    session.print(CORE_TEXT("core", "Written: %1"), {core::arg::path(file)});
 }
 
 } // namespace app

@@ -4,7 +4,6 @@
 #include "core/insight/remote_uploads.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/retention_summary.h"
-#include "core/report/sheets/sheet_text.h"
 #include "core/report/tables/retention_rows.h"
 
 namespace app {
@@ -29,8 +28,9 @@ private:
     std::optional<core::Sheet> analyse(const Target& target)
     {
         if (!target.file.empty()) {
-            session_.fail({core::Errc::Unsupported,
-                           "retention expects a log directory or a partition directory, not a single file"});
+            session_.fail(core::makeError(
+                core::Errc::Unsupported,
+                CORE_TEXT("core", "retention expects a log directory or a partition directory, not a single file")));
             refused_ = true;
         }
         if (refused_) {
@@ -87,12 +87,12 @@ private:
             document.line();
         }
         if (summarised_ == 1) {
-            core::writeSheet(document, first_);
+            session_.print(first_);
         } else if (summarised_ > 1) {
-            core::writeSheet(document, summary_.answer(), "--json lists all");
+            session_.print(summary_.answer(), CORE_TEXT("core", "--json lists all"));
             for (const core::Sheet& sheet : held_) {
                 document.line();
-                core::writeSheet(document, sheet);
+                session_.print(sheet);
             }
         }
     }

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <sys/stat.h>
 
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
@@ -10,6 +9,7 @@
 #include "core/change/change_store.h"
 #include "core/change/executor.h"
 #include "core/change/journal.h"
+#include "core/io/path_status.h"
 #include "core/report/tables/change_rows.h"
 #include "core/segment/open_input.h"
 
@@ -19,16 +19,16 @@ namespace {
 
 bool isFile(const std::string& path)
 {
-    struct stat status = {};
-    return ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode);
+    return core::isOfKind(path, core::PathKind::File);
 }
 
 /// The change that a path means: a journal, or the last one there that can be undone. A failure is told.
 std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& path, const std::string& backupRoot)
 {
     if (isFile(path) && core::isArchive(path)) {
-        session.fail(
-            {core::Errc::Refused, core::escapeName(path) + " is an archive, and Seglens never modifies archives"});
+        session.fail(core::makeError(core::Errc::Refused,
+                                     CORE_TEXT("core", "%1 is an archive, and Seglens never modifies archives"),
+                                     {core::arg::path(path)}));
         return std::nullopt;
     }
     const core::Result<std::string> file = core::journalFor(path, backupRoot, false);
@@ -40,12 +40,16 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
     return std::move(change).value();
 }
 
-void showChange(core::DocumentWriter& document, const core::ChangeRecord& change, const char* what)
+constexpr const char* kWillBeRestored = CORE_TEXT("core", "%1: will be restored");
+constexpr const char* kWillBeChanged = CORE_TEXT("core", "%1: will be changed as planned");
+
+/// `what` is a sentence about the file %1.
+void showChange(Session& session, const core::ChangeRecord& change, const char* what)
 {
-    document.line(core::escapeName(change.partitionPath), core::Tone::Strong);
-    document.line("  " + core::changeLine(change));
+    session.document().line(core::escapeName(change.partitionPath), core::Tone::Strong);
+    session.document().line("  " + session.say(core::changeLine(change)));
     for (const std::string& file : change.files) {
-        document.line("  " + core::escapeName(file) + ": " + what);
+        session.document().line("  " + session.say(what, {core::arg::path(file)}));
     }
 }
 
@@ -71,11 +75,11 @@ bool showUnlessRefused(Session& session, const core::ChangeRecord& change, const
     }
     const std::optional<core::Text> reason = outlook ? outlook.value().*objection : std::nullopt;
     if (!reason) {
-        showChange(session.document(), change, what);
+        showChange(session, change, what);
     } else if (dryRun) {
-        session.document().line("This would be refused. " + core::english(*reason), core::Tone::Strong);
+        session.print(CORE_TEXT("core", "This would be refused. %1"), {core::arg::text(*reason)}, core::Tone::Strong);
     } else {
-        session.fail({core::Errc::Refused, core::english(*reason)});
+        session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(*reason)}));
     }
     return !reason;
 }
@@ -100,7 +104,7 @@ std::vector<core::ChangeRecord> historyOf(Session& session, const OpenedPath& pa
     if (!input || input.value().match != core::Opened::Match::Below) {
         return changes;
     }
-    session.note(core::english(input.value().takenAs));
+    session.note(input.value().takenAs);
     for (const core::LogDirSet::Member& member : core::logDirsIn(input.value().directory)) {
         for (core::ChangeRecord& change : core::changesOf(member.directory->diskPath().value_or(top), backupRoot)) {
             if (std::ranges::count(changes, change.journal, &core::ChangeRecord::journal) == 0) {
@@ -120,19 +124,24 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
         return core::journalPathIn(core::realPath(core::parentPath(each.journal)).value_or("")) == wanted;
     });
     if (change == changes.end()) {
-        session.fail({core::Errc::Refused, core::escapeName(session.arguments().drop) +
-                                               " is not the journal of a change to this directory"});
+        session.fail(core::makeError(core::Errc::Refused,
+                                     CORE_TEXT("core", "%1 is not the journal of a change to this directory"),
+                                     {core::arg::path(session.arguments().drop)}));
         return;
     }
     if (change->state == core::ChangeRecord::State::Unreadable) {
-        session.fail({core::Errc::Refused, "cannot read " + core::escapeName(change->journal) +
-                                               ", so its backups may be the only copy of the original files. Delete "
-                                               "its directory yourself if you no longer need them"});
+        session.fail(
+            core::makeError(core::Errc::Refused,
+                            CORE_TEXT("core", "cannot read %1, so its backups may be the only copy of the original "
+                                              "files. Delete its directory yourself if you no longer need them"),
+                            {core::arg::path(change->journal)}));
         return;
     }
     writeMember(session, "plan", *change);
-    showChange(session.document(), *change, "its backup will be deleted, so the change can no longer be undone");
-    if (!mayChange(session, "Delete the backup, " + std::to_string(change->backupBytes) + " bytes?")) {
+    showChange(session, *change,
+               CORE_TEXT("core", "%1: its backup will be deleted, so the change can no longer be undone"));
+    if (!mayChange(session, session.say(CORE_TEXT("core", "Delete the backup, %1?"),
+                                        {core::arg::fileSize(change->backupBytes)}))) {
         return;
     }
     const core::Result<core::ChangeRecord> dropped = core::dropChange(wanted);
@@ -141,7 +150,7 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
         return;
     }
     writeMember(session, "dropped", dropped.value());
-    session.document().line("Deleted.");
+    session.print(CORE_TEXT("core", "Deleted."));
 }
 
 } // namespace
@@ -154,19 +163,19 @@ void runUndo(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Undone) {
-        session.fail({core::Errc::Refused, "the change has already been undone"});
+        session.fail(core::makeError(core::Errc::Refused, CORE_TEXT("core", "the change has already been undone")));
         return;
     }
     writeMember(session, "plan", *change);
-    if (!showUnlessRefused(session, *change, "will be restored", &core::ChangeOutlook::undo)) {
+    if (!showUnlessRefused(session, *change, kWillBeRestored, &core::ChangeOutlook::undo)) {
         return;
     }
     std::size_t files = change->files.size();
     for (const core::ChangeRecord& other : core::companionsOf(change->journal)) {
-        showChange(session.document(), other, "will be restored");
+        showChange(session, other, kWillBeRestored);
         files += other.files.size();
     }
-    if (!mayChange(session, "Restore " + std::to_string(files) + (files == 1 ? " file?" : " files?"))) {
+    if (!mayChange(session, session.say(CORE_TEXT("core", "Restore %1?"), {fileCount(files)}))) {
         return;
     }
     const Changing changing(session);
@@ -177,9 +186,10 @@ void runUndo(Session& session)
         return;
     }
     writeMember(session, "undone", undone.value());
-    session.document().line("The change was undone.");
+    session.print(CORE_TEXT("core", "The change was undone."));
     if (const auto earlier = core::lastChange(session.arguments().paths.front(), backupRoot)) {
-        session.document().line("An earlier change is still in effect: " + core::changeLine(*earlier));
+        session.print(CORE_TEXT("core", "An earlier change is still in effect: %1"),
+                      {core::arg::text(core::changeLine(*earlier))});
     }
 }
 
@@ -191,17 +201,19 @@ void runResume(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Done) {
-        session.fail({core::Errc::Refused, "the last change was not interrupted, so there is nothing to resume"});
+        session.fail(
+            core::makeError(core::Errc::Refused,
+                            CORE_TEXT("core", "the last change was not interrupted, so there is nothing to resume")));
         return;
     }
     writeMember(session, "plan", *change);
-    if (!showUnlessRefused(session, *change, "will be changed as planned", &core::ChangeOutlook::resume)) {
+    if (!showUnlessRefused(session, *change, kWillBeChanged, &core::ChangeOutlook::resume)) {
         return;
     }
     for (const core::ChangeRecord& other : core::companionsOf(change->journal)) {
-        showChange(session.document(), other, "will be changed as planned");
+        showChange(session, other, kWillBeChanged);
     }
-    if (!mayChange(session, "Resume the interrupted change?")) {
+    if (!mayChange(session, session.say(CORE_TEXT("core", "Resume the interrupted change?")))) {
         return;
     }
     const Changing changing(session);
@@ -212,14 +224,15 @@ void runResume(Session& session)
         return;
     }
     writeMember(session, "resumed", resumed.value());
-    const std::string revert = "To revert: seglens undo " + core::shellPath(resumed.value().journal);
+    const std::string revert = "seglens undo " + core::shellPath(resumed.value().journal);
     if (resumed.value().mayLackBrokers) {
-        session.document().line("Completed in " + core::escapeName(resumed.value().partitionPath) + ". " + revert);
-        session.document().line("An earlier version began this change, and did not record the brokers that it had not "
-                                "reached. Run the same " +
-                                resumed.value().verb + " again before any broker starts.");
+        session.print(CORE_TEXT("core", "Completed in %1. To revert: %2"),
+                      {core::arg::path(resumed.value().partitionPath), core::arg::name(revert)});
+        session.print(CORE_TEXT("core", "An earlier version began this change, and did not record the brokers that it "
+                                        "had not reached. Run the same %1 again before any broker starts."),
+                      {core::arg::name(resumed.value().verb)});
     } else {
-        session.document().line("Completed as planned. " + revert);
+        session.print(CORE_TEXT("core", "Completed as planned. To revert: %1"), {core::arg::name(revert)});
     }
 }
 
@@ -243,14 +256,15 @@ void runHistory(Session& session)
     document.beginRows("rows");
     for (const core::ChangeRecord& change : changes) {
         document.object([&](core::JsonWriter& json) { core::writeChange(json, change); });
-        document.line(core::changeLine(change));
+        session.print(core::changeLine(change));
     }
     document.endRows();
     if (!core::realPath(backupRoot)) {
-        document.line("The backup folder " + core::escapeName(backupRoot) +
-                      " does not exist: nothing was changed yet, or it was moved. --backup names another.");
+        session.print(CORE_TEXT("core", "The backup folder %1 does not exist: nothing was changed yet, or it was "
+                                        "moved. --backup names another."),
+                      {core::arg::path(backupRoot)});
     } else if (changes.empty()) {
-        document.line("No changes are recorded in " + core::escapeName(backupRoot) + ".");
+        session.print(CORE_TEXT("core", "No changes are recorded in %1."), {core::arg::path(backupRoot)});
     }
 }
 

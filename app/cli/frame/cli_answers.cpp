@@ -1,6 +1,5 @@
 #include "app/cli/frame/cli_answers.h"
 
-#include "core/report/sheets/sheet_text.h"
 #include "core/report/text/readable.h"
 
 namespace app {
@@ -18,7 +17,10 @@ void answerForEachPartition(Session& session, const std::function<std::optional<
             ++empty;
         } else if (sheet) {
             sheet->subject = target.heading();
-            document.rows((shown++ > 0 ? "\n" : "") + core::sheetText(*sheet, document.colour(), "--limit lists more"));
+            if (shown++ > 0) {
+                document.line();
+            }
+            session.print(std::move(*sheet), CORE_TEXT("core", "--limit lists more"));
             document.flush();
         }
         return !session.mustEnd();
@@ -34,10 +36,10 @@ void noteEmptyPartitions(Session& session, std::uint64_t count)
 {
     if (count > 0) {
         session.document().line();
-        session.document().line(
-            core::readable(core::cell::counted({"%n empty partitions are not listed; --json lists them.",
-                                                "%n empty partition is not listed; --json lists it."},
-                                               count)));
+        session.document().line(session.wording(core::readable)(
+            core::cell::counted({CORE_TEXT_N("core", "%n empty partitions are not listed; --json lists them."),
+                                 "%n empty partition is not listed; --json lists it."},
+                                count)));
     }
 }
 

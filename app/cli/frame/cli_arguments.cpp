@@ -17,6 +17,22 @@ namespace app {
 
 namespace {
 
+/// Put before each word that follows "--", so that CLI11 takes it for a path. No real argument contains it.
+constexpr char kOperandMark = '\0';
+
+core::Text problem(const char* english, const std::string& name, const std::string& other = {})
+{
+    return core::sentence(english, {core::arg::name(name), core::arg::name(other)});
+}
+
+ParsedArguments usageFailure(const core::Text& what, const CommandSpec* command, const Wording& say)
+{
+    const std::string help = command == nullptr ? "seglens --help" : fmt::format("seglens {} --help", command->name);
+    const core::Text text =
+        core::sentence(CORE_TEXT("core", "%1 (see %2)"), {core::arg::text(what), core::arg::name(help)});
+    return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
+}
+
 template <class T>
 struct ValueOf {
     using Type = T;
@@ -29,22 +45,25 @@ struct ValueOf<std::optional<T>> {
 /// Puts a decimal number into the form that CLI11 reads as such: it takes 010 for 8, and what is too large for the
 /// largest number there is. The answer is what is wrong, if anything is.
 template <class T>
-std::string readNumber(std::string& text)
+core::Text readNumber(std::string& text)
 {
     text = core::plainDecimal(text);
     T number = 0;
     const bool below = std::is_unsigned_v<T> && text.starts_with('-');
     const char* const begin = text.data() + (below ? 1 : 0);
     const char* const end = text.data() + text.size();
-    const auto [stop, problem] = std::from_chars(begin, end, number);
-    if (stop != end || problem == std::errc::invalid_argument) {
-        return (text.empty() ? "an empty value" : text) + " is not an integer";
+    const auto [stop, error] = std::from_chars(begin, end, number);
+    if (stop != end || error == std::errc::invalid_argument) {
+        return problem(text.empty() ? CORE_TEXT("core", "an empty value is not an integer")
+                                    : CORE_TEXT("core", "%1 is not an integer"),
+                       text);
     }
     if (below) {
-        return text + " must not be negative";
+        return problem(CORE_TEXT("core", "%1 must not be negative"), text);
     }
-    if (problem != std::errc{}) {
-        return text + " is too " + (text.starts_with('-') ? "small" : "large");
+    if (error != std::errc{}) {
+        return problem(
+            text.starts_with('-') ? CORE_TEXT("core", "%1 is too small") : CORE_TEXT("core", "%1 is too large"), text);
     }
     text = std::to_string(number);
     return {};
@@ -67,19 +86,40 @@ const OptionSpec* optionNamed(const CommandSpec& command, const std::string& wor
     return option == command.options.end() ? nullptr : &*option;
 }
 
+/// Whether a word that stands in place of a value is rather an option.
+bool isMisplacedOption(const CommandSpec& command, const OptionSpec& owner, const std::string& word)
+{
+    if (word == "--help" || word == "-h" || word.starts_with("--")) {
+        // Text may begin with dashes; a path that does is more likely a mistyped option.
+        return owner.path || word == "--help" || word == "-h" || optionNamed(command, word) != nullptr;
+    }
+    // A key or a note may well be "-n", but a command that changes files must not lose its dry run.
+    const auto isLetter = [&command](char c) { return optionNamed(command, {'-', c}) != nullptr; };
+    return word.size() > 1 && word.front() == '-' && std::ranges::all_of(word.substr(1), isLetter) &&
+           (owner.path || word == "-o" || optionNamed(command, "--dry-run") != nullptr);
+}
+
 /// CLI11 takes any word for the value of an option, so an unset shell variable would turn `--backup $DIR --dry-run`
 /// into a real change. Returns what is wrong, if anything is. Also splits "--name=", for which CLI11 takes the next
-/// word.
-std::string checkValues(const CommandSpec& command, std::vector<std::string>& args)
+/// word, and marks the words after "--", where CLI11 would return to the options of the program.
+core::Text checkValues(const CommandSpec& command, std::vector<std::string>& args)
 {
     const auto first = static_cast<std::size_t>(std::ranges::find(args, command.name) - args.begin());
     bool onlyPaths = false;
     for (std::size_t i = first + 1; i < args.size(); ++i) {
         if (args[i].empty()) {
-            return std::string(command.positional) + ": the name is empty";
+            return problem(CORE_TEXT("core", "%1: the name is empty"), command.positional);
         }
-        onlyPaths = onlyPaths || args[i] == "--";
-        const OptionSpec* const option = onlyPaths ? nullptr : optionNamed(command, args[i]);
+        if (onlyPaths) {
+            args[i].insert(0, 1, kOperandMark);
+            continue;
+        }
+        if (args[i] == "--") {
+            onlyPaths = true;
+            args.erase(args.begin() + static_cast<std::ptrdiff_t>(i--));
+            continue;
+        }
+        const OptionSpec* const option = optionNamed(command, args[i]);
         if (option == nullptr || option->isFlag()) {
             continue;
         }
@@ -93,13 +133,12 @@ std::string checkValues(const CommandSpec& command, std::vector<std::string>& ar
         }
         const std::string& value = args[i];
         if (option->path && value.empty()) {
-            return name + " requires a path, but its value is empty";
+            return problem(CORE_TEXT("core", "%1 requires a path, but its value is empty"), name);
         }
-        // Text may begin with dashes; a path that does is more likely a mistyped option.
-        if (optionNamed(command, value) != nullptr || value == "--help" || value == "-h" ||
-            (option->path && value.starts_with("--"))) {
-            return fmt::format("{0} requires a value, but is followed by {1}; if that is the value, write {0}={1}",
-                               name, value);
+        if (isMisplacedOption(command, *option, value)) {
+            return problem(
+                CORE_TEXT("core", "%1 requires a value, but is followed by %2; if that is the value, write %1=%2"),
+                name, value);
         }
     }
     return {};
@@ -109,17 +148,53 @@ std::string checkValues(const CommandSpec& command, std::vector<std::string>& ar
 std::vector<std::string> withLanguageAfterCommand(std::vector<std::string> args)
 {
     const std::ptrdiff_t lead = args.front() == "--lang" ? 2 : args.front().starts_with("--lang=") ? 1 : 0;
-    if (lead < std::ssize(args) && commandNamed(*(args.begin() + lead)) != nullptr) {
+    if (lead < std::ssize(args) &&
+        (*(args.begin() + lead) == "help" || commandNamed(*(args.begin() + lead)) != nullptr)) {
         std::rotate(args.begin(), args.begin() + lead, args.begin() + lead + 1);
     }
     return args;
 }
 
+/// Help and usage errors need the language before the command line is understood.
+std::string_view languageOfMessages(const std::vector<std::string>& args, std::string_view usual)
+{
+    for (auto word = args.begin(); word != args.end() && *word != "--"; ++word) {
+        if (*word == "--json" || *word == "--jsonl") {
+            return "en";
+        }
+        if (word->starts_with("--lang=")) {
+            usual = std::string_view(*word).substr(word->find('=') + 1);
+        } else if (*word == "--lang" && word + 1 != args.end()) {
+            usual = *(word + 1);
+        }
+    }
+    return usual;
+}
+
+ParsedArguments helpOn(const std::vector<std::string>& args, const Wording& say)
+{
+    const auto topic =
+        std::adjacent_find(args.begin(), args.end(), [](const std::string& before, const std::string& word) {
+            return before != "--lang" && !word.starts_with('-') && word != "help";
+        });
+    if (topic == args.end()) {
+        return {.out = programHelp(std::ranges::count(args, "--all") + std::ranges::count(args, "-a") > 0, say)};
+    }
+    const std::string& name = *(topic + 1);
+    if (const CommandSpec* const command = commandNamed(name)) {
+        return {.out = commandHelp(*command, say)};
+    }
+    const core::Text text = core::sentence(CORE_TEXT("core", "%1 (seglens explain looks up terms)"),
+                                           {core::arg::text(unknownCommandText(name))});
+    return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
+}
+
 class Parser {
 public:
     /// Declaring all options takes longer than a small command runs, so a known `command` is declared alone.
-    explicit Parser(std::string_view command)
-        : app_("", "seglens")
+    Parser(std::string_view command, const Wording& say)
+        : say_(say)
+        , app_("", "seglens")
     {
         app_.set_help_flag("-h,--help", "Print this help and exit");
         app_.set_version_flag("--version", std::string("seglens ") + core::programVersionAndCommit(),
@@ -142,6 +217,9 @@ public:
         } catch (const CLI::ParseError& error) {
             return failure(error, args);
         }
+        for (std::string& path : arguments_.paths) {
+            path.erase(0, path.starts_with(kOperandMark) ? 1 : 0);
+        }
         return {arguments_};
     }
 
@@ -162,15 +240,20 @@ private:
         }
     }
 
+    static std::string namesOf(const OptionSpec& spec)
+    {
+        return (*spec.letter == '\0' ? "--" : fmt::format("-{},--", spec.letter)) + spec.name;
+    }
+
     static void addOption(CLI::App& command, const OptionSpec& spec, bool& target)
     {
-        command.add_flag(std::string("--") + spec.name, target, spec.help);
+        command.add_flag(namesOf(spec), target, spec.help);
     }
 
     template <class T>
-    static void addOption(CLI::App& command, const OptionSpec& spec, std::vector<T>& target)
+    void addOption(CLI::App& command, const OptionSpec& spec, std::vector<T>& target)
     {
-        CLI::Option* const option = command.add_option(std::string("--") + spec.name, target, spec.help);
+        CLI::Option* const option = command.add_option(namesOf(spec), target, spec.help);
         option->type_name(spec.value)->allow_extra_args(false);
         if (spec.list) {
             option->delimiter(',');
@@ -180,28 +263,27 @@ private:
     }
 
     template <class T>
-    static void addOption(CLI::App& command, const OptionSpec& spec, T& target)
+    void addOption(CLI::App& command, const OptionSpec& spec, T& target)
     {
-        const std::string letter = *spec.letter == '\0' ? "" : std::string("-") + spec.letter + ",";
-        CLI::Option* const option = command.add_option(letter + "--" + spec.name, target, spec.help);
+        CLI::Option* const option = command.add_option(namesOf(spec), target, spec.help);
         option->type_name(spec.value)->multi_option_policy(CLI::MultiOptionPolicy::TakeLast)->required(spec.needed);
         takeNumbers<T>(*option);
         restrict(*option, spec);
     }
 
     template <class T>
-    static void takeNumbers(CLI::Option& option)
+    void takeNumbers(CLI::Option& option)
     {
         using Value = typename ValueOf<T>::Type;
         if constexpr (std::is_integral_v<Value>) {
-            option.transform(CLI::Validator([](std::string& text) { return readNumber<Value>(text); }, ""));
+            option.transform(CLI::Validator([this](std::string& text) { return say_(readNumber<Value>(text)); }, ""));
         }
     }
 
-    static void restrict(CLI::Option& option, const OptionSpec& spec)
+    void restrict(CLI::Option& option, const OptionSpec& spec)
     {
         if (!spec.choices.empty()) {
-            option.check([&spec](const std::string& value) {
+            option.check([this, &spec](const std::string& value) {
                 std::string choices;
                 for (const char* const choice : spec.choices) {
                     if (value == choice) {
@@ -209,7 +291,7 @@ private:
                     }
                     choices += (choices.empty() ? "" : ", ") + std::string(choice);
                 }
-                return value + " is not one of " + choices;
+                return say_(problem(CORE_TEXT("core", "%1 is not one of %2"), value, choices));
             });
         }
     }
@@ -221,13 +303,11 @@ private:
         std::ostringstream err;
         if (app_.exit(error, out, err) == 0) { // help or version
             parsed.out = dynamic_cast<const CLI::CallForVersion*>(&error) != nullptr ? out.str()
-                         : chosen() != nullptr                                       ? commandHelp(*chosen())
-                                                                                     : programHelp();
+                         : chosen() != nullptr                                       ? commandHelp(*chosen(), say_)
+                                               : programHelp(std::ranges::count(args, "--all") > 0, say_);
             return parsed;
         }
-        parsed.exitCode = 2;
-        parsed.err = "seglens: " + core::escapeName(words(error, args)) + " (see seglens " + helpFor() + "--help)\n";
-        return parsed;
+        return usageFailure(words(error, args), chosen(), say_);
     }
 
     const CommandSpec* chosen() const
@@ -236,18 +316,18 @@ private:
         return commands.empty() ? nullptr : commandNamed(commands.front()->get_name());
     }
 
-    std::string helpFor() const { return chosen() == nullptr ? std::string() : std::string(chosen()->name) + " "; }
-
-    std::string words(const CLI::ParseError& error, const std::vector<std::string>& args) const
+    core::Text words(const CLI::ParseError& error, const std::vector<std::string>& args) const
     {
         const std::string text = error.what();
         if (chosen() == nullptr) {
             const auto word = std::ranges::find_if(args, [](const std::string& arg) { return !arg.starts_with('-'); });
             const bool isValue = word != args.end() && word != args.begin() && *(word - 1) == "--lang";
-            return word == args.end() || isValue ? std::string("a command is required") : unknownCommandText(*word);
+            return word == args.end() || isValue ? core::sentence(CORE_TEXT("core", "a command is required"))
+                                                 : unknownCommandText(*word);
         }
         if (args.front().starts_with('-')) {
-            return fmt::format("options go after the command: seglens {} {} ...", chosen()->name, args.front());
+            return problem(CORE_TEXT("core", "options go after the command: seglens %1 %2 ..."), chosen()->name,
+                           args.front());
         }
         // A mistyped option is also the reason why a required one is missing.
         for (const std::string& extra : app_.get_subcommands().front()->remaining()) {
@@ -261,45 +341,58 @@ private:
             const OptionSpec* const option = optionNamed(*chosen(), arg);
             if (option != nullptr && option->isFlag() && arg.find('=') != std::string::npos &&
                 text.find(option->name) != std::string::npos) {
-                return std::string("--") + option->name + " takes no value";
+                return problem(CORE_TEXT("core", "--%1 takes no value"), option->name);
             }
         }
         if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr) {
             const std::string name = text.substr(0, text.find(':'));
-            return name + (name.starts_with('-') ? " requires a value" : " can only be given once");
+            return problem(name.starts_with('-') ? CORE_TEXT("core", "%1 requires a value")
+                                                 : CORE_TEXT("core", "%1 can only be given once"),
+                           name);
         }
-        return text;
+        if (const std::size_t end = text.rfind(" is required");
+            dynamic_cast<const CLI::RequiredError*>(&error) != nullptr) {
+            return problem(CORE_TEXT("core", "%1 is required"), text.substr(0, end));
+        }
+        if (const std::vector<std::string> extra = app_.remaining(true);
+            dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && !extra.empty()) {
+            return problem(CORE_TEXT("core", "%1 was not expected"),
+                           extra.front().substr(extra.front().starts_with(kOperandMark) ? 1 : 0));
+        }
+        return problem("%1", text);
     }
 
+    const Wording& say_;
     CLI::App app_;
     Arguments arguments_;
 };
 
 } // namespace
 
-ParsedArguments parseArguments(const std::vector<std::string>& args)
+ParsedArguments parseArguments(const std::vector<std::string>& args, std::string_view usualLanguage)
 {
+    const Wording say = wordingOf(languageOfMessages(args, usualLanguage));
     if (args.empty()) {
-        return {.exitCode = 2, .out = programHelp()};
-    }
-    if (args.front() == "help") {
-        const bool general = args.size() == 1 || args[1] == "help" || args[1].starts_with('-');
-        const CommandSpec* const topic = general ? nullptr : commandNamed(args[1]);
-        if (!general && topic == nullptr) {
-            return {.exitCode = 2,
-                    .err = "seglens: " + core::escapeName(unknownCommandText(args[1])) +
-                           " (seglens explain looks up terms)\n"};
-        }
-        return {.out = general ? programHelp() : commandHelp(*topic)};
+        return {.exitCode = 2, .out = programHelp(false, say)};
     }
     std::vector<std::string> words = withLanguageAfterCommand(args);
+    if (words.front() == "help") {
+        return helpOn(words, say);
+    }
     const auto word = std::ranges::find_if(words, [](const std::string& arg) { return !arg.starts_with('-'); });
     const CommandSpec* const command = word == words.end() ? nullptr : commandNamed(*word);
-    if (const std::string problem = command == nullptr ? "" : checkValues(*command, words); !problem.empty()) {
-        return {.exitCode = 2,
-                .err = "seglens: " + core::escapeName(problem) + " (see seglens " + command->name + " --help)\n"};
+    if (const core::Text slip = command == nullptr ? core::Text() : checkValues(*command, words); !slip.empty()) {
+        return usageFailure(slip, command, say);
     }
-    return Parser(words.front()).parse(words);
+    if (words == std::vector<std::string>{"-v"}) {
+        words = {"--version"};
+    }
+    ParsedArguments parsed = Parser(words.front(), say).parse(words);
+    if (std::optional<Arguments>& given = parsed.arguments;
+        given && given->reportLanguage.empty() && !given->json && !given->jsonl) {
+        given->reportLanguage = usualLanguage;
+    }
+    return parsed;
 }
 
 } // namespace app

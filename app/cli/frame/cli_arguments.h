@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace app {
@@ -105,6 +106,7 @@ struct Arguments {
     std::string copyOf = {};
     std::string handout = {};
     std::optional<std::uint64_t> exercise = {};
+    bool noAnswers = false;
     bool answer = false;
     std::string drop = {};
 };
@@ -117,6 +119,7 @@ struct ParsedArguments {
     std::string err = {}; // one sentence on what is wrong
 };
 
-ParsedArguments parseArguments(const std::vector<std::string>& args);
+/// `usualLanguage` applies without --lang.
+ParsedArguments parseArguments(const std::vector<std::string>& args, std::string_view usualLanguage = "en");
 
 } // namespace app

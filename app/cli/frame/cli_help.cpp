@@ -1,13 +1,13 @@
 #include "app/cli/frame/cli_help.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <numeric>
 
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
+#include "core/io/path_status.h"
 #include "core/report/tables/answer_text.h"
 
 namespace app {
@@ -17,14 +17,19 @@ namespace {
 constexpr std::size_t kHelpWidth = 100;
 constexpr std::size_t kOptionColumn = 30;
 
-constexpr const char* kDiagnose = "Diagnose";
-constexpr const char* kRepair = "Repair (stop the broker first; each shows its plan and asks)";
-constexpr const char* kInspect = "Inspect";
-constexpr const char* kOperate = "Operate";
-constexpr const char* kLearn = "Learn";
+constexpr const char* kDiagnose = CORE_TEXT("core", "Diagnose");
+constexpr const char* kRepair = CORE_TEXT("core", "Repair (stop the broker first; each shows its plan and asks)");
+constexpr const char* kSpecial = CORE_TEXT("core", "Special repairs (for one job each; check says when you need one)");
+constexpr const char* kInspect = CORE_TEXT("core", "Inspect");
+constexpr const char* kOperate = CORE_TEXT("core", "Operate");
+constexpr const char* kLearn = CORE_TEXT("core", "Learn");
 
-constexpr const char* kOnlyReads = "Only reads, so it cannot lose records. The broker may be running.";
-constexpr const char* kWritesOutput = "Writes only its output, so it cannot lose records. The broker may be running.";
+constexpr const char* kOnlyReads =
+    CORE_TEXT("core", "Only reads, so it cannot lose records. The broker may be running.");
+constexpr const char* kWritesOutput =
+    CORE_TEXT("core", "Writes only its output, so it cannot lose records. The broker may be running.");
+
+constexpr const char* kDidYouMean = CORE_TEXT("core", "%1; did you mean %2?");
 
 /// In the order of the overview.
 constexpr CommandGuide kGuides[] = {
@@ -36,36 +41,48 @@ constexpr CommandGuide kGuides[] = {
     {"scrub", kDiagnose, "/var/lib/kafka/orders-0 -o for-support", kWritesOutput, "-o DIR"},
 
     {"repair", kRepair, "/var/lib/kafka --dry-run\nbroker-1 broker-2 broker-3",
-     "Can lose records: a repair may remove corrupt data, and its plan then lists the offsets as lost. With "
-     "--lossless it loses none. seglens undo reverts it."},
-    {"rebuild", kRepair, "/var/lib/kafka/orders-0 --dry-run",
-     "Cannot lose records: it does not change .log files. seglens undo reverts it."},
-    {"clean", kRepair, "/var/lib/kafka --dry-run",
-     "Cannot lose records that the broker serves: it removes only leftover files. seglens undo reverts it."},
-    {"salvage", kRepair, "/var/lib/kafka/orders-0 -o salvaged",
-     "Leaves PATH unchanged. The copy lacks the corrupt records, and the plan lists them as lost. seglens place puts "
-     "the copy into service.",
-     "-o DIR"},
-    {"place", kRepair, "salvaged /var/lib/kafka/orders-0 --dry-run",
-     "Can lose records: the broker no longer sees what the copy lacks. seglens undo reverts it."},
-    {"truncate", kRepair, "/var/lib/kafka/orders-0 --to-offset 1700 --dry-run",
-     "Loses records: all from that offset on. seglens undo reverts it.", "--to-offset O"},
-    {"recover", kRepair, "/var/lib/kafka --dry-run",
-     "Can lose records: like the broker, it discards the first corrupt batch that it reads and everything after it, "
-     "intact or not. Try seglens repair first. seglens undo reverts it."},
+     CORE_TEXT("core",
+               "Can lose records: a repair may remove corrupt data, and its plan then lists the offsets as lost. With "
+               "--lossless it loses none. seglens undo reverts it.")},
     {"undo", kRepair, "/var/lib/kafka/orders-0",
-     "Restores the state before the change, so records that the change brought back are missing again. It refuses "
-     "if the files have changed since."},
-    {"resume", kRepair, "/var/lib/kafka/orders-0", "Can lose the records that the interrupted plan listed as lost."},
+     CORE_TEXT(
+         "core",
+         "Restores the state before the change, so records that the change brought back are missing again. It refuses "
+         "if the files have changed since.")},
+    {"resume", kRepair, "/var/lib/kafka/orders-0",
+     CORE_TEXT("core", "Can lose the records that the interrupted plan listed as lost.")},
     {"history", kRepair, "/var/lib/kafka/orders-0",
-     "Cannot lose records unless --drop is given: a dropped backup may hold the only copy of what a change removed."},
+     CORE_TEXT("core", "Cannot lose records unless --drop is given: a dropped backup may hold the only copy of what a "
+                       "change removed.")},
+
+    {"rebuild", kSpecial, "/var/lib/kafka/orders-0 --dry-run",
+     CORE_TEXT("core", "Cannot lose records: it does not change .log files. seglens undo reverts it.")},
+    {"clean", kSpecial, "/var/lib/kafka --dry-run",
+     CORE_TEXT("core",
+               "Cannot lose records that the broker serves: it removes only leftover files. seglens undo reverts it.")},
+    {"salvage", kSpecial, "/var/lib/kafka/orders-0 -o salvaged",
+     CORE_TEXT("core", "Leaves PATH unchanged. The copy lacks the corrupt records, and the plan lists them as lost. "
+                       "seglens place puts "
+                       "the copy into service."),
+     "-o DIR"},
+    {"place", kSpecial, "salvaged /var/lib/kafka/orders-0 --dry-run",
+     CORE_TEXT("core", "Can lose records: the broker no longer sees what the copy lacks. seglens undo reverts it.")},
+    {"truncate", kSpecial, "/var/lib/kafka/orders-0 --to-offset 1700 --dry-run",
+     CORE_TEXT("core", "Loses records: all from that offset on. seglens undo reverts it."), "--to-offset O"},
+    {"recover", kSpecial, "/var/lib/kafka --dry-run",
+     CORE_TEXT("core", "Can lose records: like the broker, it discards the first corrupt batch that it reads and "
+                       "everything after it, "
+                       "intact or not. Try seglens repair first. seglens undo reverts it.")},
 
     {"info", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
-    {"records", kInspect, "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text", kOnlyReads},
-    {"find", kInspect, "/var/lib/kafka/orders-0 --key customer-7 --limit 10\n/var/lib/kafka/orders-0 --offset 1700",
+    {"records", kInspect,
+     "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text\n/var/lib/kafka/orders-0 --key customer-7",
+     kOnlyReads},
+    {"find", kInspect, "/var/lib/kafka/orders-0 --offset 1700 --explain\n/var/lib/kafka/orders-0 --key customer-7",
      kOnlyReads},
     {"batches", kInspect, "/var/lib/kafka/orders-0 --from 1700 --limit 10", kOnlyReads},
     {"groups", kInspect, "/var/lib/kafka", kOnlyReads},
+    {"retention", kInspect, "/var/lib/kafka/orders-0 --config retention.ms=86400000", kOnlyReads},
     {"txns", kInspect, "/var/lib/kafka", kOnlyReads},
     {"producers", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
     {"stats", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
@@ -74,7 +91,6 @@ constexpr CommandGuide kGuides[] = {
     {"dump", kInspect, "--files orders-0/00000000000000000000.log --print-data-log", kOnlyReads},
 
     {"monitor", kOperate, "/var/lib/kafka --watch", kWritesOutput},
-    {"retention", kOperate, "/var/lib/kafka/orders-0 --config retention.ms=86400000", kOnlyReads},
     {"follow", kOperate, "/var/lib/kafka/orders-0", kOnlyReads},
     {"move", kOperate, "/disk1/kafka /disk2/kafka -o plan.json", kWritesOutput},
     {"advise", kOperate, "/var/lib/kafka", kOnlyReads},
@@ -82,12 +98,15 @@ constexpr CommandGuide kGuides[] = {
     {"lab", kLearn, "1\n13 --handout replication.html\n--exercise 7 -o exercise", kWritesOutput},
 };
 
+constexpr std::string_view kFirstCommands[] = {"check", "explain", "report", "repair",    "undo",
+                                               "info",  "records", "groups", "retention", "lab"};
+
 /// What other tools call it.
 constexpr std::pair<std::string_view, const char*> kSynonyms[] = {
     {"diagnose", "check"},    {"doctor", "check"},   {"fsck", "check"},        {"verify", "check"},
     {"validate", "check"},    {"scan", "check"},     {"fix", "repair"},        {"restore", "repair"},
     {"ls", "info"},           {"list", "info"},      {"describe", "info"},     {"cat", "records"},
-    {"consume", "records"},   {"export", "records"}, {"search", "find"},       {"grep", "find"},
+    {"consume", "records"},   {"export", "records"}, {"search", "records"},    {"grep", "records"},
     {"diff", "compare"},      {"tail", "follow"},    {"transactions", "txns"}, {"lag", "groups"},
     {"du", "monitor"},        {"lesson", "lab"},     {"lessons", "lab"},       {"manual", "explain"},
     {"version", "--version"},
@@ -148,6 +167,15 @@ std::vector<std::string> likelyNames(std::string typed, const Specs& specs)
     return names;
 }
 
+core::TextArg eitherOf(const std::vector<std::string>& names, const std::string& prefix)
+{
+    core::TextArg all = core::arg::name(prefix + names.front());
+    for (const std::string& name : std::span(names).subspan(1)) {
+        all = core::arg::text(core::sentence(CORE_TEXT("core", "%1 or %2"), {all, core::arg::name(prefix + name)}));
+    }
+    return all;
+}
+
 } // namespace
 
 const CommandGuide* guideOf(std::string_view command)
@@ -156,69 +184,99 @@ const CommandGuide* guideOf(std::string_view command)
     return found == std::end(kGuides) ? nullptr : found;
 }
 
-std::string programHelp()
+std::string programHelp(bool all, const Wording& say)
 {
     constexpr std::size_t kCommandColumn = 13;
-    std::string text = "Start here. It only reads, and tells you what is wrong and what to do:\n\n"
-                       "  seglens check /var/lib/kafka /var/log/kafka/server.log\n\n"
-                       "Seglens inspects, checks and repairs the files of Apache Kafka brokers. A PATH is a log "
-                       "directory,\na partition, a file or an archive.\n\n"
-                       "Usage: seglens COMMAND PATH... [options]\n";
+    constexpr std::size_t kMoreColumn = 27;
+    const auto said = [&say](const char* english, core::TextArgs args = {}) {
+        return say(core::sentence(english, std::move(args)));
+    };
+    const auto heading = [&said](const char* english) {
+        return '\n' + said(CORE_TEXT("core", "%1:"), {core::arg::words(said(english))}) + '\n';
+    };
+    std::string text =
+        said(CORE_TEXT("core", "Start here. It only reads, and tells you what is wrong and what to do:"));
+    text += "\n\n  seglens check /var/lib/kafka /var/log/kafka/server.log\n\n";
+    text +=
+        wrappedHelp(said(CORE_TEXT("core", "Seglens inspects, checks and repairs the files of Apache Kafka brokers. A "
+                                           "PATH is a log directory, a partition, a file or an archive.")));
+    text += '\n' + said(CORE_TEXT("core", "Usage: %1"), {core::arg::name("seglens COMMAND PATH... [options]")}) + '\n';
     std::string_view group;
     for (const CommandGuide& guide : kGuides) {
+        if (!all && std::ranges::count(kFirstCommands, std::string_view(guide.name)) == 0) {
+            continue;
+        }
         if (std::exchange(group, guide.group) != guide.group) {
-            text += fmt::format("\n{}:\n", group);
+            text += heading(guide.group);
         }
         const auto spec = std::ranges::find(commandSpecs(), std::string_view(guide.name), &CommandSpec::name);
-        text += helpEntry(guide.name, spec->help, kCommandColumn);
+        text += helpEntry(guide.name, said(spec->help), kCommandColumn);
     }
-    return text + "\nMore:\n"
-                  "  seglens help COMMAND     An example, the options, and whether it can lose records\n"
-                  "  seglens explain cases    Six worked cases (中文: add --lang zh_CN)\n"
-                  "  seglens --version\n";
+    text += heading(CORE_TEXT("core", "More"));
+    text += helpEntry("seglens-gui [PATH]",
+                      said(CORE_TEXT("core", "The window, with the timeline, the index charts and the bytes")),
+                      kMoreColumn);
+    text += helpEntry("seglens help COMMAND",
+                      said(CORE_TEXT("core", "An example, the options, and whether it can lose records")), kMoreColumn);
+    if (!all) {
+        text +=
+            helpEntry("seglens help --all",
+                      said(CORE_TEXT("core", "All %1 commands"), {core::arg::count(std::ssize(kGuides))}), kMoreColumn);
+    }
+    text += helpEntry("seglens explain cases", said(CORE_TEXT("core", "Six worked cases (中文: add --lang zh_CN)")),
+                      kMoreColumn);
+    return text + "  seglens --version\n";
 }
 
-std::string commandHelp(const CommandSpec& command)
+std::string commandHelp(const CommandSpec& command, const Wording& say)
 {
+    const auto said = [&say](const char* english, core::TextArgs args = {}) {
+        return say(core::sentence(english, std::move(args)));
+    };
     const CommandGuide* const known = guideOf(command.name);
     const CommandGuide guide = known != nullptr ? *known : CommandGuide{};
     const bool fixed = command.single || std::string_view(command.positional).find(' ') != std::string_view::npos;
     const std::string operand = std::string(command.positional) + (fixed || !command.positionalNeeded ? "" : "...");
+    const std::string usage = fmt::format("seglens {} {} {}{}[options]", command.name,
+                                          command.positionalNeeded ? operand : "[" + operand + "]", guide.required,
+                                          *guide.required == '\0' ? "" : " ");
     std::string text =
-        fmt::format("{}.\n\n{}\nUsage: seglens {} {} {}{}[options]\n\nExample:\n", command.help,
-                    wrappedHelp(guide.effect), command.name, command.positionalNeeded ? operand : "[" + operand + "]",
-                    guide.required, *guide.required == '\0' ? "" : " ");
+        fmt::format("{}\n\n{}\n{}\n\n{}\n", said(CORE_TEXT("core", "%1."), {core::arg::words(said(command.help))}),
+                    wrappedHelp(said(guide.effect)), said(CORE_TEXT("core", "Usage: %1"), {core::arg::name(usage)}),
+                    said(CORE_TEXT("core", "Example:")));
     for (const std::string_view example : core::piecesOf(guide.example, "\n")) {
         text += fmt::format("  seglens {} {}\n", command.name, example);
     }
-    text += "\nArguments:\n" + helpEntry(command.positional, command.positionalHelp, kOptionColumn);
+    text += '\n' + said(CORE_TEXT("core", "Arguments:")) + '\n';
+    text += helpEntry(command.positional, said(command.positionalHelp), kOptionColumn);
     for (const OptionSpec& option : command.options) {
         const std::string letter = *option.letter == '\0' ? "" : fmt::format("-{},", option.letter);
         text += helpEntry(fmt::format("{}--{}{}{}", letter, option.name, option.isFlag() ? "" : " ", option.value),
-                          option.help, kOptionColumn);
+                          said(option.help), kOptionColumn);
     }
-    return text + helpEntry("-h,--help", "Print this help and exit", kOptionColumn);
+    return text + helpEntry("-h,--help", said(CORE_TEXT("core", "Print this help and exit")), kOptionColumn);
 }
 
-std::string unknownCommandText(const std::string& word)
+core::Text unknownCommandText(const std::string& word)
 {
     std::vector<std::string> names = likelyNames(word, commandSpecs());
     const auto* const synonym = std::ranges::find(kSynonyms, word, [](const auto& each) { return each.first; });
-    if (std::error_code ignored; synonym != std::end(kSynonyms)) {
+    if (synonym != std::end(kSynonyms)) {
         names = {synonym->second};
-    } else if (names.empty() && std::filesystem::exists(word, ignored)) {
+    } else if (names.empty() && core::statusOf(word)) {
         names = {"seglens check " + core::shellPath(word)};
     }
-    return "unknown command " + word +
-           (names.empty() ? "" : fmt::format("; did you mean {}?", fmt::join(names, " or ")));
+    const core::Text text = core::sentence(CORE_TEXT("core", "unknown command %1"), {core::arg::name(word)});
+    return names.empty() ? text : core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "")});
 }
 
-std::string unknownOptionText(const CommandSpec& command, const std::string& word)
+core::Text unknownOptionText(const CommandSpec& command, const std::string& word)
 {
     constexpr std::size_t kMostOwners = 4;
     const std::string typed = word.substr(0, word.find('='));
     const std::string name = typed.substr(std::min(typed.find_first_not_of('-'), typed.size()));
-    const std::string text = fmt::format("{} has no option {}", command.name, typed);
+    const core::Text text = core::sentence(CORE_TEXT("core", "%1 has no option %2"),
+                                           {core::arg::name(command.name), core::arg::name(typed)});
     std::vector<std::string_view> owners;
     for (const CommandSpec& other : commandSpecs()) {
         if (&other != &command && std::ranges::count(other.options, std::string_view(name), &OptionSpec::name) > 0) {
@@ -226,11 +284,12 @@ std::string unknownOptionText(const CommandSpec& command, const std::string& wor
         }
     }
     if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty()) {
-        return fmt::format("{}; did you mean --{}?", text, fmt::join(names, " or --"));
+        return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
     }
     return owners.empty() || owners.size() > kMostOwners
                ? text
-               : fmt::format("{}; it belongs to {}", text, fmt::join(owners, ", "));
+               : core::sentence(CORE_TEXT("core", "%1; it belongs to %2"),
+                                {core::arg::text(text), core::arg::name(fmt::format("{}", fmt::join(owners, ", ")))});
 }
 
 } // namespace app

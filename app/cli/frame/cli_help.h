@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "app/cli/frame/cli_language.h"
 #include "app/cli/frame/cli_options.h"
 
 namespace app {
@@ -19,11 +20,12 @@ struct CommandGuide {
 /// Null for a name that is no command.
 const CommandGuide* guideOf(std::string_view command);
 
-std::string programHelp();
-std::string commandHelp(const CommandSpec& command);
+/// Without `all`, only the commands that a newcomer needs.
+std::string programHelp(bool all, const Wording& say);
+std::string commandHelp(const CommandSpec& command, const Wording& say);
 
 /// "unknown command chekc; did you mean check?"
-std::string unknownCommandText(const std::string& word);
-std::string unknownOptionText(const CommandSpec& command, const std::string& word);
+core::Text unknownCommandText(const std::string& word);
+core::Text unknownOptionText(const CommandSpec& command, const std::string& word);
 
 } // namespace app

@@ -12,7 +12,7 @@ using namespace option_groups;
 CommandSpec infoSpec()
 {
     return {.name = "info",
-            .help = "Summarize a directory or file without scanning the logs",
+            .help = CORE_TEXT("core", "Show partitions, segments and offsets at once, without reading the records"),
             .positionalHelp = kPathHelp,
             .options = output()};
 }
@@ -20,35 +20,59 @@ CommandSpec infoSpec()
 CommandSpec batchesSpec()
 {
     return {.name = "batches",
-            .help = "List record batches with their headers, and any corrupt ranges",
+            .help = CORE_TEXT("core", "List record batches with their headers, and any corrupt ranges"),
             .positionalHelp = kPathHelp,
-            .options = joined({range(), limit("Print at most N rows"), output(), threads()})};
+            .options = joined({range(), limit(CORE_TEXT("core", "Print at most N rows")), output(), threads()})};
 }
 
-Options readCommitted()
+Options searching()
 {
-    return {{.name = "read-committed",
-             .target = &Arguments::readCommitted,
-             .help = "Only the records that a read_committed consumer receives"}};
+    return {
+        {.name = "key",
+         .value = "TEXT",
+         .target = &Arguments::key,
+         .help = CORE_TEXT(
+             "core", "Records with exactly this key; in internal topics, the records of a group, member, topic or "
+                     "transactional id")},
+        {.name = "bytes",
+         .value = "HEX",
+         .target = &Arguments::bytes,
+         .help = CORE_TEXT("core", "Records whose key, value or headers contain these bytes")},
+        {.name = "producer",
+         .value = "ID",
+         .target = &Arguments::producer,
+         .help = CORE_TEXT("core", "Batches of this producer id")},
+        {"filter", "EXPR", &Arguments::filter,
+         CORE_TEXT("core", "Records that match a filter, such as 'value contains refund and lz4'")},
+        {.name = "read-committed",
+         .target = &Arguments::readCommitted,
+         .help = CORE_TEXT("core", "Only the records that a read_committed consumer receives")},
+    };
 }
 
 CommandSpec recordsSpec()
 {
+    const Options own = {
+        {"offset", "O", &Arguments::offset, CORE_TEXT("core", "Only the record with offset O")},
+        {"timestamp", "T", &Arguments::timestamp,
+         CORE_TEXT("core", "Start at the first record at or after T: ms since 1970, or ISO 8601")},
+    };
     return {.name = "records",
-            .help = "List records, decoding those of internal topics",
+            .help = CORE_TEXT("core", "List records: all, or by offset, time, key, content or producer"),
             .positionalHelp = kPathHelp,
-            .options = joined(
-                {range(), readCommitted(), limit("Print at most N rows"), decodedPayload(), output(), threads()})};
+            .options = joined({range(), own, searching(), limit(CORE_TEXT("core", "Print at most N rows")),
+                               decodedPayload(), output(), threads()})};
 }
 
 CommandSpec indexSpec()
 {
     return {.name = "index",
-            .help = "List the entries of an index file, snapshot, checkpoint or other small file",
+            .help = CORE_TEXT("core", "List the entries of an index file, snapshot, checkpoint or other small file"),
             .positional = "FILE",
-            .positionalHelp = "An index file, a producer snapshot, a checkpoint or another small file",
+            .positionalHelp =
+                CORE_TEXT("core", "An index file, a producer snapshot, a checkpoint or another small file"),
             .single = true,
-            .options = joined({limit("Print at most N entries"), output()})};
+            .options = joined({limit(CORE_TEXT("core", "Print at most N entries")), output()})};
 }
 
 CommandSpec fieldsSpec()
@@ -57,18 +81,22 @@ CommandSpec fieldsSpec()
         {.name = "at",
          .value = "POS",
          .target = &Arguments::at,
-         .help = "Only the batch or entry that contains position POS"},
-        {.name = "record", .value = "N", .target = &Arguments::record, .help = "Only record N (from 0) of that batch"},
+         .help = CORE_TEXT("core", "Only the batch or entry that contains position POS")},
+        {.name = "record",
+         .value = "N",
+         .target = &Arguments::record,
+         .help = CORE_TEXT("core", "Only record N (from 0) of that batch")},
         {.name = "decompressed",
          .target = &Arguments::decompressed,
-         .help = "Show the decompressed batch; positions are relative to the decompressed data"},
+         .help = CORE_TEXT("core", "Show the decompressed batch; positions are relative to the decompressed data")},
     };
     return {.name = "fields",
-            .help = "Decode a file field by field, with positions and raw bytes",
+            .help = CORE_TEXT("core", "Decode a file field by field, with positions and raw bytes"),
             .positional = "FILE",
-            .positionalHelp = "A file from a partition directory or log directory",
+            .positionalHelp = CORE_TEXT("core", "A file from a partition directory or log directory"),
             .single = true,
-            .options = joined({own, limit("Show at most N batches, entries or records"), decodedPayload(), output()})};
+            .options = joined({own, limit(CORE_TEXT("core", "Show at most N batches, entries or records")),
+                               decodedPayload(), output()})};
 }
 
 CommandSpec findSpec()
@@ -77,62 +105,54 @@ CommandSpec findSpec()
         {.name = "offset",
          .value = "O",
          .target = &Arguments::offset,
-         .help = "The record with offset O, or the first after it"},
+         .help = CORE_TEXT("core", "The record with offset O, or the first after it")},
         {.name = "timestamp",
          .value = "T",
          .target = &Arguments::timestamp,
-         .help = "The first record at or after T: ms since 1970, or ISO 8601 such as 2023-11-14T22:13:20Z"},
-        {.name = "key",
-         .value = "TEXT",
-         .target = &Arguments::key,
-         .help = "Records with exactly this key; in internal topics, the records of a group, member, topic or "
-                 "transactional id"},
-        {.name = "bytes",
-         .value = "HEX",
-         .target = &Arguments::bytes,
-         .help = "Records whose key, value or headers contain these bytes"},
-        {.name = "producer", .value = "ID", .target = &Arguments::producer, .help = "Batches of this producer id"},
+         .help = CORE_TEXT("core",
+                           "The first record at or after T: ms since 1970, or ISO 8601 such as 2023-11-14T22:13:20Z")},
         {.name = "explain",
          .target = &Arguments::explain,
-         .help = "Show each step of the broker's offset or timestamp lookup"},
-        {"filter", "EXPR", &Arguments::filter,
-         "Find records that match a filter, such as 'value contains refund and lz4'"},
+         .help = CORE_TEXT("core", "Show each step of the broker's offset or timestamp lookup")},
     };
     return {.name = "find",
-            .help = "Find records by offset, timestamp, key, bytes or producer id",
+            .help = CORE_TEXT("core", "Show where a record is stored, and how the broker looks it up"),
             .positionalHelp = kPathHelp,
-            .options = joined({own, readCommitted(), limit("List up to N matches, not just the first"),
+            .options = joined({own, searching(), limit(CORE_TEXT("core", "List up to N matches, not just the first")),
                                decodedPayload(), output(), threads()})};
 }
 
 CommandSpec followSpec()
 {
-    const Options own = {{"from", "O", &Arguments::from, "Start at offset O (default: the log end offset)"}};
+    const Options own = {
+        {"from", "O", &Arguments::from, CORE_TEXT("core", "Start at offset O (default: the log end offset)")}};
     return {.name = "follow",
-            .help = "Print new batches, rolls and truncations as they happen",
-            .positionalHelp = "A partition directory",
+            .help = CORE_TEXT("core", "Print new batches, rolls and truncations as they happen"),
+            .positionalHelp = CORE_TEXT("core", "A partition directory"),
             .single = true,
-            .options = joined({own, limit("Exit after N batches"), output()})};
+            .options = joined({own, limit(CORE_TEXT("core", "Exit after N batches")), output()})};
 }
 
 CommandSpec statsSpec()
 {
     return {.name = "stats",
-            .help = "Show sizes, counts, rates, keys, compression and index density",
+            .help = CORE_TEXT("core", "Read all records, and show their counts, sizes, rates, keys and compression"),
             .positionalHelp = kPathHelp,
-            .options = joined({config(), limit("List the N largest batches and records (default: 5, at most 100)"),
-                               output(), threads()})};
+            .options = joined(
+                {config(), limit(CORE_TEXT("core", "List the N largest batches and records (default: 5, at most 100)")),
+                 output(), threads()})};
 }
 
 CommandSpec explainSpec()
 {
     return {.name = "explain",
-            .help = "Explain a log message, finding, file, field, setting or term",
+            .help = CORE_TEXT("core", "Explain a log message, finding, file, field, setting or term"),
             .positional = "WHAT PATH",
-            .positionalHelp = "A name, a quoted log line, log files or - (default: the manual's contents), and "
-                              "optionally the directory to check",
+            .positionalHelp =
+                CORE_TEXT("core", "A name, a quoted log line, log files or - (default: the manual's contents), and "
+                                  "optionally the directory to check"),
             .positionalNeeded = false,
-            .options = joined({fileNow(), release(), config(), language(), output(), threads()})};
+            .options = joined({fileNow(), release(), config(), output(), threads()})};
 }
 
 CommandSpec labSpec()
@@ -141,47 +161,51 @@ CommandSpec labSpec()
         {.name = "output",
          .value = "DIR",
          .target = &Arguments::outputDir,
-         .help = "Write the resulting log dir to DIR, which must be new or empty",
+         .help = CORE_TEXT("core", "Write the resulting log dir to DIR, which must be new or empty"),
          .path = true,
          .letter = "o"},
         {.name = "copy",
          .value = "PARTITION",
          .target = &Arguments::copyOf,
-         .help = "Begin with a stopped broker and a copy of this partition",
+         .help = CORE_TEXT("core", "Begin with a stopped broker and a copy of this partition"),
          .path = true},
         {.name = "handout",
          .value = "HTML",
          .target = &Arguments::handout,
-         .help = "Write the lesson with its diagrams to this .html file",
+         .help = CORE_TEXT("core", "Write the lesson with its diagrams to this .html file"),
          .path = true},
-        {"exercise", "N", &Arguments::exercise, "With --output, write a partition with one fault, which N selects"},
-        {.name = "answer", .target = &Arguments::answer, .help = "Show the answer to that exercise"},
+        {.name = "no-answers", .target = &Arguments::noAnswers, .help = "Leave the answers out of the handout"},
+        {"exercise", "N", &Arguments::exercise,
+         CORE_TEXT("core", "With --output, write a partition with one fault, which N selects")},
+        {.name = "answer", .target = &Arguments::answer, .help = CORE_TEXT("core", "Show the answer to that exercise")},
     };
     return {.name = "lab",
-            .help = "Run a lesson, an exercise or a script on a small broker in memory",
+            .help = CORE_TEXT("core", "Run a lesson, an exercise or a script on a small broker in memory"),
             .positional = "FILE",
-            .positionalHelp = "A script, a lesson, or 1 to 13 for a built-in lesson (default: standard input)",
+            .positionalHelp =
+                CORE_TEXT("core", "A script, a lesson, 1 to 13 for a built-in lesson, or list (default: standard input)"),
             .positionalNeeded = false,
-            .options = joined({own, language(), output()})};
+            .options = joined({own, output()})};
 }
 
 CommandSpec producersSpec()
 {
     return {.name = "producers",
-            .help = "List producer ids with their offsets, ages and batch formats",
+            .help = CORE_TEXT("core", "List producer ids with their offsets, ages and batch formats"),
             .positionalHelp = kPathHelp,
-            .options = joined({fileNow(), limit("List at most N producers per partition"), output(), threads()})};
+            .options = joined(
+                {fileNow(), limit(CORE_TEXT("core", "List at most N producers per partition")), output(), threads()})};
 }
 
 CommandSpec groupsSpec()
 {
     const Options own = {
-        {"group", "ID", &Arguments::key, "List only this group"},
-        {"offset", "O", &Arguments::offset, "Show the state as of offset O of __consumer_offsets"},
-        {"timestamp", "T", &Arguments::timestamp, "Show the state as of time T"},
+        {"group", "ID", &Arguments::key, CORE_TEXT("core", "List only this group")},
+        {"offset", "O", &Arguments::offset, CORE_TEXT("core", "Show the state as of offset O of __consumer_offsets")},
+        {"timestamp", "T", &Arguments::timestamp, CORE_TEXT("core", "Show the state as of time T")},
     };
     return {.name = "groups",
-            .help = "List consumer and share groups with their offsets, lag and state",
+            .help = CORE_TEXT("core", "List consumer and share groups with their offsets, lag and state"),
             .positionalHelp = kPathHelp,
             .options = joined({own, fileNow(), output()})};
 }
@@ -189,7 +213,8 @@ CommandSpec groupsSpec()
 CommandSpec txnsSpec()
 {
     return {.name = "txns",
-            .help = "List open transactions, who waits for them, and whether the coordinator will end them",
+            .help = CORE_TEXT("core",
+                              "List open transactions, who waits for them, and whether the coordinator will end them"),
             .positionalHelp = kPathHelp,
             .options = joined({fileNow(), release(), config(), output(), threads()})};
 }
@@ -197,19 +222,22 @@ CommandSpec txnsSpec()
 CommandSpec retentionSpec()
 {
     return {.name = "retention",
-            .help = "Show which segments retention deletes and when, and why each was rolled",
-            .positionalHelp = "A log directory, a partition directory, an archive, or - for a tar stream",
+            .help = CORE_TEXT("core", "Show which segments retention deletes and when, and why each was rolled"),
+            .positionalHelp =
+                CORE_TEXT("core", "A log directory, a partition directory, an archive, or - for a tar stream"),
             .options = joined({fileNow(), release(), config(), output(), threads()})};
 }
 
 CommandSpec compareSpec()
 {
     return {.name = "compare",
-            .help = "Compare two replicas and show where they diverge",
+            .help = CORE_TEXT("core", "Compare two replicas and show where they diverge"),
             .positional = "A B",
-            .positionalHelp = "Two partition directories, two log files, or two other files of the same type",
-            .options = joined({limit("For files other than logs, list at most N differing entries (default: 20)"),
-                               output(), threads()})};
+            .positionalHelp =
+                CORE_TEXT("core", "Two partition directories, two log files, or two other files of the same type"),
+            .options = joined(
+                {limit(CORE_TEXT("core", "For files other than logs, list at most N differing entries (default: 20)")),
+                 output(), threads()})};
 }
 
 CommandSpec dumpSpec()
@@ -218,58 +246,62 @@ CommandSpec dumpSpec()
         {.name = "files",
          .value = "A,B",
          .target = &Arguments::files,
-         .help = "Comma-separated files to dump",
+         .help = CORE_TEXT("core", "Comma-separated files to dump"),
          .path = true,
          .list = true},
-        {.name = "print-data-log", .target = &Arguments::printDataLog, .help = "Also print keys and values"},
-        {.name = "deep-iteration", .target = &Arguments::deepIteration, .help = "Print a line for each record"},
+        {.name = "print-data-log",
+         .target = &Arguments::printDataLog,
+         .help = CORE_TEXT("core", "Also print keys and values")},
+        {.name = "deep-iteration",
+         .target = &Arguments::deepIteration,
+         .help = CORE_TEXT("core", "Print a line for each record")},
         {.name = "skip-record-metadata",
          .target = &Arguments::skipRecordMetadata,
-         .help = "Print only keys and values, and skip control records"},
+         .help = CORE_TEXT("core", "Print only keys and values, and skip control records")},
         {.name = "index-sanity-check",
          .target = &Arguments::indexSanityCheck,
-         .help = "Only run the broker's index sanity check"},
+         .help = CORE_TEXT("core", "Only run the broker's index sanity check")},
         {.name = "verify-index-only",
          .target = &Arguments::verifyIndexOnly,
-         .help = "Do not print the entries of an index"},
+         .help = CORE_TEXT("core", "Do not print the entries of an index")},
         {.name = "max-bytes",
          .value = "N",
          .target = &Arguments::maxBytes,
-         .help = "Skip batches that end beyond position N"},
+         .help = CORE_TEXT("core", "Skip batches that end beyond position N")},
         {.name = "max-message-size",
          .value = "N",
          .target = &Arguments::maxMessageSize,
-         .help = "Accepted for compatibility with kafka-dump-log; has no effect"},
+         .help = CORE_TEXT("core", "Accepted for compatibility with kafka-dump-log; has no effect")},
         {.name = "key-decoder-class",
          .value = "CLASS",
          .target = &Arguments::keyDecoder,
-         .help = "Key decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder"},
+         .help = CORE_TEXT("core", "Key decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder")},
         {.name = "value-decoder-class",
          .value = "CLASS",
          .target = &Arguments::valueDecoder,
-         .help = "Value decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder"},
+         .help = CORE_TEXT("core", "Value decoder: Kafka's StringDecoder, IntegerDecoder or LongDecoder")},
         {.name = "offsets-decoder",
          .target = &Arguments::offsetsDecoder,
-         .help = "Decode records of __consumer_offsets"},
+         .help = CORE_TEXT("core", "Decode records of __consumer_offsets")},
         {.name = "transaction-log-decoder",
          .target = &Arguments::transactionLogDecoder,
-         .help = "Decode records of __transaction_state"},
+         .help = CORE_TEXT("core", "Decode records of __transaction_state")},
         {.name = "cluster-metadata-decoder",
          .target = &Arguments::clusterMetadataDecoder,
-         .help = "Decode records of __cluster_metadata and of KRaft snapshots"},
+         .help = CORE_TEXT("core", "Decode records of __cluster_metadata and of KRaft snapshots")},
         {.name = "share-group-state-decoder",
          .target = &Arguments::shareGroupStateDecoder,
-         .help = "Decode records of __share_group_state"},
+         .help = CORE_TEXT("core", "Decode records of __share_group_state")},
         {.name = "remote-log-metadata-decoder",
          .target = &Arguments::remoteLogMetadataDecoder,
-         .help = "Decode records of __remote_log_metadata"},
+         .help = CORE_TEXT("core", "Decode records of __remote_log_metadata")},
     };
     return {.name = "dump",
-            .help = "Dump files like kafka-dump-log 4.4, continuing past corrupt data",
+            .help = CORE_TEXT("core", "Dump files like kafka-dump-log 4.4, continuing past corrupt data"),
             .positional = "FILE",
-            .positionalHelp = "Files to dump",
+            .positionalHelp = CORE_TEXT("core", "Files to dump"),
             .positionalNeeded = false,
-            .options = joined({own, threads()})};
+            .options = joined({own, language(), threads()})};
 }
 
 Options adopting(const char* help)
@@ -280,32 +312,39 @@ Options adopting(const char* help)
 CommandSpec checkSpec()
 {
     const Options own = {
-        {.name = "verbose", .target = &Arguments::verbose, .help = "List every finding, including normal states"},
+        {.name = "verbose",
+         .target = &Arguments::verbose,
+         .help = CORE_TEXT("core", "List every finding, including normal states"),
+         .letter = "v"},
         {.name = "only",
          .value = "IDS",
          .target = &Arguments::only,
-         .help = "Only these finding ids, comma-separated",
+         .help = CORE_TEXT("core", "Only these finding ids, comma-separated"),
          .list = true},
     };
-    return {.name = "check",
-            .help = "Find what is wrong and list the steps that fix it",
-            .positionalHelp = "Log directories, partitions, files or archives, or - for a tar stream; also server.log, "
-                              "server.properties and the output of kafka-topics.sh --describe",
-            .options = joined({judging(), own,
-                               adopting("Log dirs of a cluster whose metadata is gone: show how PATH can adopt them"),
-                               failOn(), limit("List at most N findings"), backup(), release(), config(), language(),
-                               output(), threads()})};
+    return {
+        .name = "check",
+        .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),
+        .positionalHelp =
+            CORE_TEXT("core", "Log directories, partitions, files or archives, or - for a tar stream; also server.log, "
+                              "server.properties and the output of kafka-topics.sh --describe"),
+        .options = joined(
+            {judging(), own,
+             adopting(CORE_TEXT("core", "Log dirs of a cluster whose metadata is gone: show how PATH can adopt them")),
+             failOn(), limit(CORE_TEXT("core", "List at most N findings")), backup(), release(), config(), output(),
+             threads()})};
 }
 
 CommandSpec previewSpec()
 {
-    const Options own = {{.name = "what-if",
-                          .value = "CHANGE",
-                          .target = &Arguments::whatIf,
-                          .help = "Assume a change first: delete-indexes (all .index and .timeindex files)",
-                          .choices = {"delete-indexes"}}};
+    const Options own = {
+        {.name = "what-if",
+         .value = "CHANGE",
+         .target = &Arguments::whatIf,
+         .help = CORE_TEXT("core", "Assume a change first: delete-indexes (all .index and .timeindex files)"),
+         .choices = {"delete-indexes"}}};
     return {.name = "preview",
-            .help = "Predict what the broker will do to the files at its next startup",
+            .help = CORE_TEXT("core", "Predict what the broker will do to the files at its next startup"),
             .positionalHelp = kDirHelp,
             .single = true,
             .options = joined({brokerStart(), own, startupTime(), failOn(), release(), config(), output(), threads()})};
@@ -317,30 +356,33 @@ CommandSpec reportSpec()
         {.name = "output",
          .value = "FILE",
          .target = &Arguments::reportFile,
-         .help = "Write to FILE, whose name ends in .html, .md or .json (required without --from); - prints Markdown",
+         .help = CORE_TEXT(
+             "core",
+             "Write to FILE, whose name ends in .html, .md or .json (required without --from); - prints Markdown"),
          .path = true,
          .letter = "o"},
         {.name = "from",
          .target = &Arguments::fromResults,
-         .help = "Report on a cluster: each PATH is the output of check --jsonl on one host"},
+         .help = CORE_TEXT("core", "Report on a cluster: each PATH is the output of check --jsonl on one host")},
         {.name = "length",
          .value = "LENGTH",
          .target = &Arguments::reportLength,
-         .help = "short (for a ticket comment), standard (default) or full (no limits)",
+         .help = CORE_TEXT("core", "short (for a ticket comment), standard (default) or full (no limits)"),
          .choices = {"short", "standard", "full"}},
-        {.name = "lang",
-         .value = "LANGUAGE",
-         .target = &Arguments::reportLanguage,
-         .help = "Language of HTML and Markdown: en (default) or zh_CN",
-         .choices = {"en", "zh_CN"}},
-        {.name = "ticket", .value = "ID", .target = &Arguments::ticket, .help = "Ticket number to show in the report"},
-        {.name = "note", .value = "TEXT", .target = &Arguments::note, .help = "Note to show below the verdict"},
+        {.name = "ticket",
+         .value = "ID",
+         .target = &Arguments::ticket,
+         .help = CORE_TEXT("core", "Ticket number to show in the report")},
+        {.name = "note",
+         .value = "TEXT",
+         .target = &Arguments::note,
+         .help = CORE_TEXT("core", "Note to show below the verdict")},
         {.name = "local-paths",
          .target = &Arguments::localPaths,
-         .help = "Show where the files are on this machine, also in commands"},
+         .help = CORE_TEXT("core", "Show where the files are on this machine, also in commands")},
     };
     return {.name = "report",
-            .help = "Write a report to forward: what happened, what to do, and the evidence",
+            .help = CORE_TEXT("core", "Write a report to forward: what happened, what to do, and the evidence"),
             .positionalHelp = kPathHelp,
             .options =
                 joined({own, judging(), start(), payload(), backup(), release(), config(), output(), threads()})};
@@ -352,29 +394,30 @@ CommandSpec rebuildSpec()
         {.name = "segment",
          .value = "BASE",
          .target = &Arguments::segments,
-         .help = "Only the segment with this base offset; repeatable"},
+         .help = CORE_TEXT("core", "Only the segment with this base offset; repeatable")},
         {.name = "only",
          .value = "KINDS",
          .target = &Arguments::only,
-         .help = "Comma-separated file types: index, timeindex, txnindex, snapshot (default: index,timeindex)",
+         .help = CORE_TEXT(
+             "core", "Comma-separated file types: index, timeindex, txnindex, snapshot (default: index,timeindex)"),
          .choices = {"index", "timeindex", "txnindex", "snapshot"},
          .list = true},
     };
     return {.name = "rebuild",
-            .help = "Rebuild index files from the log, as the broker's log recovery would",
+            .help = CORE_TEXT("core", "Rebuild only the index files, whether or not they are corrupt"),
             .positionalHelp = kDiskPathHelp,
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), language(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec recoverSpec()
 {
     return {.name = "recover",
-            .help = "Do the broker's log recovery now; this can discard records",
+            .help = CORE_TEXT("core", "Do the broker's log recovery now; this can discard records"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({brokerStart(), startupTime(), intoCopy(), release(), config(), changing(), language(),
-                               output(), threads()})};
+            .options = joined(
+                {brokerStart(), startupTime(), intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec repairSpec()
@@ -383,38 +426,46 @@ CommandSpec repairSpec()
         {.name = "finding",
          .value = "ID",
          .target = &Arguments::findings,
-         .help = "Only findings with this id; repeatable"},
+         .help = CORE_TEXT("core", "Only findings with this id; repeatable")},
         {.name = "partition",
          .value = "TOPIC-N",
          .target = &Arguments::partitionNames,
-         .help = "Only this partition, on every broker; repeatable"},
+         .help = CORE_TEXT("core", "Only this partition, on every broker; repeatable")},
         {.name = "replica",
          .value = "PATH",
          .target = &Arguments::replicas,
-         .help = "Restore batches from this copy of another replica: a directory, an archive or a segment; repeatable",
+         .help = CORE_TEXT(
+             "core",
+             "Restore batches from this copy of another replica: a directory, an archive or a segment; repeatable"),
          .path = true},
         {.name = "accept-loss",
          .target = &Arguments::acceptLoss,
-         .help = "Also give up the records that no given replica has intact, because no other has them either"},
-        {.name = "lossless", .target = &Arguments::lossless, .help = "Only automatic repairs that lose no data"},
-        {.name = "restore-bits", .target = &Arguments::restoreBits, .help = "Restore single flipped bits by the CRC"},
-        {.name = "downgrade", .target = &Arguments::downgrade, .help = "Adapt meta.properties to an older --release"},
+         .help = CORE_TEXT(
+             "core", "Also give up the records that no given replica has intact, because no other has them either")},
+        {.name = "lossless",
+         .target = &Arguments::lossless,
+         .help = CORE_TEXT("core", "Only automatic repairs that lose no data")},
+        {.name = "restore-bits",
+         .target = &Arguments::restoreBits,
+         .help = CORE_TEXT("core", "Restore single flipped bits by the CRC")},
+        {.name = "downgrade",
+         .target = &Arguments::downgrade,
+         .help = CORE_TEXT("core", "Adapt meta.properties to an older --release")},
         {.name = "topic-id",
          .value = "ID",
          .target = &Arguments::topicId,
-         .help = "The topic id for a partition.metadata that is missing or corrupt"},
+         .help = CORE_TEXT("core", "The topic id for a partition.metadata that is missing or corrupt")},
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = "How much to read when checking: glance, walk or decode. Default: as for check",
+         .help = CORE_TEXT("core", "How much to read when checking: glance, walk or decode. Default: as for check"),
          .choices = {"glance", "walk", "decode"}},
     };
     return {.name = "repair",
-            .help = "Repair the problems found by check",
-            .positionalHelp =
-                "The paths that check was given: log directories or partition directories, logs and settings",
-            .options =
-                joined({own, start(), intoCopy(), release(), config(), changing(), language(), output(), threads()})};
+            .help = CORE_TEXT("core", "Repair the problems found by check"),
+            .positionalHelp = CORE_TEXT(
+                "core", "The paths that check was given: log directories or partition directories, logs and settings"),
+            .options = joined({own, start(), intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec salvageSpec()
@@ -422,13 +473,13 @@ CommandSpec salvageSpec()
     const Options own = {
         {.name = "records",
          .target = &Arguments::brokenRecords,
-         .help = "Also keep decodable records from batches with a checksum mismatch"},
+         .help = CORE_TEXT("core", "Also keep decodable records from batches with a checksum mismatch")},
     };
     return {.name = "salvage",
-            .help = "Copy the valid batches of a corrupt log to another directory",
+            .help = CORE_TEXT("core", "Copy the valid batches of a corrupt log to another directory"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), language(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec truncateSpec()
@@ -437,30 +488,30 @@ CommandSpec truncateSpec()
         {.name = "to-offset",
          .value = "O",
          .target = &Arguments::toOffset,
-         .help = "Remove all records from offset O on, including the whole batch that contains it"},
+         .help = CORE_TEXT("core", "Remove all records from offset O on, including the whole batch that contains it")},
     };
     return {.name = "truncate",
-            .help = "Truncate a log to an offset, as a follower does",
+            .help = CORE_TEXT("core", "Truncate a log to an offset, as a follower does"),
             .positional = "PATH",
-            .positionalHelp = "A partition directory",
+            .positionalHelp = CORE_TEXT("core", "A partition directory"),
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), language(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec cleanSpec()
 {
     return {.name = "clean",
-            .help = "Remove leftover files, such as .deleted and .cleaned, that are safe to delete",
+            .help = CORE_TEXT("core", "Remove leftover files, such as .deleted and .cleaned, that are safe to delete"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({intoCopy(), release(), config(), changing(), language(), output(), threads()})};
+            .options = joined({intoCopy(), release(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec undoSpec()
 {
     return {.name = "undo",
-            .help = "Undo a change, restoring the files byte for byte",
-            .positionalHelp = "A journal, or a partition or log directory to select its last change",
+            .help = CORE_TEXT("core", "Undo a change, restoring the files byte for byte"),
+            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory to select its last change"),
             .single = true,
             .options = joined({changing(), output()})};
 }
@@ -468,8 +519,8 @@ CommandSpec undoSpec()
 CommandSpec resumeSpec()
 {
     return {.name = "resume",
-            .help = "Complete an interrupted change as planned",
-            .positionalHelp = "A journal, or a partition or log directory to select its last change",
+            .help = CORE_TEXT("core", "Complete an interrupted change as planned"),
+            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory to select its last change"),
             .single = true,
             .options = joined({changing(), output()})};
 }
@@ -477,26 +528,29 @@ CommandSpec resumeSpec()
 CommandSpec placeSpec()
 {
     return {.name = "place",
-            .help = "Replace a directory with a copy written by --output, keeping a backup",
+            .help = CORE_TEXT("core", "Replace a directory with a copy written by --output, keeping a backup"),
             .positional = "DIR",
-            .positionalHelp = "The copy, and the directory that it replaces; with --adopt, the new cluster's log dirs",
-            .options = joined({adopting("Copy the partitions of OLD, whose metadata is gone, into a new cluster"),
-                               changing(), language(), output()})};
+            .positionalHelp = CORE_TEXT(
+                "core", "The copy, and the directory that it replaces; with --adopt, the new cluster's log dirs"),
+            .options = joined(
+                {adopting(CORE_TEXT("core", "Copy the partitions of OLD, whose metadata is gone, into a new cluster")),
+                 changing(), output()})};
 }
 
 CommandSpec historySpec()
 {
     return {.name = "history",
-            .help = "List the changes made to a partition",
+            .help = CORE_TEXT("core", "List the changes made to a partition"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({{{.name = "drop",
-                                 .value = "JOURNAL",
-                                 .target = &Arguments::drop,
-                                 .help = "Delete the backup of this change, so that it can no longer be undone",
-                                 .path = true}},
-                               changing(),
-                               output()})};
+            .options = joined(
+                {{{.name = "drop",
+                   .value = "JOURNAL",
+                   .target = &Arguments::drop,
+                   .help = CORE_TEXT("core", "Delete the backup of this change, so that it can no longer be undone"),
+                   .path = true}},
+                 changing(),
+                 output()})};
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/cli/frame/cli_arguments.h"
+#include "core/base/text.h"
 
 namespace app {
 

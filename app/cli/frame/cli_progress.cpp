@@ -37,20 +37,24 @@ std::string timeText(double seconds)
 
 } // namespace
 
-std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::milliseconds elapsed)
+std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::milliseconds elapsed, const Wording& say)
 {
     const double seconds = static_cast<double>(elapsed.count()) / 1000;
     const double rate = seconds > 0 ? static_cast<double>(done) / seconds : 0;
     std::string text = sizeText(static_cast<double>(done));
     const bool known = total > 0 && done <= total;
     if (known) {
-        text += fmt::format(" of {}, {} %", sizeText(static_cast<double>(total)),
-                            static_cast<int>(100.0 * static_cast<double>(done) / static_cast<double>(total)));
+        text = say(core::sentence(
+            CORE_TEXT("core", "%1 of %2, %3 %"),
+            {core::arg::words(text), core::arg::words(sizeText(static_cast<double>(total))),
+             core::arg::number(static_cast<int>(100.0 * static_cast<double>(done) / static_cast<double>(total)))}));
     }
     if (rate > 0) {
         text += fmt::format(", {}/s", sizeText(rate));
         if (known) {
-            text += fmt::format(", {} left", timeText(static_cast<double>(total - done) / rate));
+            text = say(core::sentence(
+                CORE_TEXT("core", "%1, %2 left"),
+                {core::arg::words(text), core::arg::words(timeText(static_cast<double>(total - done) / rate))}));
         }
     }
     return text;
@@ -66,7 +70,8 @@ void ProgressLine::update(std::uint64_t done, std::uint64_t total)
     shown_ = now;
     visible_ = true;
     write_(std::string(kEraseLine) + progressText(before_ + done, total == 0 ? 0 : before_ + total,
-                                                  std::chrono::duration_cast<std::chrono::milliseconds>(now - start_)));
+                                                  std::chrono::duration_cast<std::chrono::milliseconds>(now - start_),
+                                                  say_));
 }
 
 void ProgressLine::pieceDone(std::uint64_t bytes)

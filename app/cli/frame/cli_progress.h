@@ -9,16 +9,20 @@
 #include <string>
 #include <string_view>
 
+#include "app/cli/frame/cli_language.h"
+
 namespace app {
 
 /// "12.3 MiB of 1.0 GiB, 1 %, 150 MiB/s, 7 s left"; parts that are not known are left out.
-std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::milliseconds elapsed);
+std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::milliseconds elapsed,
+                         const Wording& say = wordingOf("en"));
 
 class ProgressLine {
 public:
     /// `write` may be empty: then nothing is shown.
-    explicit ProgressLine(std::function<void(std::string_view)> write)
+    ProgressLine(std::function<void(std::string_view)> write, Wording say)
         : write_(std::move(write))
+        , say_(std::move(say))
     {
     }
 
@@ -32,6 +36,7 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
     std::function<void(std::string_view)> write_;
+    Wording say_;
     std::mutex mutex_;
     std::uint64_t before_ = 0;
     Clock::time_point start_ = Clock::now();

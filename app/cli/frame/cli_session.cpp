@@ -3,8 +3,9 @@
 #include <cerrno>
 #include <system_error>
 
+#include "core/advice/case_commands.h"
 #include "core/base/escape.h"
-#include "core/report/ticket/report_language.h"
+#include "core/report/sheets/sheet_text.h"
 
 namespace app {
 
@@ -43,9 +44,11 @@ int exitCodeOf(core::Errc code)
 
 } // namespace
 
-std::string sentenceOf(const core::Error& error)
+core::Text sentenceOf(const core::Error& error)
 {
-    return error.filePos ? error.detail + " (position " + std::to_string(*error.filePos) + ")" : error.detail;
+    return error.filePos ? core::sentence(CORE_TEXT("core", "%1 (position %2)"),
+                                          {core::arg::error(error), core::arg::name(std::to_string(*error.filePos))})
+                         : error.message();
 }
 
 core::PayloadForm payloadForm(const Arguments& arguments)
@@ -56,7 +59,8 @@ core::PayloadForm payloadForm(const Arguments& arguments)
 Session::Session(const CliStreams& streams, const Arguments& arguments, WithoutReader withoutReader)
     : streams_(streams)
     , arguments_(arguments)
-    , progress_(streams.errIsTerminal && !streams.dumbTerminal ? streams.err : std::function<void(std::string_view)>())
+    , progress_(streams.errIsTerminal && !streams.dumbTerminal ? streams.err : std::function<void(std::string_view)>(),
+                wordingOf(language()))
     , document_(formatOf(arguments), usesColour(streams, arguments), arguments.command,
                 [this](std::string_view text) { return write(text); })
     , withoutReader_(withoutReader)
@@ -65,15 +69,50 @@ Session::Session(const CliStreams& streams, const Arguments& arguments, WithoutR
 
 core::RowFormat Session::rowFormat(std::span<const core::Column> columns) const
 {
-    return {columns, document_.format(), document_.colour()};
+    return {columns, document_.format(), document_.colour(), speaksChinese() ? wordingOf(language()) : Wording()};
 }
 
-Session::Wording Session::wording(Wording inEnglish) const
+std::string_view Session::language() const
 {
-    if (speaksChinese()) {
-        return core::reportLanguage(arguments_.reportLanguage).text;
+    const bool given = !arguments_.reportLanguage.empty() && formatOf(arguments_) == core::OutputFormat::Text;
+    return given ? std::string_view(arguments_.reportLanguage) : "en";
+}
+
+Wording Session::wording(Wording inEnglish) const
+{
+    return [this, words = wordingOf(language(), std::move(inEnglish))](const core::Text& text) {
+        return withLanguage(words(text));
+    };
+}
+
+std::string Session::say(const char* english, core::TextArgs args) const
+{
+    return say(core::sentence(english, std::move(args)));
+}
+
+std::string Session::withLanguage(std::string text) const
+{
+    if (!document_.isText() || language() == usualLanguage(streams_)) {
+        return text;
     }
-    return inEnglish ? std::move(inEnglish) : [](const core::Text& text) { return core::english(text); };
+    return core::withLanguageOption(std::move(text), language());
+}
+
+void Session::print(const char* english, core::TextArgs args, core::Tone tone)
+{
+    print(core::sentence(english, std::move(args)), tone);
+}
+
+void Session::print(core::Sheet sheet, const char* more)
+{
+    if (!document_.isText()) {
+        return;
+    }
+    for (core::SheetNote& each : sheet.notes) { // cells hold the user's data, which stays as it is
+        each.command = withLanguage(std::move(each.command));
+    }
+    document_.rows(
+        core::sheetText(sheet, document_.colour(), core::sentence(more), wordingOf(language(), core::readable)));
 }
 
 core::RunContext Session::context()
@@ -105,7 +144,8 @@ bool Session::write(std::string_view text)
     }
     outputProblem_ = problem;
     if (problem != EPIPE) {
-        fail(kExitIo, "cannot write to standard output: " + std::generic_category().message(problem));
+        fail(kExitIo, say(CORE_TEXT("core", "cannot write to standard output: %1"),
+                          {core::arg::words(std::generic_category().message(problem))}));
     }
     return false;
 }
@@ -135,7 +175,7 @@ void Session::fail(const core::Error& error)
     if (told == toldErrors_.end() ||
         !(error.code == core::Errc::Io ? told->starts_with(error.detail) : *told == error.detail)) {
         toldErrors_.insert(error.detail);
-        fail(exitCode, speaksChinese() ? say(error.message()) : sentenceOf(error));
+        fail(exitCode, say(sentenceOf(error)));
     }
 }
 
@@ -167,7 +207,8 @@ void Session::tellReadFailures()
     const std::set<std::string_view> tellThemselves = {"batches", "records", "check", "follow"};
     for (const std::string& file : readFailures_.shrunkFiles()) {
         if (!file.ends_with("index") && !tellThemselves.contains(arguments_.command)) { // each roll trims the indexes
-            note(core::escapeName(file) + " changed while it was being read; the result may be incomplete");
+            note(CORE_TEXT("core", "%1 changed while it was being read; the result may be incomplete"),
+                 {core::arg::path(file)});
         }
     }
 }

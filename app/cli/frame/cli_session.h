@@ -6,6 +6,7 @@
 #include <string>
 
 #include "app/cli/frame/cli_arguments.h"
+#include "app/cli/frame/cli_language.h"
 #include "app/cli/frame/cli_progress.h"
 #include "app/cli/frame/cli_streams.h"
 #include "core/base/result.h"
@@ -14,6 +15,10 @@
 #include "core/report/text/document.h"
 #include "core/report/text/payload_text.h"
 #include "core/segment/open.h"
+
+namespace core {
+struct Sheet;
+} // namespace core
 
 namespace app {
 
@@ -36,11 +41,21 @@ public:
     /// A row format for a table of this run.
     core::RowFormat rowFormat(std::span<const core::Column> columns) const;
 
-    using Wording = std::function<std::string(const core::Text&)>;
-    /// How texts are worded for people: in Chinese with --lang zh_CN, otherwise and in JSON by `inEnglish`.
+    using Wording = app::Wording;
+    /// How texts are worded for people: in Chinese, or else and in JSON by `inEnglish`. Commands in them get --lang if
+    /// they need it to answer in the same language.
     Wording wording(Wording inEnglish = {}) const;
     std::string say(const core::Text& text) const { return wording()(text); }
-    bool speaksChinese() const { return arguments_.reportLanguage == "zh_CN" && document_.isText(); }
+    std::string say(const char* english, core::TextArgs args = {}) const;
+    /// Only adds --lang to the commands.
+    std::string withLanguage(std::string text) const;
+    bool speaksChinese() const { return language() == "zh_CN"; }
+
+    /// A line for people; nothing in JSON.
+    void print(const core::Text& text, core::Tone tone = core::Tone::Plain) { document_.line(say(text), tone); }
+    void print(const char* english, core::TextArgs args = {}, core::Tone tone = core::Tone::Plain);
+    /// `more` tells how to see the rows that a table omits.
+    void print(core::Sheet sheet, const char* more = "");
 
     ProgressLine& progress() { return progress_; }
     /// What was opened, by path as given: unpacking takes time, and a pipe can be read only once.
@@ -54,9 +69,12 @@ public:
     bool write(std::string_view text);
     /// A sentence on standard error.
     void note(const std::string& sentence);
+    void note(const core::Text& text) { note(say(text)); }
+    void note(const char* english, core::TextArgs args = {}) { note(say(english, std::move(args))); }
     /// The same, and the run has failed.
     void fail(const core::Error& error);
     void failUsage(const std::string& sentence);
+    void failUsage(const char* english, core::TextArgs args = {}) { failUsage(say(english, std::move(args))); }
     /// Files are being changed from now on, or no more: an interrupt then waits for a safe moment.
     void setChanging(bool now);
     /// Something has failed, so that what was not found may be there all the same.
@@ -68,6 +86,7 @@ public:
     int finish();
 
 private:
+    std::string_view language() const;
     void fail(int exitCode, const std::string& sentence);
     void tellReadFailures();
 
@@ -91,6 +110,6 @@ private:
 core::PayloadForm payloadForm(const Arguments& arguments);
 
 /// A failure in one sentence, with the byte where there is one.
-std::string sentenceOf(const core::Error& error);
+core::Text sentenceOf(const core::Error& error);
 
 } // namespace app

@@ -3,9 +3,12 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
 #include "core/base/typed_value.h"
+#include "core/evidence/broker_settings.h"
 #include "core/format/java_text.h"
 #include "core/io/saved_text.h"
+#include "core/report/ticket/report_language.h"
 
 namespace app {
 
@@ -21,17 +24,35 @@ bool readRelease(Session& session, core::Settings& settings)
     const std::string& text = session.arguments().release;
     const std::optional<core::TypedRelease> typed = core::parseTypedRelease(text);
     if (!typed) {
-        session.failUsage("--release takes a Kafka version from 0.8 to " + newestLine() +
-                          ", such as 3.9 or 3.9.1, not " + core::escapeName(text));
+        session.failUsage(
+            CORE_TEXT("core", "--release takes a Kafka version from 0.8 to %1, such as 3.9 or 3.9.1, not %2"),
+            {core::arg::name(newestLine()), core::arg::path(text)});
         return false;
     }
     if (typed->confluent) {
-        session.note("--release: reading " + core::escapeName(text) +
-                     " as a Confluent Platform version, which contains Kafka " + core::releaseText(typed->release));
+        session.note(
+            CORE_TEXT("core", "--release: reading %1 as a Confluent Platform version, which contains Kafka %2"),
+            {core::arg::path(text), core::arg::name(core::releaseText(typed->release))});
     }
     settings.release = typed->release;
     settings.releaseSource = core::SettingSource::Given;
     return true;
+}
+
+/// Kafka ignores a setting that it does not know, and so does the analysis.
+void noteMistakenNames(Session& session, const std::string& path, std::string_view text)
+{
+    std::set<std::string_view> told;
+    core::LineReader lines(text);
+    while (const std::optional<core::TextLine> line = lines.next()) {
+        const std::string_view name = core::withoutBlanks(line->text.substr(0, line->text.find('=')));
+        const std::string_view meant = core::isSettingName(name) ? "" : core::settingMeantBy(name);
+        if (core::isSettingName(meant) && told.insert(meant).second) {
+            session.note(
+                CORE_TEXT("core", "--config-file %1: Kafka has no setting %2 and ignores it; did you mean %3?"),
+                {core::arg::path(path), core::arg::path(std::string(name)), core::arg::name(std::string(meant))});
+        }
+    }
 }
 
 bool addConfigFile(Session& session, const std::string& path, core::Settings& settings)
@@ -41,15 +62,16 @@ bool addConfigFile(Session& session, const std::string& path, core::Settings& se
         session.fail(content.error());
         return false;
     }
-    const std::string option = "--config-file " + core::escapeName(path);
     const core::Result<std::size_t> used = core::readConfigFile(settings, core::textOf(content.value().bytes()));
     if (!used) {
-        session.failUsage(option + ": " + used.error().detail);
+        session.failUsage("--config-file %1: %2", {core::arg::path(path), core::arg::error(used.error())});
         return false;
     }
+    noteMistakenNames(session, path, core::textOf(content.value().bytes()));
     if (used.value() == 0) {
-        session.note(option + ": no log settings found; expected server.properties, or the output of kafka-configs.sh "
-                              "or kafka-topics.sh with --describe");
+        session.note(CORE_TEXT("core", "--config-file %1: no log settings found; expected server.properties, or the "
+                                       "output of kafka-configs.sh or kafka-topics.sh with --describe"),
+                     {core::arg::path(path)});
     }
     return true;
 }
@@ -65,7 +87,7 @@ std::optional<core::Settings> settingsOf(Session& session)
     }
     for (const std::string& each : arguments.config) {
         if (const core::Status set = core::setTypedSetting(settings, each); !set) {
-            session.failUsage("--config: " + set.error().detail);
+            session.failUsage("--config: %1", {core::arg::error(set.error())});
             return std::nullopt;
         }
     }
@@ -82,12 +104,12 @@ std::optional<core::Settings> settingsOf(Session& session)
                    : path;
     }
     if (settings.topics && settings.topics->size() == 1) {
-        session.note("--config-file: the topic settings apply only to partitions of " +
-                     core::escapeName(settings.topics->begin()->first));
+        session.note(CORE_TEXT("core", "--config-file: the topic settings apply only to partitions of %1"),
+                     {core::arg::path(settings.topics->begin()->first)});
     }
     if (!arguments.release.empty()) {
         for (const std::string& warning : core::settingWarnings(settings)) {
-            session.note(warning);
+            session.note(core::storedSentence(warning));
         }
     }
     return settings;
@@ -98,16 +120,20 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
     using Form = core::TypedTime::Form;
     const auto [form, time] = core::parseTypedTime(text);
     if (form == Form::Ambiguous) {
-        session.failUsage(option + ": day and month are ambiguous in " + core::escapeName(text) + "; use YYYY-MM-DD");
+        session.failUsage(CORE_TEXT("core", "%1: day and month are ambiguous in %2; use YYYY-MM-DD"),
+                          {core::arg::name(option), core::arg::path(text)});
     } else if (!time) {
-        session.failUsage(option + " takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00");
+        session.failUsage(CORE_TEXT("core", "%1 takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00"),
+                          {core::arg::name(option)});
     } else if (form == Form::NoZone) {
-        session.note(option + ": no time zone given, assuming " + core::englishTime(time->value) +
-                     "; for local time, append an offset such as +08:00");
+        session.note(
+            CORE_TEXT("core", "%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
+            {core::arg::name(option), core::arg::time(time->value)});
     } else if (form == Form::Milliseconds && time->value >= 100'000'000 && time->value < 10'000'000'000) {
-        session.note(option + ": the value looks like seconds, but is read as milliseconds (" +
-                     core::englishTime(time->value) + "); for " + core::englishTime(time->value * 1000) + ", use " +
-                     std::to_string(time->value * 1000));
+        session.note(
+            CORE_TEXT("core", "%1: the value looks like seconds, but is read as milliseconds (%2); for %3, use %4"),
+            {core::arg::name(option), core::arg::time(time->value), core::arg::time(time->value * 1000),
+             core::arg::number(time->value * 1000)});
     }
     return time;
 }

@@ -24,7 +24,8 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
     const std::string_view text = core::textOf(content.value().bytes());
     if (text.size() > std::size_t{64} << 20 || core::hasMoreLinesThan(1'000'000, text) ||
         text.find('\0') != std::string_view::npos) {
-        session.failUsage("--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines");
+        session.failUsage(
+            CORE_TEXT("core", "--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines"));
         return std::nullopt;
     }
     core::LineReader lines(text);
@@ -38,8 +39,9 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
             continue;
         }
         if (!(words >> id) || words >> surplus) {
-            session.failUsage("--topic-ids: line " + std::to_string(line->number) + " of " + core::escapeName(path) +
-                              " is not a topic name followed by a topic id");
+            session.failUsage(
+                CORE_TEXT("core", "--topic-ids: line %1 of %2 is not a topic name followed by a topic id"),
+                {core::arg::name(std::to_string(line->number)), core::arg::path(path)});
             return std::nullopt;
         }
         ids.insert(id);
@@ -79,7 +81,8 @@ bool addLogDirs(Session& session, core::StartOptions& options)
             return false;
         }
         if (opened->opened.what != core::Opened::What::LogDir) {
-            session.failUsage("--log-dir expects a log directory, not " + opened->shown);
+            session.failUsage(CORE_TEXT("core", "--log-dir expects a log directory, not %1"),
+                              {core::arg::name(opened->shown)});
             return false;
         }
         options.otherLogDirs.push_back(opened->opened.directory);
@@ -125,13 +128,16 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
 {
     for (const core::Broker& broker : subject.brokers()) {
         if (broker.clusterError && broker.clusterError->code != core::Errc::Cancelled) {
-            session.note("The cluster metadata cannot be read and is ignored: " + broker.clusterError->detail);
+            session.note(CORE_TEXT("core", "The cluster metadata cannot be read and is ignored: %1"),
+                         {core::arg::error(*broker.clusterError)});
         } else if (broker.cluster != nullptr && broker.cluster->skippedCount > 0) {
             const core::ClusterState::Skipped& first = broker.cluster->skipped.front();
-            session.note("The cluster metadata is only partly readable (errors: " +
-                         std::to_string(broker.cluster->skippedCount) + "), first at position " +
-                         std::to_string(first.pos.value) + " of " + core::escapeName(first.file) + ": " +
-                         core::english(first.why));
+            session.note(
+                CORE_TEXT("core",
+                          "The cluster metadata is only partly readable (errors: %1), first at position %2 of %3: %4"),
+                {core::arg::name(std::to_string(broker.cluster->skippedCount)),
+                 core::arg::name(std::to_string(first.pos.value)), core::arg::path(first.file),
+                 core::arg::text(first.why)});
         }
     }
 }
@@ -155,13 +161,13 @@ bool LazyCase::readSchemaFiles(bool filters)
     const Arguments& arguments = session_.arguments();
     if (!filters && payloadForm(arguments) != core::PayloadForm::Decoded) {
         if (!arguments.schemas.empty()) {
-            session_.note("--schema has no effect without --payload decoded");
+            session_.note(CORE_TEXT("core", "--schema has no effect without --payload decoded"));
         }
         return true;
     }
     const auto files = core::readSchemaFiles(arguments.schemas);
     if (!files) {
-        session_.failUsage("--schema: " + files.error().detail);
+        session_.failUsage("--schema: %1", {core::arg::error(files.error())});
         return false;
     }
     schemaFiles_ = files.value();
@@ -173,7 +179,7 @@ core::SchemaDecoder LazyCase::schemasOf(const core::PartitionDir& partition)
     if (schemaFiles_ != nullptr && !schemas_) {
         schemas_.emplace(get(), schemaFiles_);
     }
-    return schemas_ ? schemas_->decoderFor(partition) : core::SchemaDecoder();
+    return schemas_ ? schemas_->decoderFor(partition, session_.context().stop) : core::SchemaDecoder();
 }
 
 const core::Case& LazyCase::get()

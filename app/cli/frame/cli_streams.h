@@ -27,6 +27,7 @@ struct CliStreams {
     bool dumbTerminal = false; // it knows no escape codes
     std::stop_token stop = {};
     std::size_t columns = 0; // of the terminal on standard output; 0: there is none
+    bool chineseLocale = false; // see isChineseLocale()
 };
 
 enum ExitCode : int {

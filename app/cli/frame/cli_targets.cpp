@@ -51,14 +51,19 @@ bool isArchiveName(const std::string& path)
     return std::ranges::any_of(kEndings, [&](std::string_view ending) { return path.ends_with(ending); });
 }
 
-std::string compressedHint(const core::PartitionDir& partition)
+core::Error noSegments(const OpenedPath& path, const core::PartitionDir& partition)
 {
     for (const core::NamedFile& file : partition.files) {
         if (isArchiveName(file.entry.name) && file.entry.name.find(".log.") != std::string::npos) {
-            return ", only compressed files such as " + core::escapeName(file.entry.name) + ": decompress them first";
+            return core::makeError(
+                core::Errc::Io,
+                CORE_TEXT("core",
+                          "%1 contains no log segments, only compressed files such as %2: decompress them first"),
+                {core::arg::name(path.shown), core::arg::path(file.entry.name)});
         }
     }
-    return {};
+    return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 contains no log segments"),
+                           {core::arg::name(path.shown)});
 }
 
 core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathUse use)
@@ -75,16 +80,16 @@ core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathU
         if (use == PathUse::Describe) {
             return input;
         }
-        return core::Error{core::Errc::Refused,
-                           core::escapeName(path) +
-                               " is not a log dir itself; pass the one to change: " + logDirPaths(opened)};
+        return core::makeError(core::Errc::Refused,
+                               CORE_TEXT("core", "%1 is not a log dir itself; pass the one to change: %2"),
+                               {core::arg::path(path), core::arg::name(logDirPaths(opened))});
     }
     if (opened.match == Opened::Match::Nothing) {
         // A copy may replace an empty directory, but nothing else writes into a folder that is not Kafka's.
         if (use == PathUse::Write && session.arguments().command != "place") {
             return input;
         }
-        session.note(core::english(opened.takenAs));
+        session.note(opened.takenAs);
     }
     return core::openPath(path, session.context());
 }
@@ -94,7 +99,7 @@ void tellTakenAs(Session& session, const Opened& opened)
 {
     const bool inAnswer = session.arguments().command == "check" && session.document().isText();
     if (!opened.takenAs.empty() && !inAnswer && opened.match != Opened::Match::Exact) {
-        session.note(core::english(opened.takenAs));
+        session.note(opened.takenAs);
     }
 }
 
@@ -104,8 +109,9 @@ core::Result<Opened> openAny(Session& session, const std::string& path, PathUse 
         return openOnDisk(session, path, use);
     }
     if (session.streams().inIsTerminal || session.streams().in < 0) {
-        return core::Error{core::Errc::Io,
-                           "- reads a tar stream from standard input, but standard input is not a pipe or file"};
+        return core::makeError(
+            core::Errc::Io,
+            CORE_TEXT("core", "- reads a tar stream from standard input, but standard input is not a pipe or file"));
     }
     return core::openStream(session.streams().in, "-", session.context());
 }
@@ -114,12 +120,11 @@ core::Result<Opened> openAny(Session& session, const std::string& path, PathUse 
 void tell(Session& session, const core::OpenedArchive& archive)
 {
     for (const core::Text& note : archive.notes) {
-        session.note(core::english(note));
+        session.note(note);
     }
     if (archive.damage) {
-        core::Error damage = *archive.damage;
-        damage.detail += "; the output can be incomplete";
-        session.fail(damage);
+        session.fail(core::makeError(archive.damage->code, CORE_TEXT("core", "%1; the output can be incomplete"),
+                                     {core::arg::error(*archive.damage)}, archive.damage->filePos));
     }
 }
 
@@ -144,7 +149,8 @@ public:
         }
         // One of a broker's disks can still be empty.
         if (!empty_.empty() && empty_.size() == session_.arguments().paths.size()) {
-            session_.fail({core::Errc::Io, empty_.front() + " holds no partition"});
+            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"),
+                                          {core::arg::name(empty_.front())}));
         }
     }
 
@@ -211,7 +217,8 @@ private:
         target.segments = target.partition.segments;
         for (const core::DirEntry& entry : target.partition.oddEntries) {
             if (opened.what != Opened::What::File && holdsBatches(core::parseFileName(entry.name))) {
-                session_.note("skipped " + core::escapeName(core::joinPath(dir, entry.name)) + ": not a regular file");
+                session_.note(CORE_TEXT("core", "skipped %1: not a regular file"),
+                              {core::arg::path(core::joinPath(dir, entry.name))});
             }
         }
         if (session_.arguments().paths.size() > 1) {
@@ -224,16 +231,19 @@ private:
             target.file = opened.file;
             target.segments = segmentsOfFile(target.partition, opened.file);
             if (!batchesWanted_ && core::parseFileName(opened.file).kind == FileKind::Foreign) {
-                session_.fail({core::Errc::Unsupported, path.shown + " is no file of a partition or a log dir"});
+                session_.fail(core::makeError(core::Errc::Unsupported,
+                                              CORE_TEXT("core", "%1 is no file of a partition or a log dir"),
+                                              {core::arg::name(path.shown)}));
                 return;
             }
             if (batchesWanted_ && target.segments.empty()) {
-                session_.fail({core::Errc::Unsupported, path.shown + " is not a .log or .checkpoint file"});
+                session_.fail(core::makeError(core::Errc::Unsupported,
+                                              CORE_TEXT("core", "%1 is not a .log or .checkpoint file"),
+                                              {core::arg::name(path.shown)}));
                 return;
             }
         } else if (batchesWanted_ && opened.what == Opened::What::PartitionDir && target.segments.empty()) {
-            session_.fail(
-                {core::Errc::Io, path.shown + " contains no log segments" + compressedHint(target.partition)});
+            session_.fail(noSegments(path, target.partition));
             return;
         }
         ended_ = !action_(target);
@@ -267,9 +277,11 @@ core::Result<Opened> openOnce(Session& session, const std::string& path, PathUse
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
         const core::Result<core::FileContent> content = core::openDiskFile(path);
         return !content ? content.error()
-                        : core::Error{core::Errc::Unsupported,
-                                      core::escapeName(path) +
-                                          " has an archive extension but is not an archive, or its header is corrupt"};
+                        : core::makeError(
+                              core::Errc::Unsupported,
+                              CORE_TEXT("core",
+                                        "%1 has an archive extension but is not an archive, or its header is corrupt"),
+                              {core::arg::path(path)});
     }
     tellTakenAs(session, opened.value());
     session.openedPaths().emplace(path, opened.value());
@@ -280,7 +292,7 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path, 
 {
     core::Result<Opened> opened = openOnce(session, path, use);
     if (!opened || opened.value().match == Opened::Match::Nothing) {
-        session.fail(opened ? core::Error{core::Errc::Unsupported, core::english(opened.value().takenAs)}
+        session.fail(opened ? core::makeError(core::Errc::Unsupported, "%1", {core::arg::text(opened.value().takenAs)})
                             : opened.error());
         return std::nullopt;
     }
@@ -296,9 +308,17 @@ std::string logDirPaths(const core::Opened& opened)
     return paths;
 }
 
-std::string manyFilesWords(const OpenedPath& path)
+bool refuseManyFiles(Session& session, const OpenedPath& path)
 {
-    return path.shown + (path.opened.archive != nullptr ? " contains more than one file" : " is a directory");
+    if (path.opened.what == Opened::What::File) {
+        return false;
+    }
+    session.fail(core::makeError(core::Errc::Io,
+                                 path.opened.archive != nullptr
+                                     ? CORE_TEXT("core", "%1 contains more than one file; %2 expects a file")
+                                     : CORE_TEXT("core", "%1 is a directory; %2 expects a file"),
+                                 {core::arg::name(path.shown), core::arg::name(session.arguments().command)}));
+    return true;
 }
 
 bool refuseArchive(Session& session, const OpenedPath& path)
@@ -306,7 +326,9 @@ bool refuseArchive(Session& session, const OpenedPath& path)
     if (path.opened.archive == nullptr) {
         return false;
     }
-    session.fail({core::Errc::Refused, path.shown + " is an archive and cannot be modified: extract it first"});
+    session.fail(core::makeError(core::Errc::Refused,
+                                 CORE_TEXT("core", "%1 is an archive and cannot be modified: extract it first"),
+                                 {core::arg::name(path.shown)}));
     return true;
 }
 

@@ -34,8 +34,8 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path, 
 /// The paths of the log dirs that were found, for a message.
 std::string logDirPaths(const core::Opened& opened);
 
-/// For commands that take one file: "PATH is a directory".
-std::string manyFilesWords(const OpenedPath& path);
+/// For commands that take files: anything else is refused, which is told.
+bool refuseManyFiles(Session& session, const OpenedPath& path);
 
 /// For commands that write: an archive is refused, which is told.
 bool refuseArchive(Session& session, const OpenedPath& path);

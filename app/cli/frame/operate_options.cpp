@@ -9,32 +9,35 @@ using namespace option_groups;
 CommandSpec monitorSpec()
 {
     const Options own = {
-        {.name = "watch", .target = &Arguments::watch, .help = "Sample repeatedly and show the growth"},
+        {.name = "watch",
+         .target = &Arguments::watch,
+         .help = CORE_TEXT("core", "Sample repeatedly and show the growth")},
         {.name = "interval",
          .value = "SECONDS",
          .target = &Arguments::intervalSeconds,
-         .help = "Time between samples (default: 5)"},
+         .help = CORE_TEXT("core", "Time between samples (default: 5)")},
         {.name = "format",
          .value = "FORMAT",
          .target = &Arguments::metricsFormat,
-         .help = "Print text (default) or prometheus metrics",
+         .help = CORE_TEXT("core", "Print text (default) or prometheus metrics"),
          .choices = {"text", "prometheus"}},
         {.name = "output",
          .value = "FILE",
          .target = &Arguments::reportFile,
-         .help = "Replace this .prom file atomically with the metrics",
+         .help = CORE_TEXT("core", "Replace this .prom file atomically with the metrics"),
          .path = true,
          .letter = "o"},
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = "Reference time (default: the current time if a broker runs, else that of the newest file)"},
+         .help = CORE_TEXT(
+             "core", "Reference time (default: the current time if a broker runs, else that of the newest file)")},
     };
     return {.name = "monitor",
-            .help = "Show segments, disk use, next roll and what retention will free",
+            .help = CORE_TEXT("core", "Show disk use by topic and its growth, also as Prometheus metrics"),
             .positionalHelp = kDirHelp,
-            .options =
-                joined({own, limit("With --watch, stop after N samples"), config(), release(), threads(), output()})};
+            .options = joined({own, limit(CORE_TEXT("core", "With --watch, stop after N samples")), config(), release(),
+                               threads(), output()})};
 }
 
 CommandSpec moveSpec()
@@ -43,53 +46,54 @@ CommandSpec moveSpec()
         {.name = "partition",
          .value = "TOPIC-N",
          .target = &Arguments::partitionNames,
-         .help = "Move this partition instead of balancing; repeatable",
+         .help = CORE_TEXT("core", "Move this partition instead of balancing; repeatable"),
          .list = true},
         {.name = "drain",
          .value = "DIR",
          .target = &Arguments::drainDir,
-         .help = "Move all partitions out of this log directory",
+         .help = CORE_TEXT("core", "Move all partitions out of this log directory"),
          .path = true},
         {.name = "to",
          .value = "DIR",
          .target = &Arguments::targetDir,
-         .help = "Move only into this log directory",
+         .help = CORE_TEXT("core", "Move only into this log directory"),
          .path = true},
         {.name = "assignment",
          .value = "FILE",
          .target = &Arguments::assignmentFile,
-         .help = "Current replicas, from kafka-topics.sh --describe (default: from the metadata log)",
+         .help =
+             CORE_TEXT("core", "Current replicas, from kafka-topics.sh --describe (default: from the metadata log)"),
          .path = true},
         {.name = "output",
          .value = "FILE",
          .target = &Arguments::reportFile,
-         .help = "Write the reassignment JSON to this new file",
+         .help = CORE_TEXT("core", "Write the reassignment JSON to this new file"),
          .path = true,
          .letter = "o"},
         {.name = "bootstrap-server",
          .value = "ADDRESS",
          .target = &Arguments::bootstrapServer,
-         .help = "The broker to name in the printed commands (default: localhost:9092)"},
+         .help = CORE_TEXT("core", "The broker to name in the printed commands (default: localhost:9092)")},
         {.name = "throttle",
          .value = "BYTES",
          .target = &Arguments::throttleBytes,
-         .help = "The limit per second to put in the printed commands"},
+         .help = CORE_TEXT("core", "The limit per second to put in the printed commands")},
         {.name = "verify",
          .value = "FILE",
          .target = &Arguments::verifiedPlan,
-         .help = "Show the progress of this reassignment and verify the moved replicas",
+         .help = CORE_TEXT("core", "Show the progress of this reassignment and verify the moved replicas"),
          .path = true},
     };
     return {.name = "move",
-            .help = "Plan and verify moving partitions between a broker's disks",
-            .positionalHelp = "The log directories of one broker, as in its log.dirs",
+            .help = CORE_TEXT("core", "Plan and verify moving partitions between a broker's disks"),
+            .positionalHelp = CORE_TEXT("core", "The log directories of one broker, as in its log.dirs"),
             .options = joined({own, threads(), output()})};
 }
 
 CommandSpec adviseSpec()
 {
     return {.name = "advise",
-            .help = "Suggest segment, index, batching and compression settings",
+            .help = CORE_TEXT("core", "Suggest segment, index, batching and compression settings"),
             .positionalHelp = kDirHelp,
             .options = joined({config(), release(), threads(), output()})};
 }
@@ -99,12 +103,12 @@ CommandSpec scrubSpec()
     const Options own = {{.name = "output",
                           .value = "DIR",
                           .target = &Arguments::outputDir,
-                          .help = "A new or empty directory for the copy",
+                          .help = CORE_TEXT("core", "A new or empty directory for the copy"),
                           .path = true,
                           .letter = "o",
                           .needed = true}};
     return {.name = "scrub",
-            .help = "Write a copy without keys, values, headers and credentials",
+            .help = CORE_TEXT("core", "Write a copy without keys, values, headers and credentials"),
             .positionalHelp = kPathHelp,
             .single = true,
             .options = joined({own, threads(), output()})};

@@ -14,18 +14,21 @@ Options joined(std::initializer_list<Options> parts)
 Options json()
 {
     return {
-        {.name = "json", .target = &Arguments::json, .help = "Print one JSON document"},
-        {.name = "jsonl", .target = &Arguments::jsonl, .help = "Stream the results as JSON, one object per line"},
+        {.name = "json", .target = &Arguments::json, .help = CORE_TEXT("core", "Print one JSON document")},
+        {.name = "jsonl",
+         .target = &Arguments::jsonl,
+         .help = CORE_TEXT("core", "Stream the results as JSON, one object per line")},
     };
 }
 
 Options output()
 {
-    return joined({json(),
+    return joined({language(),
+                   json(),
                    {{.name = "color",
                      .value = "WHEN",
                      .target = &Arguments::color,
-                     .help = "Use colours: auto (on a terminal), always or never",
+                     .help = CORE_TEXT("core", "Use colours: auto (on a terminal), always or never"),
                      .choices = {"auto", "always", "never"}}}});
 }
 
@@ -34,7 +37,8 @@ Options language()
     return {{.name = "lang",
              .value = "LANGUAGE",
              .target = &Arguments::reportLanguage,
-             .help = "Language of the text: en (default) or zh_CN. JSON is always in English",
+             .help = CORE_TEXT(
+                 "core", "en or zh_CN (default: the locale on a terminal, otherwise en). JSON is always in English"),
              .choices = {"en", "zh_CN"}}};
 }
 
@@ -43,43 +47,46 @@ Options threads()
     return {{.name = "threads",
              .value = "N",
              .target = &Arguments::threads,
-             .help = "Use up to N threads (default: one per core)"}};
+             .help = CORE_TEXT("core", "Use up to N threads (default: one per core)")}};
 }
 
 Options payload()
 {
-    return {{.name = "payload",
-             .value = "FORM",
-             .target = &Arguments::payload,
-             .help = "Show keys, values and headers as text, hex or base64 (default: sizes and a hash)",
-             .choices = {"text", "hex", "base64"}}};
+    return {
+        {.name = "payload",
+         .value = "FORM",
+         .target = &Arguments::payload,
+         .help = CORE_TEXT("core", "Show keys, values and headers as text, hex or base64 (default: sizes and a hash)"),
+         .choices = {"text", "hex", "base64"}}};
 }
 
 Options decodedPayload()
 {
     Options options = payload();
-    options.front().help = "Show keys, values and headers as text, hex, base64, or decoded by their Avro, Protobuf or "
-                           "JSON schema (default: sizes and a hash)";
+    options.front().help =
+        CORE_TEXT("core", "Show keys, values and headers as text, hex, base64, or decoded by their Avro, Protobuf or "
+                          "JSON schema (default: sizes and a hash)");
     options.front().choices.push_back("decoded");
-    options.push_back({.name = "schema",
-                       .value = "FILE",
-                       .target = &Arguments::schemas,
-                       .help = "A .avsc or .proto file, a JSON Schema, a descriptor set or a registry export, if "
-                               "_schemas is not at hand. Repeatable; key=FILE is for keys",
-                       .path = true});
+    options.push_back(
+        {.name = "schema",
+         .value = "FILE",
+         .target = &Arguments::schemas,
+         .help = CORE_TEXT("core", "A .avsc or .proto file, a JSON Schema, a descriptor set or a registry export, if "
+                                   "_schemas is not at hand. Repeatable; key=FILE is for keys"),
+         .path = true});
     return options;
 }
 
 Options limit(const char* help)
 {
-    return {{.name = "limit", .value = "N", .target = &Arguments::limit, .help = help}};
+    return {{.name = "limit", .value = "N", .target = &Arguments::limit, .help = help, .letter = "n"}};
 }
 
 Options range()
 {
     return {
-        {.name = "from", .value = "O", .target = &Arguments::from, .help = "Start at offset O"},
-        {.name = "to", .value = "O", .target = &Arguments::to, .help = "Stop after offset O"},
+        {.name = "from", .value = "O", .target = &Arguments::from, .help = CORE_TEXT("core", "Start at offset O")},
+        {.name = "to", .value = "O", .target = &Arguments::to, .help = CORE_TEXT("core", "Stop after offset O")},
     };
 }
 
@@ -88,20 +95,21 @@ Options config()
     return {{.name = "config",
              .value = "NAME=VALUE",
              .target = &Arguments::config,
-             .help = "A topic or broker config, by its Kafka name; repeatable"},
+             .help = CORE_TEXT("core", "A topic or broker config, by its Kafka name; repeatable")},
             {.name = "config-file",
              .value = "FILE",
              .target = &Arguments::configFiles,
-             .help = "Read settings from server.properties or saved --describe output; repeatable",
+             .help = CORE_TEXT("core", "Read settings from server.properties or saved --describe output; repeatable"),
              .path = true}};
 }
 
 Options release()
 {
-    return {{.name = "release",
-             .value = "R",
-             .target = &Arguments::release,
-             .help = "The broker's Kafka version, such as 3.9 or 3.9.1 (default: what the files show)"}};
+    return {
+        {.name = "release",
+         .value = "R",
+         .target = &Arguments::release,
+         .help = CORE_TEXT("core", "The broker's Kafka version, such as 3.9 or 3.9.1 (default: what the files show)")}};
 }
 
 Options failOn()
@@ -109,7 +117,7 @@ Options failOn()
     return {{.name = "fail-on",
              .value = "SEVERITY",
              .target = &Arguments::failOn,
-             .help = "Exit with 1 on findings of this severity or worse (default: degraded)",
+             .help = CORE_TEXT("core", "Exit with 1 on findings of this severity or worse (default: degraded)"),
              .choices = {"fatal", "offline", "loss", "wrong", "degraded", "info", "never"}}};
 }
 
@@ -118,7 +126,7 @@ Options backup()
     return {{.name = "backup",
              .value = "DIR",
              .target = &Arguments::backup,
-             .help = "Directory for backups and journals (default: $XDG_STATE_HOME/seglens)",
+             .help = CORE_TEXT("core", "Directory for backups and journals (default: $XDG_STATE_HOME/seglens)"),
              .path = true}};
 }
 
@@ -127,17 +135,22 @@ Options intoCopy()
     return {{.name = "output",
              .value = "DIR",
              .target = &Arguments::outputDir,
-             .help = "Write the result to a copy and leave PATH unchanged",
+             .help = CORE_TEXT("core", "Write the result to a copy and leave PATH unchanged"),
              .path = true,
              .letter = "o"}};
 }
 
 Options changing()
 {
-    return joined(
-        {{{.name = "dry-run", .target = &Arguments::dryRun, .help = "Print the plan without changing anything"},
-          {.name = "yes", .target = &Arguments::yes, .help = "Do not ask for confirmation"}},
-         backup()});
+    return joined({{{.name = "dry-run",
+                     .target = &Arguments::dryRun,
+                     .help = CORE_TEXT("core", "Print the plan without changing anything"),
+                     .letter = "n"},
+                    {.name = "yes",
+                     .target = &Arguments::yes,
+                     .help = CORE_TEXT("core", "Do not ask for confirmation"),
+                     .letter = "y"}},
+                   backup()});
 }
 
 Options start()
@@ -145,7 +158,8 @@ Options start()
     return {{.name = "start",
              .value = "KIND",
              .target = &Arguments::start,
-             .help = "Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file",
+             .help = CORE_TEXT("core",
+                               "Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file"),
              .choices = {"clean", "unclean", "auto"}}};
 }
 
@@ -155,13 +169,15 @@ Options brokerStart()
         {.name = "topic-ids",
          .value = "FILE",
          .target = &Arguments::topicIds,
-         .help = "The cluster's topics, one name and topic id per line (default: from the metadata log; without one, "
-                 "any id is accepted)",
+         .help = CORE_TEXT(
+             "core",
+             "The cluster's topics, one name and topic id per line (default: from the metadata log; without one, "
+             "any id is accepted)"),
          .path = true},
         {.name = "log-dir",
          .value = "DIR",
          .target = &Arguments::logDirs,
-         .help = "Another log directory of the same broker; repeatable",
+         .help = CORE_TEXT("core", "Another log directory of the same broker; repeatable"),
          .path = true},
     };
     return joined({start(), own});
@@ -172,7 +188,7 @@ Options fileNow()
     return {{.name = "now",
              .value = "T",
              .target = &Arguments::now,
-             .help = "Reference time for ages (default: the time of the newest file)"}};
+             .help = CORE_TEXT("core", "Reference time for ages (default: the time of the newest file)")}};
 }
 
 Options judging()
@@ -181,23 +197,27 @@ Options judging()
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). "
-                 "Default: decode up to 256 MiB and walk the rest",
+         .help = CORE_TEXT(
+             "core",
+             "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). "
+             "Default: decode up to 256 MiB and walk the rest"),
          .choices = {"glance", "walk", "decode"}},
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = "Reference time for ages (default: the latest time in the files, or now if the broker runs)"},
+         .help = CORE_TEXT(
+             "core", "Reference time for ages (default: the latest time in the files, or now if the broker runs)")},
     };
 }
 
 Options startupTime()
 {
-    return {
-        {.name = "now",
-         .value = "T",
-         .target = &Arguments::now,
-         .help = "The time of the startup, which decides whether producers have expired (default: the current time)"}};
+    return {{.name = "now",
+             .value = "T",
+             .target = &Arguments::now,
+             .help = CORE_TEXT(
+                 "core",
+                 "The time of the startup, which decides whether producers have expired (default: the current time)")}};
 }
 
 } // namespace app::option_groups

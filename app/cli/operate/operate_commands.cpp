@@ -14,7 +14,6 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/report/operate/operate_report.h"
-#include "core/report/sheets/sheet_text.h"
 #include "core/report/ticket/report_file.h"
 
 namespace app {
@@ -43,8 +42,9 @@ public:
         rest_ = std::move(sorted.evidence);
         for (core::CaseInput& input : sorted.inputs) {
             if (input.opened.what == core::Opened::What::File) {
-                session.fail({core::Errc::Unsupported,
-                              core::escapeName(input.paths.front()) + " is a single file; pass its directory"});
+                session.fail(core::makeError(core::Errc::Unsupported,
+                                             CORE_TEXT("core", "%1 is a single file; pass its directory"),
+                                             {core::arg::path(input.paths.front())}));
             } else {
                 inputs_.push_back(std::move(input));
             }
@@ -53,7 +53,8 @@ public:
         if (!file.empty() && std::ranges::any_of(inputs_, [&](const core::CaseInput& input) {
                 return core::liesIn(file, input.opened);
             })) {
-            session.failUsage("--output: " + core::escapeName(file) + " is inside a directory being read");
+            session.failUsage(CORE_TEXT("core", "--output: %1 is inside a directory being read"),
+                              {core::arg::path(file)});
             inputs_.clear();
         }
     }
@@ -89,16 +90,16 @@ const char* monitorUsageError(const Arguments& arguments)
 {
     const bool metrics = arguments.metricsFormat == "prometheus";
     if (metrics && (arguments.json || arguments.jsonl)) {
-        return "--format prometheus cannot be combined with --json or --jsonl";
+        return CORE_TEXT("core", "--format prometheus cannot be combined with --json or --jsonl");
     }
     if (!arguments.reportFile.empty() && !(metrics && arguments.reportFile.ends_with(".prom"))) {
-        return "--output needs --format prometheus and a file name that ends in .prom";
+        return CORE_TEXT("core", "--output needs --format prometheus and a file name that ends in .prom");
     }
     if (!arguments.watch && (arguments.limit || arguments.intervalSeconds)) {
-        return "--interval and --limit need --watch";
+        return CORE_TEXT("core", "--interval and --limit need --watch");
     }
     if (arguments.intervalSeconds == 0U || arguments.intervalSeconds > 86'400U || arguments.limit == 0U) {
-        return "--interval takes 1 to 86400 seconds, and --limit at least 1";
+        return CORE_TEXT("core", "--interval takes 1 to 86400 seconds, and --limit at least 1");
     }
     return nullptr;
 }
@@ -113,7 +114,7 @@ bool printSample(Session& session, const core::Storage& storage)
         return session.write(core::storageMetrics(storage));
     }
     if (session.document().isText()) {
-        core::writeSheet(session.document(), core::storageSheet(storage));
+        session.print(core::storageSheet(storage));
     }
     if (session.arguments().watch) {
         session.document().line();
@@ -127,7 +128,7 @@ bool readAssignments(Session& session, const std::string& path, core::Reassignme
 {
     const core::Result<core::Reassignment> read = core::loadReassignment(path);
     if (!read && read.error().code == core::Errc::Malformed) {
-        session.failUsage(core::escapeName(path) + ": " + read.error().detail);
+        session.failUsage(CORE_TEXT("core", "%1: %2"), {core::arg::path(path), core::arg::error(read.error())});
     } else if (succeeded(session, read)) {
         into = read.value();
     }
@@ -140,7 +141,7 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
     const auto logDir = [&](const std::string& path) {
         const std::optional<std::size_t> found = core::findLogDir(storage, path);
         if (!path.empty() && !found) {
-            session.failUsage(core::escapeName(path) + " is not one of the given log directories");
+            session.failUsage(CORE_TEXT("core", "%1 is not one of the given log directories"), {core::arg::path(path)});
         }
         return found;
     };
@@ -150,19 +151,19 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
         if (const std::optional<core::PartitionKey> key = core::liveKeyOf(core::parsePartitionDirName(name))) {
             request.partitions.insert(*key);
         } else {
-            session.failUsage("--partition takes TOPIC-PARTITION, not " + core::escapeName(name));
+            session.failUsage(CORE_TEXT("core", "--partition takes TOPIC-PARTITION, not %1"), {core::arg::path(name)});
         }
     }
     if (request.drain && request.drain == request.target) {
-        session.failUsage("--drain and --to name the same log directory");
+        session.failUsage(CORE_TEXT("core", "--drain and --to name the same log directory"));
     }
     if (!arguments.verifiedPlan.empty() &&
         (request.drain || request.target || !request.partitions.empty() || !arguments.reportFile.empty())) {
-        session.failUsage("--verify cannot be combined with --drain, --to, --partition or --output");
+        session.failUsage(CORE_TEXT("core", "--verify cannot be combined with --drain, --to, --partition or --output"));
     }
     for (const auto& [path, opened] : session.openedPaths()) {
         if (opened.what != core::Opened::What::LogDir) {
-            session.failUsage("move takes log directories; select a partition with --partition");
+            session.failUsage(CORE_TEXT("core", "move takes log directories; select a partition with --partition"));
         }
     }
     return !session.failed() && readAssignments(session, arguments.assignmentFile, request.current);
@@ -181,16 +182,18 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
                                       arguments.bootstrapServer.value_or(core::kDefaultBootstrapServer),
                                       arguments.throttleBytes);
     }
-    core::writeSheet(session.document(), core::moveSheet(storage, plan));
+    session.print(core::moveSheet(storage, plan));
     core::writeMoves(document, storage, plan, commands);
     if (!plan.reassignment.empty()) {
         document.line();
-        document.line(commands.empty()
-                          ? "Nothing was moved. Add --output FILE to get the reassignment JSON and the commands."
-                          : "Nothing was moved. To start, follow and finish the moves:");
+        session.print(
+            commands.empty()
+                ? CORE_TEXT("core",
+                            "Nothing was moved. Add --output FILE to get the reassignment JSON and the commands.")
+                : CORE_TEXT("core", "Nothing was moved. To start, follow and finish the moves:"));
     }
     for (const std::string& command : commands) {
-        document.line("  " + command);
+        document.line(session.withLanguage("  " + command));
     }
     session.setResult(plan.complete ? kExitDone : kExitFindings);
 }
@@ -256,7 +259,7 @@ void runAdvise(Session& session)
     if (!succeeded(session, topics)) {
         return;
     }
-    core::writeSheet(session.document(), core::adviceSheet(*storage, topics.value()));
+    session.print(core::adviceSheet(*storage, topics.value()));
     core::writeAdvice(session.document(), topics.value());
     for (const core::TopicAdvice& topic : topics.value()) {
         if (topic.error) {
@@ -278,11 +281,12 @@ void runScrub(Session& session)
     if (!succeeded(session, result)) {
         return;
     }
-    core::writeSheet(session.document(),
-                     {.explanation = core::scrubSummary(result.value()), .notes = {{"", core::scrubPromise()}}});
+    session.print(
+        core::Sheet{.explanation = core::scrubSummary(result.value()), .notes = {{"", core::scrubPromise()}}});
     core::writeScrub(session.document(), result.value(), session.arguments().outputDir);
     if (result.value().losses.contains(core::ScrubLoss::Unreadable)) {
-        session.fail({core::Errc::Io, "the copy is incomplete, because some files cannot be read"});
+        session.fail(core::makeError(core::Errc::Io,
+                                     CORE_TEXT("core", "the copy is incomplete, because some files cannot be read")));
     }
 }
 

@@ -8,45 +8,45 @@ namespace core {
 
 namespace {
 
-std::string_view kindMeaning(FileKind kind)
+const char* kindMeaning(FileKind kind)
 {
     switch (kind) {
     case FileKind::Log:
-        return "record batches";
+        return CORE_TEXT("core", "record batches");
     case FileKind::OffsetIndex:
-        return "index from offsets to log positions";
+        return CORE_TEXT("core", "index from offsets to log positions");
     case FileKind::TimeIndex:
-        return "index from timestamps to offsets";
+        return CORE_TEXT("core", "index from timestamps to offsets");
     case FileKind::TxnIndex:
-        return "aborted transactions";
+        return CORE_TEXT("core", "aborted transactions");
     case FileKind::ProducerSnapshot:
-        return "producers and their open transactions, up to an offset";
+        return CORE_TEXT("core", "producers and their open transactions, up to an offset");
     case FileKind::KraftSnapshot:
-        return "cluster metadata snapshot";
+        return CORE_TEXT("core", "cluster metadata snapshot");
     case FileKind::LeaderEpochCheckpoint:
-        return "start offset of each leader epoch";
+        return CORE_TEXT("core", "start offset of each leader epoch");
     case FileKind::PartitionMetadata:
-        return "topic id";
+        return CORE_TEXT("core", "topic id");
     case FileKind::QuorumState:
-        return "vote and leader of the metadata quorum";
+        return CORE_TEXT("core", "vote and leader of the metadata quorum");
     case FileKind::RecoveryPointCheckpoint:
-        return "recovery points";
+        return CORE_TEXT("core", "recovery points");
     case FileKind::LogStartCheckpoint:
-        return "log start offsets";
+        return CORE_TEXT("core", "log start offsets");
     case FileKind::ReplicationCheckpoint:
-        return "high watermarks";
+        return CORE_TEXT("core", "high watermarks");
     case FileKind::CleanerCheckpoint:
-        return "log compaction progress";
+        return CORE_TEXT("core", "log compaction progress");
     case FileKind::MetaProperties:
-        return "cluster, node and directory ids";
+        return CORE_TEXT("core", "cluster, node and directory ids");
     case FileKind::CleanShutdown:
-        return "clean shutdown file";
+        return CORE_TEXT("core", "clean shutdown file");
     case FileKind::Lock:
-        return "locked while a broker runs";
+        return CORE_TEXT("core", "locked while a broker runs");
     case FileKind::Foreign:
         break;
     }
-    return "not a Kafka file";
+    return CORE_TEXT("core", "not a Kafka file");
 }
 
 TextArg literalArg(std::string_view name)
@@ -63,8 +63,8 @@ SheetCell topicIdCell(const PartitionDir& partition)
 void addRootFacts(Sheet& sheet, const RootState& root)
 {
     if (!root.known) {
-        sheet.explanation.push_back(
-            sentence("There are no log directory files, so checkpoints, clean shutdown and lock state are unknown."));
+        sheet.explanation.push_back(sentence(CORE_TEXT(
+            "core", "There are no log directory files, so checkpoints, clean shutdown and lock state are unknown.")));
         return;
     }
     for (const char* const name : {"cluster.id", "node.id", "broker.id", "directory.id"}) {
@@ -73,7 +73,7 @@ void addRootFacts(Sheet& sheet, const RootState& root)
         }
     }
     sheet.facts.push_back(cell::fact(CORE_TEXT("core", "Clean shutdown file"), presenceText(root.cleanMarker)));
-    sheet.facts.push_back(cell::fact("Lock", literalArg(lockStateName(root.lock))));
+    sheet.facts.push_back(cell::fact(CORE_TEXT("core", "Lock"), literalArg(lockStateName(root.lock))));
 }
 
 } // namespace
@@ -161,9 +161,9 @@ SheetTable segmentTable(const PartitionInfo& info)
 
 Sheet partitionSheet(const std::string& path, const PartitionInfo& info)
 {
-    Sheet sheet{.answer = {cell::counted(
-                    {"%1: partition directory with %n segments", "%1: partition directory with %n segment"},
-                    info.glances.size(), {arg::name(path)})},
+    Sheet sheet{.answer = {cell::counted({CORE_TEXT_N("core", "%1: partition directory with %n segments"),
+                                          "%1: partition directory with %n segment"},
+                                         info.glances.size(), {arg::name(path)})},
                 .tables = {segmentTable(info)},
                 .facts = partitionFacts(info)};
     addRootFacts(sheet, *info.partition->root);
@@ -172,12 +172,12 @@ Sheet partitionSheet(const std::string& path, const PartitionInfo& info)
 
 Sheet logDirSheet(const std::string& path, const RootState& root, const LogDirListing& listing)
 {
-    Sheet sheet{
-        .answer = {cell::counted({"%1: log directory with %n partitions", "%1: log directory with %n partition"},
-                                 listing.partitionDirs.size(), {arg::name(path)})}};
+    Sheet sheet{.answer = {cell::counted({CORE_TEXT_N("core", "%1: log directory with %n partitions"),
+                                          "%1: log directory with %n partition"},
+                                         listing.partitionDirs.size(), {arg::name(path)})}};
     addRootFacts(sheet, root);
     for (const std::string& dir : listing.foreignDirs) {
-        sheet.answer.push_back(sentence("%1 is not a partition directory.", {arg::path(dir)}));
+        sheet.answer.push_back(sentence(CORE_TEXT("core", "%1 is not a partition directory."), {arg::path(dir)}));
         sheet.tone = SheetTone::Degraded;
     }
     return sheet;
@@ -186,17 +186,18 @@ Sheet logDirSheet(const std::string& path, const RootState& root, const LogDirLi
 Sheet fileSheet(const std::string& path, const DirEntry& entry, const ContentVerdict& content)
 {
     const FileName name = parseFileName(entry.name);
-    Sheet sheet{.answer = {sentence("%1: %2", {arg::name(path), literalArg(kindMeaning(name.kind))})},
+    Sheet sheet{.answer = {sentence(CORE_TEXT("core", "%1: %2"),
+                                    {arg::name(path), arg::text(sentence(kindMeaning(name.kind)))})},
                 .tone = content.fits ? SheetTone::Info : SheetTone::Wrong,
-                .facts = {cell::fact("Kind", literalArg(kindName(name.kind))),
-                          cell::fact("State", literalArg(fileStateName(name.state))),
-                          cell::fact("Bytes", cell::count(entry.size)),
-                          cell::fact("On disk", cell::count(entry.allocated))}};
+                .facts = {cell::fact(CORE_TEXT("core", "Kind"), literalArg(kindName(name.kind))),
+                          cell::fact(CORE_TEXT("core", "State"), literalArg(fileStateName(name.state))),
+                          cell::fact(CORE_TEXT("core", "Bytes"), cell::count(entry.size)),
+                          cell::fact(CORE_TEXT("core", "On disk"), cell::count(entry.allocated))}};
     if (content.kind) {
-        sheet.answer.push_back(sentence(content.fits
-                                            ? "The content matches the file name."
-                                            : "The content does not match the file name. Found: %1. Expected name: %2",
-                                        {literalArg(kindMeaning(*content.kind)), arg::name(content.rightName)}));
+        sheet.answer.push_back(sentence(
+            content.fits ? CORE_TEXT("core", "The content matches the file name.")
+                         : CORE_TEXT("core", "The content does not match the file name. Found: %1. Expected name: %2"),
+            {arg::text(sentence(kindMeaning(*content.kind))), arg::name(content.rightName)}));
     }
     return sheet;
 }
@@ -204,9 +205,10 @@ Sheet fileSheet(const std::string& path, const DirEntry& entry, const ContentVer
 SheetTable partitionList()
 {
     return {"partitions",
-            "Partitions",
-            {"Partition", "Segments", "Log bytes", "Log start", "Log end", "Recovery point", "High watermark",
-             "Topic ID", "State"}};
+            CORE_TEXT("core", "Partitions"),
+            {CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Segments"), CORE_TEXT("core", "Log bytes"),
+             CORE_TEXT("core", "Log start"), CORE_TEXT("core", "Log end"), CORE_TEXT("core", "Recovery point"),
+             CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Topic ID"), CORE_TEXT("core", "State")}};
 }
 
 SheetRow partitionRow(const PartitionInfo& info)

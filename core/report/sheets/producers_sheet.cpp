@@ -71,10 +71,11 @@ Sheet producersAnswer(const ProducerTable& producers, TimestampMs now, std::uint
               known(cell::count(use.mostRecords)), styleText(use)},
              SheetPlace{use.firstOffset}});
     }
-    Sheet sheet{.answer = {cell::counted(producers.full ? Sentence{"The log has batches of more than %n producer IDs."}
-                                                        : Sentence{"The log has batches of %n producer IDs.",
-                                                                   "The log has batches of %n producer ID."},
-                                         producers.ids)}};
+    Sheet sheet{.answer = {cell::counted(
+                    producers.full ? Sentence{CORE_TEXT_N("core", "The log has batches of more than %n producer IDs.")}
+                                   : Sentence{CORE_TEXT_N("core", "The log has batches of %n producer IDs."),
+                                              "The log has batches of %n producer ID."},
+                    producers.ids)}};
     sheet.tables.push_back(std::move(table));
     addNewIds(sheet, producers);
     return sheet;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/report/text/readable.h"
-
 namespace core {
 
 namespace {
@@ -40,15 +38,18 @@ struct TextColumn {
 };
 
 /// Without the columns that are empty in every row.
-std::vector<TextColumn> textColumns(const SheetTable& table)
+std::vector<TextColumn> textColumns(const SheetTable& table, const RowWording& say)
 {
     std::vector<TextColumn> columns;
     for (std::size_t at = 0; at < table.columns.size(); ++at) {
-        TextColumn column{table.columns[at], {table.columns[at]}};
-        std::ranges::transform(column.title, column.cells.front().begin(),
-                               [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+        const std::string title = say(sentence(table.columns[at]));
+        TextColumn column{title, {title}};
+        if (title == table.columns[at]) { // a translation keeps its spelling
+            std::ranges::transform(title, column.cells.front().begin(),
+                                   [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+        }
         for (const SheetRow& row : table.rows) {
-            const std::string text = readable(cell::asText(row.cells[at]));
+            const std::string text = say(cell::asText(row.cells[at]));
             column.cells.push_back(text.empty() ? "-" : text);
             column.quantities = column.quantities || isQuantity(row.cells[at]);
         }
@@ -76,9 +77,10 @@ std::size_t columnsInLine(const std::vector<TextColumn>& columns)
 
 class SheetPrinter {
 public:
-    SheetPrinter(bool colour, std::string_view more)
+    SheetPrinter(bool colour, const Text& more, const RowWording& say)
         : colour_(colour)
         , more_(more)
+        , say_(say)
     {
     }
 
@@ -88,7 +90,7 @@ public:
             line(sheet.subject, Tone::Strong);
         }
         for (const Text& text : sheet.answer) {
-            line(readable(text),
+            line(say_(text),
                  out_.empty() && sheet.tone < SheetTone::Degraded ? Tone::Strong : terminalTone(sheet.tone));
         }
         lines(sheet.explanation);
@@ -114,7 +116,7 @@ private:
     void lines(const std::vector<Text>& texts)
     {
         for (const Text& text : texts) {
-            line(readable(text));
+            line(say_(text));
         }
     }
 
@@ -122,10 +124,10 @@ private:
     {
         TextColumn labels;
         for (const SheetFact& fact : facts) {
-            labels.width = std::max(labels.width, shownWidth(labels.cells.emplace_back(readable(fact.label))));
+            labels.width = std::max(labels.width, shownWidth(labels.cells.emplace_back(say_(fact.label))));
         }
         for (std::size_t i = 0; i < facts.size(); ++i) {
-            line(("  " + labels.padded(i)).append(kCellGap) + readable(facts[i].value));
+            line(("  " + labels.padded(i)).append(kCellGap) + say_(facts[i].value));
         }
     }
 
@@ -138,16 +140,17 @@ private:
         line(text.erase(text.find_last_not_of(' ') + 1), tone);
     }
 
-    static std::vector<std::string> linesBelow(const SheetTable& table, std::span<const TextColumn> columns,
-                                               std::size_t row)
+    std::vector<std::string> linesBelow(const SheetTable& table, std::span<const TextColumn> columns,
+                                        std::size_t row) const
     {
         std::vector<std::string> below;
         for (const TextColumn& column : columns) {
-            below.push_back("    " + (columns.size() > 1 ? column.title + ": " : "") + column.cells[row + 1]);
+            below.push_back("    " + say_(sentence(columns.size() > 1 ? CORE_TEXT("core", "%1: %2") : "%2",
+                                                   {arg::words(column.title), arg::words(column.cells[row + 1])})));
         }
         if (table.needsDetails) {
             for (const Text& detail : table.rows[row].details) {
-                below.push_back("    " + readable(detail));
+                below.push_back("    " + say_(detail));
             }
         }
         return below;
@@ -155,14 +158,17 @@ private:
 
     void printTable(const SheetTable& table, bool titled)
     {
-        const std::vector<TextColumn> columns = textColumns(table);
+        const std::vector<TextColumn> columns = textColumns(table, say_);
         if (columns.empty()) {
             return;
         }
         line({});
+        const std::string title = say_(sentence(table.title));
         // "Segments" above the heading SEGMENT would say nothing.
-        if (!table.caption.empty() || (titled && !std::string_view(table.title).starts_with(columns.front().title))) {
-            line(table.title + (table.caption.empty() ? "" : ". " + readable(table.caption)));
+        if (!table.caption.empty() || (titled && !title.starts_with(columns.front().title))) {
+            line(table.caption.empty()
+                     ? title
+                     : say_(sentence(CORE_TEXT("core", "%1. %2"), {arg::words(title), arg::text(table.caption)})));
         }
         const auto inLine = std::span(columns).first(columnsInLine(columns));
         const auto moved = std::span(columns).subspan(inLine.size());
@@ -176,27 +182,22 @@ private:
             }
         }
         if (table.omitted > 0) {
-            line(("and " + readableCount(table.omitted) + (more_.empty() ? " more" : " more; ")).append(more_));
+            line(say_(sentence(more_.empty() ? CORE_TEXT("core", "and %1 more") : CORE_TEXT("core", "and %1 more; %2"),
+                               {cell::count(table.omitted), arg::text(more_)})));
         }
     }
 
     bool colour_;
-    std::string_view more_;
+    const Text& more_;
+    const RowWording& say_;
     std::string out_;
 };
 
 } // namespace
 
-std::string sheetText(const Sheet& sheet, bool colour, std::string_view more)
+std::string sheetText(const Sheet& sheet, bool colour, const Text& more, const RowWording& say)
 {
-    return SheetPrinter(colour, more).print(sheet);
-}
-
-void writeSheet(DocumentWriter& document, const Sheet& sheet, std::string_view more)
-{
-    if (document.isText()) {
-        document.rows(sheetText(sheet, document.colour(), more));
-    }
+    return SheetPrinter(colour, more, say).print(sheet);
 }
 
 } // namespace core

@@ -3,13 +3,12 @@
 // window and are not printed, nor are empty tables and columns.
 
 #include "core/report/sheets/sheet.h"
-#include "core/report/text/document.h"
+#include "core/report/text/readable.h"
+#include "core/report/text/row.h"
 
 namespace core {
 
 /// `more` tells how to see the rows that a table omits.
-std::string sheetText(const Sheet& sheet, bool colour, std::string_view more = {});
-/// Writes nothing into a JSON document.
-void writeSheet(DocumentWriter& document, const Sheet& sheet, std::string_view more = {});
+std::string sheetText(const Sheet& sheet, bool colour, const Text& more = {}, const RowWording& say = readable);
 
 } // namespace core

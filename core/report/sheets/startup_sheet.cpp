@@ -126,11 +126,14 @@ std::vector<LostRange> joined(const std::vector<LostRange>& ranges)
 
 Text outcomeText(const StartPrediction& prediction, const Text& which)
 {
-    const char* const pattern = prediction.outcome == StartPrediction::Outcome::Started ? "%1 (%2 shutdown) succeeds."
+    const char* const pattern = prediction.outcome == StartPrediction::Outcome::Started
+                                    ? CORE_TEXT("core", "%1 (%2) succeeds.")
                                 : prediction.outcome == StartPrediction::Outcome::StartAborted
-                                    ? "%1 (%2 shutdown) fails: %3"
-                                    : "%1 (%2 shutdown) takes the log directory offline: %3";
-    return sentence(pattern, {arg::text(which), arg::name(prediction.clean ? "clean" : "unclean"),
+                                    ? CORE_TEXT("core", "%1 (%2) fails: %3")
+                                    : CORE_TEXT("core", "%1 (%2) takes the log directory offline: %3");
+    return sentence(pattern, {arg::text(which),
+                              arg::text(sentence(prediction.clean ? CORE_TEXT("core", "clean shutdown")
+                                                                  : CORE_TEXT("core", "unclean shutdown"))),
                               arg::text(prediction.failure ? prediction.failure->reason : Text{})});
 }
 
@@ -161,12 +164,12 @@ Sheet startupAnswer(const StartPrediction& prediction)
     std::erase_if(actions, [&](const StartAction& action) { // the answer gives that reason
         return endsStartup(action) && prediction.failure && action.reason == prediction.failure->reason;
     });
-    Sheet sheet{.answer = {outcomeText(prediction, sentence("The next startup of Kafka %1",
+    Sheet sheet{.answer = {outcomeText(prediction, sentence(CORE_TEXT("core", "The next startup of Kafka %1"),
                                                             {arg::name(releaseText(prediction.release))}))},
                 .tone = prediction.failure ? SheetTone::Loss : SheetTone::Info,
                 .tables = {actionTable(actions)}};
     if (prediction.next != nullptr) {
-        sheet.explanation = {outcomeText(*prediction.next, sentence("The following startup"))};
+        sheet.explanation = {outcomeText(*prediction.next, sentence(CORE_TEXT("core", "The following startup")))};
     }
     return sheet;
 }
@@ -191,15 +194,16 @@ Sheet startupAnswer(const PartitionStart& partition)
         sheet.explanation = {sentence(CORE_TEXT("core", "No file is changed."))};
     }
     if (const std::optional<PartitionStart::Result>& result = partition.result) {
-        sheet.explanation.push_back(
-            sentence(CORE_TEXT("core", "Then: log start offset %1, log end offset %2, recovery point %3, segments %4."),
-                     {cell::offset(result->logStart), cell::offset(result->logEnd), cell::offset(result->recoveryPoint),
-                      cell::count(result->segments.size())}));
+        sheet.explanation.push_back(sentence(
+            CORE_TEXT("core", "Afterwards: log start offset %1, log end offset %2, recovery point %3. Segments: %4."),
+            {cell::offset(result->logStart), cell::offset(result->logEnd), cell::offset(result->recoveryPoint),
+             cell::count(result->segments.size())}));
     }
     if (const Recovered recovered = recoveredBy(partition); recovered.segments > 0) {
         sheet.explanation.push_back(cell::counted(
-            {CORE_TEXT_N("core", "The broker reads %1 to reindex %n segments before it serves the partition."),
-             "The broker reads %1 to reindex %n segment before it serves the partition."},
+            {CORE_TEXT_N("core",
+                         "The broker reads %1 to rebuild the indexes of %n segments before it serves the partition."),
+             "The broker reads %1 to rebuild the indexes of %n segment before it serves the partition."},
             recovered.segments, {arg::fileSize(recovered.bytes)}));
     }
     return sheet;
@@ -215,13 +219,14 @@ Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
     }
     Sheet sheet{
         .explanation = {cell::counted(
-            {CORE_TEXT_N("core", "%n partitions load without a loss. For the actions in one, pass its directory."),
-             "%n partition loads without a loss. For its actions, pass its directory."},
+            {CORE_TEXT_N("core",
+                         "%n partitions load without loss. To see the actions for one of them, pass its directory."),
+             "%n partition loads without loss. To see the actions for it, pass its directory."},
             partitions.size())}};
     if (all.segments > 0) {
         sheet.explanation.push_back(
-            cell::counted({CORE_TEXT_N("core", "The broker reads %1 to reindex %n segments there."),
-                           "The broker reads %1 to reindex %n segment there."},
+            cell::counted({CORE_TEXT_N("core", "For these, the broker reads %1 to rebuild the indexes of %n segments."),
+                           "For these, the broker reads %1 to rebuild the indexes of %n segment."},
                           all.segments, {arg::fileSize(all.bytes)}));
     }
     return sheet;

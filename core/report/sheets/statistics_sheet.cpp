@@ -272,8 +272,17 @@ Sheet statisticsAnswer(const PartitionDir& partition, const PartitionStats& stat
 {
     constexpr std::uint64_t kOutlierRows = 30;
     Sheet sheet{.facts = statisticsFacts(partition, stats)};
-    sheet.answer = {cell::counted({CORE_TEXT_N("core", "%n records take %1 on disk."), "%n record takes %1 on disk."},
-                                  stats.records - stats.controlRecords, {arg::fileSize(stats.logBytes)})};
+    sheet.answer = {cell::counted(
+        {CORE_TEXT_N("core", "%n records take %1 in the .log files."), "%n record takes %1 in the .log files."},
+        stats.records, {arg::fileSize(stats.logBytes)})};
+    if (stats.controlRecords > 0) {
+        sheet.answer.push_back(cell::counted(
+            {CORE_TEXT_N(
+                 "core",
+                 "%n of them are control records, such as transaction markers, which consumers do not receive."),
+             "%n of them is a control record, such as a transaction marker, which consumers do not receive."},
+            stats.controlRecords));
+    }
     if (stats.batches > 0) {
         sheet.answer.push_back(sentence(stats.distinctKeys.exact() ? CORE_TEXT("core", "Distinct keys: %1.")
                                                                    : CORE_TEXT("core", "Distinct keys: about %1."),

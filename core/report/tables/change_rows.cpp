@@ -1,6 +1,6 @@
 #include "core/report/tables/change_rows.h"
 
-#include <fmt/format.h>
+#include <array>
 
 #include "core/base/escape.h"
 
@@ -49,13 +49,26 @@ void writeStep(JsonWriter& json, const PlanStep& step)
     json.endObject();
 }
 
-TextArg fileState(const std::optional<std::uint64_t>& bytes, const std::optional<std::size_t>& entries)
+/// "56 → 48 bytes, 7 → 6 entries"
+Text sizeChange(const PlanStep& step)
 {
-    return arg::text(sentence(!bytes    ? CORE_TEXT("core", "no file")
-                              : entries ? CORE_TEXT("core", "bytes %1, entries %2")
-                                        : CORE_TEXT("core", "bytes %1"),
-                              {arg::count(static_cast<std::int64_t>(bytes.value_or(0))),
-                               arg::count(static_cast<std::int64_t>(entries.value_or(0)))}));
+    const auto count = [](std::uint64_t value) { return arg::count(static_cast<std::int64_t>(value)); };
+    const std::optional<std::uint64_t> before = bytesBefore(step);
+    const std::optional<std::uint64_t> after = bytesAfter(step);
+    Text size = !before           ? sentence(CORE_TEXT("core", "new file of %1"), {arg::fileSize(after.value_or(0))})
+                : !after          ? sentence(CORE_TEXT("core", "was %1"), {arg::fileSize(*before)})
+                : before == after ? sentence(CORE_TEXT("core", "still %1"), {arg::fileSize(*before)})
+                                  : sentence(CORE_TEXT("core", "%1 → %2 bytes"), {count(*before), count(*after)});
+    const std::optional<std::size_t> entries = step.entriesAfter ? step.entriesAfter : step.entriesBefore;
+    if (!entries) {
+        return size;
+    }
+    const std::size_t entriesBefore = step.entriesBefore.value_or(*entries);
+    const Text held =
+        entriesBefore == *entries
+            ? Text{{CORE_TEXT_N("core", "%n entries"), "%n entry"}, {}, static_cast<std::int64_t>(*entries)}
+            : sentence(CORE_TEXT("core", "%1 → %2 entries"), {count(entriesBefore), count(*entries)});
+    return sentence(CORE_TEXT("core", "%1, %2"), {arg::text(size), arg::text(held)});
 }
 
 /// As a person would name it: from the partition dir where the plan is about one.
@@ -140,9 +153,7 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&
         indented("  %1", CORE_TEXT("core", "%1: %2. %3"),
                  {arg::name(nameIn(plan, step)), arg::text(step.what), arg::text(step.why)});
         if (!step.file.empty() && step.kind != StepKind::Rename) {
-            indented(
-                "    %1", CORE_TEXT("core", "before: %1; after: %2"),
-                {fileState(bytesBefore(step), step.entriesBefore), fileState(bytesAfter(step), step.entriesAfter)});
+            line(sentence("    %1", {arg::text(sizeChange(step))}));
         }
     }
     for (const LostRange& lost : plan.lost) {
@@ -151,18 +162,18 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&
         const TextArg last = arg::offset(lost.to.value - 1);
         Text text =
             lost.records > 0 && lost.bytes > 0
-                ? Text{{CORE_TEXT_N("core", "lost: %n records of batches that repeat offsets before %1, bytes %2"),
-                        "lost: %n record of batches that repeat offsets before %1, bytes %2"},
+                ? Text{{CORE_TEXT_N("core", "lost: %n records in batches that repeat offsets before %1 (%2 bytes)"),
+                        "lost: %n record in a batch that repeats offsets before %1 (%2 bytes)"},
                        {from, bytes},
                        static_cast<std::int64_t>(lost.records)}
             : lost.records > 0
-                ? Text{{CORE_TEXT_N("core", "lost: %n records from offset %1 on that only this replica has"),
-                        "lost: %n record at offset %1 that only this replica has"},
+                ? Text{{CORE_TEXT_N("core", "lost: %n records that only this replica has, from offset %1 on"),
+                        "lost: %n record that only this replica has, at offset %1"},
                        {from},
                        static_cast<std::int64_t>(lost.records)}
             : lost.to > lost.from
-                ? sentence(CORE_TEXT("core", "lost: offsets %1 to %2, bytes %3"), {from, last, bytes})
-                : sentence(CORE_TEXT("core", "lost: bytes %2 from offset %1 on, containing no complete batch"),
+                ? sentence(CORE_TEXT("core", "lost: offsets %1 to %2 (%3 bytes)"), {from, last, bytes})
+                : sentence(CORE_TEXT("core", "lost: %2 bytes from offset %1 on, which hold no complete batch"),
                            {from, bytes});
         if (!lost.dir.empty() && joinPath(plan.rootPath, lost.dir) != plan.partitionPath) {
             text = sentence(CORE_TEXT("core", "%1 (in %2)"), {arg::text(text), arg::path(lost.dir)});
@@ -173,22 +184,30 @@ void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&
         indented("  %1", CORE_TEXT("core", "transaction: %1"), {arg::text(transaction.consequence)});
     }
     for (const PlanOmission& omission : plan.omissions) {
-        const Text what = !omission.file.empty() ? sentence("%1", {arg::path(omission.file)})
-                          : omission.segment
+        if (omission.file.empty() && !omission.segment) {
+            indented("  %1", CORE_TEXT("core", "note: %1"), {arg::text(omission.why)});
+            continue;
+        }
+        const Text what = omission.file.empty()
                               ? sentence(CORE_TEXT("core", "segment %1"), {arg::offset(omission.segment->value)})
-                              : sentence(CORE_TEXT("core", "the partition"));
+                              : sentence("%1", {arg::path(omission.file)});
         indented("  %1", CORE_TEXT("core", "skipped: %1. %2"), {arg::text(what), arg::text(omission.why)});
     }
 }
 
-std::string changeLine(const ChangeRecord& change)
+Text changeLine(const ChangeRecord& change)
 {
     if (change.state == ChangeRecord::State::Unreadable) {
-        return fmt::format("{}  unreadable journal  {}", englishTime(change.startedMs), escapeName(change.journal));
+        return sentence(CORE_TEXT("core", "%1  unreadable journal  %2"),
+                        {arg::time(change.startedMs), arg::path(change.journal)});
     }
-    return fmt::format("{}  {}  {}  files {}  backup {} bytes  {}", englishTime(change.startedMs), change.verb,
-                       changeStateName(change.state), change.files.size(), change.backupBytes,
-                       escapeName(change.journal));
+    constexpr std::array kStates{CORE_TEXT("core", "started"), CORE_TEXT("core", "done"), CORE_TEXT("core", "undoing"),
+                                 CORE_TEXT("core", "undone")};
+    return {{CORE_TEXT_N("core", "%1  %2  %3  %n files  backup %4  %5"), "%1  %2  %3  %n file  backup %4  %5"},
+            {arg::time(change.startedMs), arg::path(change.verb),
+             arg::text(sentence(kStates.at(static_cast<std::size_t>(change.state)))), arg::fileSize(change.backupBytes),
+             arg::path(change.journal)},
+            std::ssize(change.files)};
 }
 
 void writeLostRanges(JsonWriter& json, std::span<const LostRange> ranges)
@@ -196,6 +215,9 @@ void writeLostRanges(JsonWriter& json, std::span<const LostRange> ranges)
     json.key("lost").beginArray();
     for (const LostRange& lost : ranges) {
         json.beginObject();
+        if (!lost.dir.empty()) {
+            json.member("dir", escapeName(lost.dir));
+        }
         json.member("from", lost.from.value);
         json.member("to", lost.to.value);
         json.member("bytes", lost.bytes);

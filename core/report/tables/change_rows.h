@@ -18,7 +18,7 @@ void writePreflight(JsonWriter& json, const std::vector<PreflightLine>& lines);
 void writeChange(JsonWriter& json, const ChangeRecord& change);
 
 void writePlanLines(const RepairPlan& plan, const std::function<void(const Text&)>& line);
-std::string changeLine(const ChangeRecord& change);
+Text changeLine(const ChangeRecord& change);
 
 /// The member "lost" of a plan or a predicted startup.
 void writeLostRanges(JsonWriter& json, std::span<const LostRange> ranges);

@@ -210,26 +210,18 @@ void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome 
     if (!range_.meets(first, batch.lastOffset.value)) {
         return;
     }
-    json_.beginBatch(batch, transaction);
-    const DecodeOutcome outcome = decoder_.decodeInline(log_, batch, [&](const Record& record) {
-        if (!range_.holds(record.offset.value)) {
-            return true;
-        }
-        switch (format_.format()) {
-        case OutputFormat::Text:
+    const auto appendText = [&](const Record& record) {
+        if (range_.holds(record.offset.value)) {
             fillRecordRow(row_, origin_, batch, transaction, record, internal_, payload_);
-            format_.append(out.text(), row_);
-            break;
-        case OutputFormat::Json:
-            json_.append(out.text() += ",\n", record, "}");
-            break;
-        case OutputFormat::Jsonl:
-            json_.append(out.text(), record, "}\n");
-            break;
+            appendRow(out, left);
         }
-        countRow(out, left);
         return !out.stopped();
-    });
+    };
+    json_.beginBatch(batch, transaction);
+    const DecodeOutcome outcome =
+        format_.format() == OutputFormat::Text
+            ? decoder_.decode(log_, batch, appendText)
+            : json_.appendAll(out, decoder_, log_, range_, format_.format() == OutputFormat::Jsonl, left);
     if (!out.stopped() && outcome.state != DecodeOutcome::State::Whole) {
         fillUndecodableRow(row_, origin_, batch, outcome);
         appendRow(out, left);
@@ -242,6 +234,19 @@ void RecordRowWriter::append(TextOut& out, const DamagedRange& range, std::uint6
         fillMissingRecordsRow(row_, origin_, range);
         appendRow(out, left);
     }
+}
+
+void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, const Record& record)
+{
+    if (format_.format() == OutputFormat::Text) {
+        fillRecordRow(row_, origin_, batch, transaction, record, internal_, payload_);
+        format_.append(out.text(), row_);
+    } else {
+        const bool lines = format_.format() == OutputFormat::Jsonl;
+        json_.beginBatch(batch, transaction);
+        json_.append(out.text() += lines ? "" : ",\n", record, lines ? "}\n" : "}");
+    }
+    out.lineEnd();
 }
 
 void RecordRowWriter::appendRow(TextOut& out, std::uint64_t& left)

@@ -27,6 +27,8 @@ public:
     /// The records of a batch that lie in the range, until `out` stops. `left` counts rows down; at 0 `out` is stopped.
     void append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, std::uint64_t& left);
     void append(TextOut& out, const DamagedRange& range, std::uint64_t& left);
+    /// One record that a search has found.
+    void append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, const Record& record);
 
 private:
     void appendRow(TextOut& out, std::uint64_t& left);

@@ -1,0 +1,125 @@
+#include "app/cli/commands/cli_search.h"
+
+#include "core/insight/record_range.h"
+#include "core/payload/internal_record.h"
+
+namespace app {
+
+namespace {
+
+std::vector<std::byte> bytesOfText(std::string_view text)
+{
+    const auto* data = reinterpret_cast<const std::byte*>(text.data());
+    return {data, data + text.size()};
+}
+
+std::optional<core::SearchTarget> askedFor(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    if (arguments.key) {
+        return core::KeyEquals{.key = bytesOfText(*arguments.key)};
+    }
+    if (arguments.filter) {
+        const core::ParsedBatchFilter parsed = core::parseBatchFilter(*arguments.filter);
+        if (parsed.fault) {
+            session.failUsage("--filter: %1", {core::arg::text(*parsed.fault)});
+            return std::nullopt;
+        }
+        return parsed.filter;
+    }
+    if (arguments.bytes.empty()) {
+        return core::FromProducer{arguments.producer.value_or(-1)};
+    }
+    const std::optional<std::string> bytes = core::parseHexBytes(arguments.bytes);
+    if (!bytes) {
+        session.failUsage(CORE_TEXT("core", "--bytes expects pairs of hexadecimal digits"));
+        return std::nullopt;
+    }
+    return core::HoldsBytes{bytesOfText(*bytes)};
+}
+
+/// Without its schema no record matches a filter on fields, which must not pass for "not found".
+core::Text missingSchemaNote(Session& session, const core::PartitionDir& partition, const core::SchemaDecoder& schemas)
+{
+    constexpr std::uint64_t kSampleBytes = 256 << 10;
+    core::Text why;
+    bool anyRecord = false;
+    bool anyFields = false;
+    const auto decodes = [&](const core::BatchHeader& batch, const core::Record& record) {
+        for (const core::RecordPart part : {core::RecordPart::Key, core::RecordPart::Value}) {
+            std::string json;
+            const core::Decoding decoding = schemas.appendJson(json, record, part);
+            why = !decoding.hasValue() && !batch.isControl() && why.empty() ? decoding.why : why;
+            anyFields = anyFields || schemas.anyField(record, part, {}, [](std::string_view) { return true; });
+        }
+        anyRecord = anyRecord || !batch.isControl();
+        return why.empty();
+    };
+    for (const bool tail : {false, true}) {
+        core::readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = tail}, session.context(), decodes);
+    }
+    if (!why.empty()) {
+        return core::sentence(CORE_TEXT("core", "Some fields in %1 could not be searched. %2"),
+                              {core::arg::path(partition.dir), core::arg::text(why)});
+    }
+    if (anyRecord && !anyFields) {
+        return core::sentence(CORE_TEXT("core", "The first and last records of %1 have no fields: they are not JSON "
+                                                "and name no schema. Give one with --schema."),
+                              {core::arg::path(partition.dir)});
+    }
+    return {};
+}
+
+} // namespace
+
+std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject)
+{
+    std::optional<core::SearchTarget> wanted = askedFor(session);
+    const auto* const filter = wanted ? std::get_if<core::BatchFilter>(&*wanted) : nullptr;
+    if (wanted && !subject.readSchemaFiles(filter != nullptr && filter->needsSchemas())) {
+        wanted.reset();
+    }
+    return wanted;
+}
+
+std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,
+                                 const core::SchemaDecoder& schemas,
+                                 const std::function<bool(const core::SearchHit&)>& sink)
+{
+    const core::PartitionDir& partition = target.partition;
+    std::vector<core::Text> notes;
+    // In the internal topics keys are messages: a group's name finds its records.
+    const auto topic = partition.name ? core::internalTopicOf(partition.name->topic) : std::nullopt;
+    if (auto* const key = std::get_if<core::KeyEquals>(&wanted); key != nullptr && topic) {
+        key->alike = [topic = *topic, text = *session.arguments().key](core::Bytes bytes) {
+            return core::keyNames(topic, bytes, text);
+        };
+    }
+    if (auto* const filter = std::get_if<core::BatchFilter>(&wanted)) {
+        filter->setPartition(partition);
+        filter->setSchemas(schemas);
+        if (core::Text note = filter->needsSchemas() ? missingSchemaNote(session, partition, schemas) : core::Text();
+            !note.empty()) {
+            notes.push_back(std::move(note));
+        }
+    }
+    core::SearchScope scope{.readCommitted = session.arguments().readCommitted};
+    if (target.segments.size() < partition.segments.size()) {
+        scope.segment = target.segments.empty() ? core::Offset{-1} : target.segments.front().base;
+    }
+    const auto gaps = core::searchRecords(partition, wanted, session.context(), sink, scope);
+    for (const core::Text& note : gaps ? gaps.value().notes : std::vector<core::Text>()) {
+        notes.push_back(
+            core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(partition.dir), core::arg::text(note)}));
+    }
+    if (!gaps || gaps.value().unreadable) {
+        session.fail(gaps ? *gaps.value().unreadable : gaps.error());
+    } else if (gaps.value().undecodable > 0) {
+        notes.push_back(core::sentence(
+            CORE_TEXT("core", "Corrupt data in %1 could not be searched. Run seglens check for details."),
+            {core::arg::path(partition.dir)}));
+    }
+    return notes;
+}
+
+} // namespace app

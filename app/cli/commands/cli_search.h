@@ -1,0 +1,18 @@
+#pragma once
+// The search by key, bytes, producer or filter that `find` and `records` share.
+
+#include "app/cli/frame/cli_start_options.h"
+#include "core/query/search.h"
+
+namespace app {
+
+/// What --key, --bytes, --filter or else --producer asks for; one of them must be given. Also reads the files of
+/// --schema. Nothing after a failure, which has been told.
+std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject);
+
+/// Searches the segments of the target. Failures are told; the result has notes on what could not be searched.
+std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,
+                                 const core::SchemaDecoder& schemas,
+                                 const std::function<bool(const core::SearchHit&)>& sink);
+
+} // namespace app
