@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/insight/record_range.h"
 #include "core/insight/stored_schemas.h"
 #include "core/payload/internal_topic.h"
 
@@ -31,7 +32,7 @@ CaseSchemas::CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles
     }
 }
 
-SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition) const
+SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition, const std::stop_token& stop) const
 {
     // The partition may have been opened apart from the case, or through a set of log dirs.
     const std::string path = partition.directory->displayPath(partition.dir);
@@ -41,7 +42,30 @@ SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition) const
     const std::size_t logDir =
         found == logDirs_.end() ? firstInView_ : static_cast<std::size_t>(found - logDirs_.begin());
     const std::string topic = partition.name ? partition.name->topic : "";
-    return logDir < sets_.size() && !internalTopicOf(topic) ? SchemaDecoder(sets_[logDir], topic) : SchemaDecoder();
+    return logDir < sets_.size() && !internalTopicOf(topic) ? SchemaDecoder(sets_[logDir], topic, stop)
+                                                            : SchemaDecoder();
+}
+
+Result<SchemaDecoder> CaseSchemas::loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const
+{
+    constexpr std::uint64_t kSampleBytes = 64 << 10;
+    const SchemaDecoder stoppable = decoderFor(partition, context.stop);
+    for (const bool tail : {false, true}) {
+        int left = 4;
+        readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = tail}, context,
+                        [&](const BatchHeader& batch, const Record& record) {
+                            std::string json;
+                            if (!batch.isControl()) {
+                                stoppable.appendJson(json, record, RecordPart::Key);
+                                stoppable.appendJson(json, record, RecordPart::Value);
+                            }
+                            return --left > 0;
+                        });
+    }
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "stopped"};
+    }
+    return decoderFor(partition);
 }
 
 } // namespace core

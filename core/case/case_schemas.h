@@ -11,7 +11,10 @@ class CaseSchemas {
 public:
     explicit CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles>& given = {});
 
-    SchemaDecoder decoderFor(const PartitionDir& partition) const;
+    SchemaDecoder decoderFor(const PartitionDir& partition, const std::stop_token& stop = {}) const;
+    /// For a decoder that outlives the job that makes it: this job reads the registry's topic, if the first or last
+    /// records need it. Error: cancelled.
+    Result<SchemaDecoder> loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const;
 
 private:
     std::vector<std::shared_ptr<const Directory>> logDirs_;

@@ -12,8 +12,9 @@ constexpr int kMostForeignRecords = 100;
 
 class RegistryReader {
 public:
-    explicit RegistryReader(SchemaIndex& index)
+    RegistryReader(SchemaIndex& index, const std::stop_token& stop)
         : index_(index)
+        , context_{.stop = stop}
     {
     }
 
@@ -29,7 +30,7 @@ public:
         for (const DirEntry& entry : entries.value()) {
             // The topic has one partition. kafkastore.topic can rename it, so its records decide.
             const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
-            if (name && name->partition == 0 && name->state != PartitionDirState::Delete &&
+            if (!context_.stopRequested() && name && name->partition == 0 && name->state != PartitionDirState::Delete &&
                 name->topic.find("schemas") != std::string::npos) {
                 if (const auto partition = glancePartition(whole, entry.name, std::make_shared<const RootState>())) {
                     readPartition(partition.value());
@@ -43,7 +44,7 @@ private:
     {
         int foreign = 0;
         bool known = false;
-        readRecordRange(partition, {}, {}, [&](const BatchHeader& batch, const Record& record) {
+        readRecordRange(partition, {}, context_, [&](const BatchHeader& batch, const Record& record) {
             bytes_ += record.length;
             known = (!batch.isControl() && index_.add(record)) || known;
             return bytes_ < kMostRegistryBytes && (known || ++foreign < kMostForeignRecords);
@@ -51,6 +52,7 @@ private:
     }
 
     SchemaIndex& index_;
+    RunContext context_;
     std::uint64_t bytes_ = 0;
 };
 
@@ -59,8 +61,8 @@ private:
 std::shared_ptr<const SchemaSet> storedSchemas(std::vector<std::shared_ptr<const Directory>> logDirs,
                                                std::shared_ptr<const SchemaFiles> given)
 {
-    const auto load = [logDirs = std::move(logDirs)](SchemaIndex& index) {
-        RegistryReader reader(index);
+    const auto load = [logDirs = std::move(logDirs)](SchemaIndex& index, const std::stop_token& stop) {
+        RegistryReader reader(index, stop);
         for (const std::shared_ptr<const Directory>& logDir : logDirs) {
             reader.readLogDir(logDir);
         }

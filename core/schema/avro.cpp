@@ -85,6 +85,10 @@ struct AvroType {
     std::vector<Part> parts = {}; // fields, symbols, branches, the item type, or what a name refers to
     std::string name = {};
     std::size_t source = 0;
+    bool namesBranch = false; // a union with several named types
+
+    const AvroType& resolved() const { return kind == AvroKind::Named && !parts.empty() ? *parts[0].type : *this; }
+    bool hasName() const { return !name.empty(); }
 };
 
 class AvroReader {
@@ -96,11 +100,11 @@ public:
     {
     }
 
-    bool readAll(const AvroType& type)
+    bool readAll(const AvroType& type, const Reading& reading)
     {
-        // Confluent's serializers write a value of the type "bytes" without its length.
-        const bool bare = type.kind == AvroKind::Binary && type.logical == nullptr;
-        if (!writer_.open(pos_) || !(bare ? readFixed(type, left()) : read(type))) {
+        if (!writer_.open(pos_) || !(reading.objects.value_or(1) != 1 ? readObjects(type, *reading.objects)
+                                     : reading.bareBytes              ? readFixed(type, left())
+                                                                      : read(type, true))) {
             return false;
         }
         if (left() > 0) {
@@ -169,8 +173,21 @@ private:
         return true;
     }
 
+    bool readObjects(const AvroType& type, std::uint64_t count)
+    {
+        writer_.put('[');
+        for (; count > 0; --count) {
+            if (!writer_.open(pos_) || !read(type)) {
+                return false;
+            }
+        }
+        writer_.put(']');
+        writer_.close(pos_, "array");
+        return true;
+    }
+
     /// Reads the value that was opened, and closes it.
-    bool read(const AvroType& type)
+    bool read(const AvroType& type, bool root = false)
     {
         std::size_t length = 0;
         switch (type.kind) {
@@ -201,11 +218,18 @@ private:
             return type.parts.empty() ? writer_.undefinedType(pos_, type.name) : read(*type.parts[0].type);
         }
         const AvroType::Part* const choice = readChoice(type);
-        if (choice == nullptr || type.kind == AvroKind::Union) {
-            return choice != nullptr && read(*choice->type);
+        if (choice == nullptr) {
+            return false;
         }
-        writer_.put(choice->json);
-        return close(type);
+        if (type.kind == AvroKind::Enum) {
+            writer_.put(choice->json);
+            return close(type);
+        }
+        const AvroType& branch = choice->type->resolved();
+        if (root) {
+            writer_.traits().branch = branch.name;
+        }
+        return type.namesBranch && branch.kind == AvroKind::Fields ? readFields(branch, true) : read(branch);
     }
 
     bool readString(const AvroType& type)
@@ -275,9 +299,16 @@ private:
         return unscaled && scale && writeDecimal(writer_, *unscaled, *scale);
     }
 
-    bool readFields(const AvroType& type)
+    bool readFields(const AvroType& type, bool named = false)
     {
         writer_.put('{');
+        if (named) { // no field of Avro can have this name
+            if (!writer_.open(pos_, R"("@type":)")) {
+                return false;
+            }
+            writer_.string(type.name);
+            writer_.close(pos_, nullptr);
+        }
         for (const AvroType::Part& field : type.parts) {
             if (!writer_.open(pos_, field.json) || !read(*field.type)) {
                 return false;
@@ -318,13 +349,98 @@ private:
     std::size_t pos_;
 };
 
+/// CRC-64-AVRO of the parsing canonical form, by which a single object names its schema.
+class AvroFingerprint {
+public:
+    std::optional<std::uint64_t> of(const AvroType& type) { return add(type, 0) ? std::optional(sum_) : std::nullopt; }
+
+private:
+    static constexpr std::uint64_t kEmpty = 0xc15d213aa4d7a795;
+
+    void add(std::initializer_list<std::string_view> texts)
+    {
+        for (const std::string_view text : texts) {
+            for (const char c : text) {
+                sum_ ^= static_cast<std::uint8_t>(c);
+                for (int bit = 0; bit < 8; ++bit) {
+                    sum_ = sum_ >> 1U ^ (kEmpty & (0 - (sum_ & 1U)));
+                }
+            }
+        }
+    }
+
+    /// False if a definition is missing.
+    bool add(const AvroType& used, int depth)
+    {
+        const AvroType& type = used.resolved();
+        if (type.kind == AvroKind::Named || depth > kDeepestValue) {
+            return false;
+        }
+        const std::string_view kind =
+            type.kind == AvroKind::Union ? "" : kAvroKinds[static_cast<std::size_t>(type.kind)];
+        if (type.kind <= AvroKind::String || (type.hasName() && !defined_.insert(&type).second)) {
+            add({"\"", type.hasName() ? std::string_view(type.name) : kind, "\""});
+            return true;
+        }
+        if (type.kind == AvroKind::Union) {
+            return addParts(type, depth);
+        }
+        add({"{", type.hasName() ? R"("name":")" : "", type.name, type.hasName() ? "\"," : "", R"("type":")", kind});
+        bool whole = true;
+        if (type.kind == AvroKind::Fixed) {
+            add({R"(","size":)", std::to_string(type.size)});
+        } else if (type.hasName()) {
+            add({type.kind == AvroKind::Enum ? R"(","symbols":)" : R"(","fields":)"});
+            whole = addParts(type, depth);
+        } else {
+            add({type.kind == AvroKind::Array ? R"(","items":)" : R"(","values":)"});
+            whole = add(*type.parts[0].type, depth + 1);
+        }
+        add({"}"});
+        return whole;
+    }
+
+    bool addParts(const AvroType& type, int depth)
+    {
+        const bool fields = type.kind == AvroKind::Fields;
+        add({"["});
+        for (const AvroType::Part& part : type.parts) {
+            add({&part == type.parts.data() ? "" : ",", fields ? R"({"name":)" : "",
+                 std::string_view(part.json).substr(0, part.json.size() - (fields ? 1 : 0)),
+                 fields ? R"(,"type":)" : ""});
+            if (part.type != nullptr && !add(*part.type, depth + 1)) {
+                return false;
+            }
+            add({fields ? "}" : ""});
+        }
+        add({"]"});
+        return true;
+    }
+
+    std::uint64_t sum_ = kEmpty;
+    std::set<const AvroType*> defined_;
+};
+
 class AvroSchema final : public ValueSchema {
 public:
     SchemaFormat format() const override { return SchemaFormat::Avro; }
     std::string_view typeName(std::size_t /*message*/) const override { return types_.front().name; }
-    bool read(ValueWriter& writer, Bytes bytes, std::size_t pos, std::size_t /*message*/) const override
+    std::optional<std::uint64_t> fingerprint() const override { return fingerprint_; }
+    bool read(ValueWriter& writer, Bytes bytes, const Reading& reading) const override
     {
-        return AvroReader(writer, bytes, pos).readAll(types_.front());
+        return AvroReader(writer, bytes, reading.pos).readAll(types_.front(), reading);
+    }
+
+    /// Confluent's serializers write a value of the type "bytes" without its length, whatever its logical type.
+    bool prepare(const Framing& framing, Bytes bytes, bool /*registered*/, Reading& reading) const override
+    {
+        if (types_.front().kind == AvroKind::Binary) {
+            ByteCursor cursor(bytes.subspan(reading.pos));
+            const auto length = static_cast<std::size_t>(cursor.readVarlong().value_or(-1));
+            reading.bareBytes = framing.kind == FramingKind::Confluent ||
+                                (framing.kind == FramingKind::None && reading.pos == 0 && length != cursor.left());
+        }
+        return true;
     }
 
     Status compile(std::span<const SchemaSource> sources)
@@ -332,12 +448,16 @@ public:
         for (source_ = 0; source_ < sources.size() && !error_; ++source_) {
             const Result<JsonDocument> document = readJsonDocument(sources[source_].text);
             if (!document) {
-                return document.error();
+                return errorOfSource(sources, source_, document.error());
             }
             add(document.value().root(), {});
         }
+        if (error_) {
+            return errorOfSource(sources, source_ - 1, *error_);
+        }
         std::ranges::for_each(types_, [this](AvroType& type) { resolve(type); });
-        return error_ ? Status(*error_) : Done{};
+        fingerprint_ = AvroFingerprint().of(types_.front());
+        return Done{};
     }
 
 private:
@@ -371,6 +491,8 @@ private:
                 type.parts.push_back({{}, add(branch, space)});
                 require(type.parts.back().type->kind != AvroKind::Union, "type");
             }
+            type.namesBranch =
+                std::ranges::count_if(type.parts, [](const AvroType::Part& part) { return part.type->hasName(); }) > 1;
             return &type;
         }
         const JsonValue word = json.isObject() ? json["type"] : json;
@@ -450,6 +572,7 @@ private:
     std::map<std::string, const AvroType*> named_;
     std::size_t source_ = 0;
     std::optional<Error> error_;
+    std::optional<std::uint64_t> fingerprint_;
 };
 
 } // namespace

@@ -254,8 +254,9 @@ public:
     SchemaFormat format() const override { return SchemaFormat::Json; }
     std::string_view typeName(std::size_t /*message*/) const override { return title_; }
 
-    bool read(ValueWriter& writer, Bytes bytes, std::size_t pos, std::size_t /*message*/) const override
+    bool read(ValueWriter& writer, Bytes bytes, const Reading& reading) const override
     {
+        std::size_t pos = reading.pos;
         writer.keepNodes();
         if (!readJson(writer, textOf(bytes), pos)) {
             return false;
@@ -273,7 +274,7 @@ public:
         for (const SchemaSource& source : sources) {
             Result<JsonDocument> document = readJsonDocument(source.text);
             if (!document) {
-                return document.error();
+                return errorOfSource(sources, parts_.names.size(), document.error());
             }
             if (parts_.names.empty()) {
                 const std::string_view title = document.value().root()["title"].json();

@@ -417,9 +417,16 @@ private:
     {
         const WireEntry last = entries.empty() ? WireEntry() : entries.back();
         const auto low = static_cast<std::uint32_t>(last.bits);
-        if (hasFields(field)) {
-            return field.message != nullptr ? writeMessage(*field.message, entries)
-                                            : writer_.undefinedType(last.tagPos, field.typeName);
+        if (field.message != nullptr) {
+            return writeMessage(*field.message, entries);
+        }
+        if (hasFields(field)) { // the wire type tells a message from an enum
+            writer_.tolerateUndefinedType(last.tagPos, field.typeName);
+            if (entries.empty()) {
+                writer_.put("null");
+                return true;
+            }
+            return writeOne({.type = isNumeric(last.wire) ? ProtoType::Int32 : ProtoType::Binary}, entries);
         }
         if (field.type == ProtoType::String) {
             return writer_.string(textOf(contentOf(last))) || !field.proto3 || writer_.notUtf8(last.pos);
@@ -446,6 +453,7 @@ private:
         auto entry = std::ranges::find(entries, nullptr, &WireEntry::field);
         while (entry != entries.end()) {
             const std::uint32_t number = entry->number;
+            writer_.traits().undeclaredFields = true;
             if (!writer_.openNamed(entry->tagPos, fmt::format("#{}", number))) {
                 return false;
             }

@@ -49,7 +49,7 @@ struct ProtoMessage {
     std::string name = {};
     std::vector<ProtoField> fields = {}; // by number
     bool mapEntry = false;
-    std::vector<std::size_t> nested = {}; // as Confluent's message indexes count them
+    std::vector<std::size_t> nested = {}; // with the entry types of maps
 };
 
 /// In Protobuf's JSON mapping, with the field names of the schema and the defaults of absent fields.

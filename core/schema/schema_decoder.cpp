@@ -1,4 +1,4 @@
-// Finds the schema of a key or value by Confluent's framing, and words the result.
+// Finds the schema of a key or value by its framing, and words the result.
 
 #include "core/schema/schema_decoder.h"
 
@@ -14,41 +14,7 @@ namespace {
 
 using DecodingState = Decoding::State;
 
-constexpr std::size_t kIdFramingBytes = 5;
-constexpr std::size_t kGuidFramingBytes = 17;
 constexpr std::size_t kLongestShownPath = 300;
-
-/// How a record names its schema: byte 0 and an ID, or byte 1 and a GUID; before the payload, or in a header.
-struct Framing {
-    Bytes bytes = {};
-    bool inHeader = false;
-    std::size_t length = 0; // 0: it names none
-    std::optional<std::int32_t> id = {};
-};
-
-Framing framingOf(const Record& record, RecordPart part, Bytes payload)
-{
-    Framing framing{payload};
-    const std::string_view name = part == RecordPart::Key ? "__key_schema_id" : "__value_schema_id";
-    for (const RecordHeader& header : record.headers) {
-        if (header.value && textOf(header.key) == name) {
-            framing = {*header.value, true};
-        }
-    }
-    if (framing.bytes.size() >= kIdFramingBytes && framing.bytes[0] == std::byte{0}) {
-        framing.length = kIdFramingBytes;
-        framing.id = loadBe<std::int32_t>(&framing.bytes[1]);
-    } else if (framing.bytes.size() >= kGuidFramingBytes && framing.bytes[0] == std::byte{1}) {
-        framing.length = kGuidFramingBytes;
-    }
-    return framing;
-}
-
-FoundSchema findSchema(const SchemaIndex& index, const Framing& framing, const std::string& topic, RecordPart part)
-{
-    return framing.id ? index.find(*framing.id, topic, part)
-                      : FoundSchema{index.find(framing.bytes.subspan(1, kGuidFramingBytes - 1))};
-}
 
 TextArg schemaNameOf(const Framing& framing)
 {
@@ -57,7 +23,7 @@ TextArg schemaNameOf(const Framing& framing)
     }
     std::string text;
     ValueWriter writer(text, false);
-    writeUuid(writer, framing.bytes.subspan(1, kGuidFramingBytes - 1));
+    writeUuid(writer, framing.key);
     return arg::name(std::string(writer.json().substr(1, writer.json().size() - 2)));
 }
 
@@ -82,6 +48,9 @@ std::string pathOfFault(const ValueWriter& writer)
 Text wordFault(const ValueWriter& writer)
 {
     const ValueFault& fault = writer.fault();
+    if (fault.ofSchema) {
+        return fault.what;
+    }
     Text place = sentence(CORE_TEXT("core", "position %1"), {arg::byte(static_cast<std::int64_t>(fault.pos))});
     if (const std::string path = pathOfFault(writer); !path.empty()) {
         place = sentence(CORE_TEXT("core", "%1 (field %2)"), {arg::text(place), arg::name(path)});
@@ -91,30 +60,11 @@ Text wordFault(const ValueWriter& writer)
                     {arg::text(place), arg::text(fault.what)});
 }
 
-Decoding readBySchema(ValueWriter& writer, const ValueSchema& schema, Bytes payload, const Framing& framing)
+/// A value by a schema that may be the wrong one is not `Decoded`.
+void addDoubt(Decoding& result, Text doubt)
 {
-    std::size_t pos = framing.length;
-    const std::optional<std::size_t> message = pos == 0 ? 0 : schema.selectMessage(framing.bytes, pos);
-    pos = framing.inHeader ? 0 : pos;
-    const auto read = [&] {
-        if (writer.begin(payload.size()) && message) {
-            schema.read(writer, payload, pos, *message);
-        } else if (!message) {
-            writer.mismatch(pos, CORE_TEXT("core", "The message index names no message of the schema."));
-        }
-    };
-    read();
-    Decoding result{writer.fault().state, schema.format(), framing.id, schema.typeName(message.value_or(0))};
-    if (result.state != DecodingState::Decoded) {
-        // The nodes name the field. A very large value could reach their limit, and lose its JSON.
-        if (!writer.keepsNodes() && writer.json().size() < kMostValueNodes / 4) {
-            writer.keepNodes();
-            read();
-        }
-        result.why = wordFault(writer);
-        result.position = writer.fault().pos;
-    }
-    return result;
+    result.state = result.state == DecodingState::Decoded ? DecodingState::Tolerated : result.state;
+    result.why = result.why.empty() ? std::move(doubt) : sentence("%1 %2", {arg::text(doubt), arg::text(result.why)});
 }
 
 const ValueSchema& anyJson()
@@ -123,38 +73,211 @@ const ValueSchema& anyJson()
     return *kSchema.value();
 }
 
-/// The user's schema serves records with and without framing, and a bare payload can start like a framing.
-Decoding readByGivenSchema(ValueWriter& writer, const ValueSchema& schema, Bytes payload, const Framing& framing)
-{
-    if (!framing.inHeader && schemaIdOf(payload) == 0) {
-        return readBySchema(writer, schema, payload, {});
+/// Reads one key or value, as often as it takes to find out how. The writer keeps the last attempt.
+class PayloadReader {
+public:
+    PayloadReader(ValueWriter& writer, Bytes payload, const Framing& framing)
+        : writer_(writer)
+        , payload_(payload)
+        , framing_(framing)
+    {
     }
-    Decoding framed = readBySchema(writer, schema, payload, framing);
-    if (framing.inHeader || framed.state == DecodingState::Decoded) {
-        return framed;
-    }
-    Decoding bare = readBySchema(writer, schema, payload, {});
-    return bare.state == DecodingState::Decoded ? bare : readBySchema(writer, schema, payload, framing);
-}
 
-Decoding readWithoutSchema(ValueWriter& writer, Bytes payload, const Framing& framing, bool hasRegistry)
-{
-    Decoding result{.state = DecodingState::Unknown, .schemaId = framing.id};
-    if (framing.length == 0) {
-        result.why = sentence(CORE_TEXT("core", "The schema ID header is invalid."));
+    Decoding readBare(const ValueSchema& schema)
+    {
+        Reading reading;
+        schema.prepare({}, payload_, false, reading);
+        return read(schema, payload_, reading);
+    }
+
+    Decoding readFramed(const ValueSchema& schema, bool registered)
+    {
+        if (framing_.packed) {
+            return readUnpacked(schema, unpack(framing_));
+        }
+        Decoding result = readBehind(framing_.json ? anyJson() : schema, payload_, framing_.length, registered);
+        const std::optional<std::uint64_t> own = schema.fingerprint();
+        if (framing_.kind == FramingKind::SingleObject && own && *own != littleEndian(framing_.key)) {
+            result.state = result.state == DecodingState::Mismatch ? DecodingState::Unknown : result.state;
+            addDoubt(result, sentence(CORE_TEXT("core", "The fingerprint shows that this Avro object was written with "
+                                                        "another schema.")));
+        }
         return result;
     }
-    result.why = sentence(hasRegistry ? CORE_TEXT("core", "Schema %1 is not among the known schemas.")
-                                      : CORE_TEXT("core", "Schema %1 is missing. Add the _schemas partition or a "
-                                                          "schema file."),
-                          {schemaNameOf(framing)});
-    if (formatOfValue(payload.subspan(framing.inHeader ? 0 : framing.length)) == ValueFormat::Json &&
-        readBySchema(writer, anyJson(), payload, framing).state == DecodingState::Decoded) {
-        result.state = DecodingState::Tolerated;
-        result.format = SchemaFormat::Json;
+
+    Decoding readContainer(const SchemaSet& schemas)
+    {
+        const Unpacked content = unpack(framing_);
+        if (!content.why.empty()) {
+            return {.state = content.state, .why = content.why, .framing = framing_.kind};
+        }
+        const CompiledSchema schema = schemas.embedded(content.schema);
+        if (!schema) {
+            return {.state = DecodingState::Unknown,
+                    .why = sentence(CORE_TEXT("core", "The schema in this Avro container file is not usable: %1."),
+                                    {arg::error(schema.error())}),
+                    .framing = framing_.kind};
+        }
+        return readUnpacked(*schema.value(), content);
     }
-    return result;
-}
+
+    /// The user's schema serves records with and without framing, and a bare payload can start like a framing.
+    Decoding readByGiven(const ValueSchema& schema)
+    {
+        if (framing_.inHeader) {
+            return readFramed(schema, false);
+        }
+        const bool mayBeFramed = framing_.kind != FramingKind::None;
+        const bool bareFirst = !mayBeFramed || (framing_.unlikely && framing_.kind != FramingKind::Apicurio);
+        const auto attempt = [&](bool bare) { return bare ? readBare(schema) : readFramed(schema, false); };
+        Decoding first = attempt(bareFirst);
+        if (fits(first)) {
+            return first;
+        }
+        if (mayBeFramed) {
+            if (Decoding second = attempt(!bareFirst); fits(second)) {
+                return second;
+            }
+        }
+        if (const std::size_t pos = bareFirst ? startBehindUnknownFraming(schema, first) : 0) {
+            return {.state = DecodingState::Unknown,
+                    .format = schema.format(),
+                    .why =
+                        sentence(CORE_TEXT("core", "The data fits the schema only from position %1. The bytes "
+                                                   "before it are corrupt, or a framing that Seglens does not know."),
+                                 {arg::byte(static_cast<std::int64_t>(pos))})};
+        }
+        return attempt(bareFirst);
+    }
+
+    Decoding readWithoutSchema(bool hasRegistry)
+    {
+        Decoding result{.state = DecodingState::Unknown, .schemaId = framing_.id, .framing = framing_.kind};
+        if (framing_.kind != FramingKind::Confluent) {
+            result.why = sentence(CORE_TEXT("core", "This is in the format %1, whose schemas are not stored in Kafka's "
+                                                    "_schemas topic. Add the schema file."),
+                                  {arg::name(std::string(framingName(framing_.kind)))});
+        } else if (!framing_.namesSchema()) {
+            result.why = sentence(CORE_TEXT("core", "The schema ID header is invalid."));
+            return result;
+        } else {
+            result.why = sentence(hasRegistry ? CORE_TEXT("core", "Schema %1 is not among the known schemas.")
+                                              : CORE_TEXT("core", "Schema %1 is missing. Add the _schemas partition or "
+                                                                  "a schema file."),
+                                  {schemaNameOf(framing_)});
+        }
+        const Bytes rest = payload_.subspan(framing_.inHeader ? 0 : framing_.length);
+        if ((framing_.packed || formatOfValue(rest) == ValueFormat::Json) &&
+            readFramed(anyJson(), false).state == DecodingState::Decoded) {
+            result.state = DecodingState::Tolerated;
+            result.format = SchemaFormat::Json;
+            result.unpacked = framing_.packed;
+        }
+        return result;
+    }
+
+private:
+    /// Nothing in the data contradicts the schema.
+    static bool fits(const Decoding& result) { return result.hasValue() && !result.position; }
+
+    Decoding read(const ValueSchema& schema, Bytes bytes, const Reading& reading, bool hasMessage = true)
+    {
+        const auto readAll = [&] {
+            if (writer_.begin(bytes.size()) && hasMessage) {
+                schema.read(writer_, bytes, reading);
+            } else if (!hasMessage) {
+                writer_.mismatch(reading.pos, CORE_TEXT("core", "The message index names no message of the schema."));
+            }
+        };
+        readAll();
+        const std::string_view branch = writer_.traits().branch;
+        Decoding result{
+            writer_.fault().state, schema.format(), {}, branch.empty() ? schema.typeName(reading.message) : branch};
+        if (result.state != DecodingState::Decoded) {
+            // The nodes name the field. A very large value could reach their limit, and lose its JSON.
+            if (!writer_.keepsNodes() && !writer_.fault().ofSchema && writer_.json().size() < kMostValueNodes / 4) {
+                writer_.keepNodes();
+                readAll();
+            }
+            result.why = wordFault(writer_);
+            result.position = writer_.fault().ofSchema ? std::nullopt : std::optional(writer_.fault().pos);
+        }
+        return result;
+    }
+
+    Decoding readBehind(const ValueSchema& schema, Bytes bytes, std::size_t pos, bool registered,
+                        std::optional<std::uint64_t> objects = {})
+    {
+        Reading reading{.pos = pos, .objects = objects};
+        const bool hasMessage =
+            schema.prepare(framing_, framing_.inHeader ? framing_.bytes : bytes, registered, reading);
+        reading.pos = framing_.inHeader ? 0 : reading.pos;
+        Decoding result = reading.rival == 0 ? read(schema, bytes, reading, hasMessage)
+                                             : readEither(schema, bytes, reading, registered);
+        result.schemaId = framing_.id;
+        result.framing = framing_.kind;
+        return result;
+    }
+
+    /// The data decides between two messages if it can. Otherwise a registry's text does.
+    Decoding readEither(const ValueSchema& schema, Bytes bytes, const Reading& reading, bool registered)
+    {
+        const auto fitsExactly = [this](const Decoding& result) {
+            return fits(result) && !writer_.traits().undeclaredFields;
+        };
+        const Reading other{reading.pos, reading.rival};
+        const bool otherFits = fitsExactly(read(schema, bytes, other));
+        Decoding result = read(schema, bytes, reading);
+        const bool ownFits = fitsExactly(result);
+        if (otherFits && !ownFits) {
+            return read(schema, bytes, other);
+        }
+        if (!registered && otherFits == ownFits && result.hasValue()) {
+            addDoubt(result, sentence(CORE_TEXT("core", "This is %1, or %2 if the producer normalizes its schemas. Add "
+                                                        "the _schemas partition, or name the message after the file."),
+                                      {arg::name(std::string(result.typeName)),
+                                       arg::name(std::string(schema.typeName(reading.rival)))}));
+        }
+        return result;
+    }
+
+    Decoding readUnpacked(const ValueSchema& schema, const Unpacked& content)
+    {
+        Decoding result = content.why.empty()
+                              ? readBehind(schema, content.bytes, 0, false, content.objects)
+                              : Decoding{.state = content.state, .why = content.why, .framing = framing_.kind};
+        result.unpacked = true;
+        return result;
+    }
+
+    /// 0 if there is none. In Protobuf the rest fits from the start of any field, so only a first byte that is no tag
+    /// counts there.
+    std::size_t startBehindUnknownFraming(const ValueSchema& schema, const Decoding& bare)
+    {
+        constexpr std::size_t kLongestFraming = 40;
+        constexpr std::size_t kShortestRest = 4; // fewer bytes fit by chance
+        constexpr std::size_t kLargestTried = std::size_t{1} << 20;
+        if (bare.state == DecodingState::Unknown || payload_.size() > kLargestTried ||
+            (schema.format() != SchemaFormat::Avro && bare.position != 0)) {
+            return 0;
+        }
+        for (std::size_t pos = 1; pos <= kLongestFraming && pos + kShortestRest <= payload_.size(); ++pos) {
+            writer_.begin(payload_.size());
+            schema.read(writer_, payload_, {pos});
+            if (writer_.fault().state == DecodingState::Unknown) {
+                break;
+            }
+            if (writer_.fault().state == DecodingState::Decoded && !writer_.traits().undeclaredFields) {
+                return pos;
+            }
+        }
+        return 0;
+    }
+
+    ValueWriter& writer_;
+    Bytes payload_;
+    const Framing& framing_;
+};
 
 bool anyFieldBelow(JsonValue value, std::span<const std::string> path, const FieldVisitor& accepts)
 {
@@ -178,9 +301,10 @@ std::string_view schemaFormatName(SchemaFormat format)
     return format == SchemaFormat::Avro ? "Avro" : format == SchemaFormat::Protobuf ? "Protobuf" : "JSON Schema";
 }
 
-SchemaDecoder::SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic)
+SchemaDecoder::SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic, std::stop_token stop)
     : schemas_(std::move(schemas))
     , topic_(std::move(topic))
+    , stop_(std::move(stop))
 {
 }
 
@@ -191,20 +315,49 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
         return {};
     }
     const Framing framing = framingOf(record, part, *payload);
+    PayloadReader reader(writer, *payload, framing);
+    if (framing.kind == FramingKind::Container) {
+        return reader.readContainer(*schemas_);
+    }
     const SchemaFiles& given = schemas_->given();
-    FoundSchema found;
-    if (framing.length > 0) {
-        found = findSchema(given.index, framing, topic_, part);
-        found = found.entry != nullptr ? found : findSchema(schemas_->stored(), framing, topic_, part);
+    const SchemaIndex* stored = nullptr;
+    FoundSchema found = given.index.find(framing, topic_, part);
+    if (found.entry == nullptr && framing.kind == FramingKind::Confluent && framing.namesSchema()) {
+        stored = schemas_->stored(stop_);
+        if (stored == nullptr) {
+            return {.state = DecodingState::Unknown,
+                    .why = sentence(CORE_TEXT("core", "Reading the schemas was cancelled."))};
+        }
+        found = stored->find(framing, topic_, part);
     }
     // A Long starts like a framing.
     const bool mayBeLong = !framing.inHeader && payload->size() == sizeof(std::int64_t);
     const ValueSchema* const fallback = given.byPart[static_cast<std::size_t>(part)].get();
     if (found.entry != nullptr && found.entry->schema()) {
-        Decoding result = readBySchema(writer, *found.entry->schema().value(), *payload, framing);
+        const ValueSchema& schema = *found.entry->schema().value();
+        const bool registered = !found.entry->text.empty();
+        Decoding result = reader.readFramed(schema, registered);
+        // Another registry gives the same ID to another schema. A GUID depends on the schema alone.
+        const std::string_view other =
+            stored != nullptr && framing.id ? found.entry->otherTopic(topic_, result.typeName) : "";
+        if (fallback != nullptr && (found.ambiguous || !other.empty())) {
+            if (Decoding own = reader.readByGiven(*fallback); own.state == DecodingState::Decoded) {
+                return own;
+            }
+            result = reader.readFramed(schema, registered);
+        }
         result.schemaId = found.entry->id;
         result.registered = !found.ambiguous;
         if (result.state == DecodingState::Decoded || !mayBeLong || found.entry->belongsTo(topic_, part)) {
+            if (!other.empty()) {
+                addDoubt(result, sentence(CORE_TEXT("core", "Schema %1 belongs to another topic, %2, and may be the "
+                                                            "wrong one."),
+                                          {schemaNameOf(framing), arg::path(std::string(other.substr(0, 250)))}));
+            } else if (found.ambiguous) {
+                addDoubt(result, sentence(CORE_TEXT("core", "Several schemas have the ID %1. The latest was used, and "
+                                                            "may be the wrong one."),
+                                          {schemaNameOf(framing)}));
+            }
             return result;
         }
     } else if (found.entry != nullptr && fallback == nullptr) {
@@ -215,12 +368,12 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
                                 {schemaNameOf(framing), arg::error(found.entry->schema().error())})};
     }
     if (fallback != nullptr) {
-        return readByGivenSchema(writer, *fallback, *payload, framing);
+        return reader.readByGiven(*fallback);
     }
-    if (!framing.inHeader && (mayBeLong || schemaIdOf(*payload) == 0)) {
+    if (mayBeLong || framing.unlikely) {
         return {};
     }
-    return readWithoutSchema(writer, *payload, framing, !given.index.empty() || !schemas_->stored().empty());
+    return reader.readWithoutSchema(!given.index.empty() || (stored != nullptr && !stored->empty()));
 }
 
 Decoding SchemaDecoder::appendJson(std::string& out, const Record& record, RecordPart part) const
@@ -239,7 +392,7 @@ bool SchemaDecoder::anyField(const Record& record, RecordPart part, std::span<co
     Decoding result = decode(writer, record, part);
     const Bytes payload = (part == RecordPart::Key ? record.key : record.value).value_or(Bytes());
     if (!result.hasValue() && formatOfValue(payload) == ValueFormat::Json) {
-        result = readBySchema(writer, anyJson(), payload, {});
+        result = PayloadReader(writer, payload, Framing()).readBare(anyJson());
     }
     return result.hasValue() && anyFieldBelow({writer.json(), writer.nodes()}, path, accepts);
 }

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <stop_token>
 #include <string>
 #include <string_view>
 
@@ -21,6 +22,7 @@ class ValueWriter;
 
 enum class RecordPart : std::uint8_t { Key, Value };
 enum class SchemaFormat : std::uint8_t { Avro, Protobuf, Json };
+enum class FramingKind : std::uint8_t { None, Confluent, Apicurio, Glue, SingleObject, Container };
 
 std::string_view schemaFormatName(SchemaFormat format); // "Avro", "Protobuf", "JSON Schema"
 
@@ -29,7 +31,7 @@ struct Decoding {
     enum class State : std::uint8_t {
         Plain,     // it is null, or no schema applies to it
         Decoded,   // it fits its schema
-        Tolerated, // it does not fit, but deserializers return a value all the same
+        Tolerated, // there is a value, but it does not fit, is incomplete, or its schema is in doubt
         Unknown,   // the schema is missing or unusable, or a limit is reached
         Mismatch   // a deserializer with this schema fails
     };
@@ -40,6 +42,8 @@ struct Decoding {
     bool registered = false;                  // the record names its schema, and the registry has one such schema
     Text why = {};                            // a whole sentence; empty for Plain and Decoded
     std::optional<std::size_t> position = {}; // of the fault, from the first byte of the key or value
+    FramingKind framing = FramingKind::None;
+    bool unpacked = false; // it was read from a decompressed copy, so its fields have no place in the record
 
     bool hasValue() const { return state == State::Decoded || state == State::Tolerated; }
 };
@@ -55,7 +59,8 @@ using FieldVisitor = std::function<bool(std::string_view text)>;
 class SchemaDecoder {
 public:
     SchemaDecoder() = default; // knows no schema
-    SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic);
+    /// `stop` cancels the reading of the registry's topic. Another decoder then starts it again.
+    SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic, std::stop_token stop = {});
 
     /// Appends one line of JSON without control characters if the result hasValue(), and otherwise nothing.
     Decoding appendJson(std::string& out, const Record& record, RecordPart part) const;
@@ -76,6 +81,7 @@ private:
 
     std::shared_ptr<const SchemaSet> schemas_;
     std::string topic_;
+    std::stop_token stop_;
 };
 
 /// A node that addFields() made from the user's data. Its label is never translated, and its value is a string to be

@@ -7,6 +7,7 @@
 #include "core/format/batch_layout.h"
 #include "core/format/field_builder.h"
 #include "core/schema/json_value.h"
+#include "core/schema/value_framing.h"
 
 namespace core {
 
@@ -174,9 +175,12 @@ std::optional<Bytes> bytesOfChild(const Field* field, Bytes bytes)
 
 Text decodedCaption(const Decoding& decoding)
 {
-    const TextArg format =
-        arg::name(fmt::format("{}{}{}", schemaFormatName(*decoding.format), decoding.typeName.empty() ? "" : " ",
-                              shortenedUtf8(decoding.typeName, kLongestLabel)));
+    std::string text = fmt::format("{}{}{}", schemaFormatName(*decoding.format), decoding.typeName.empty() ? "" : " ",
+                                   shortenedUtf8(decoding.typeName, kLongestLabel));
+    if (const std::string_view framing = framingName(decoding.framing); !framing.empty()) {
+        text += fmt::format(" ({})", framing);
+    }
+    const TextArg format = arg::name(std::move(text));
     return decoding.schemaId
                ? sentence(CORE_TEXT("core", "%1, schema ID %2"), {format, arg::number(*decoding.schemaId)})
                : sentence("%1", {format});
@@ -231,7 +235,7 @@ void SchemaDecoder::addFieldsOfPart(Field& field, const Record& record, RecordPa
         return;
     }
     field.note = decoding.why.empty() ? decodedCaption(decoding) : decoding.why;
-    if (decoding.hasValue() || decoding.position) {
+    if (!decoding.unpacked && (decoding.hasValue() || decoding.position)) {
         const std::size_t share = std::min(budget, kMostFieldsOfPart);
         DecodedTree tree(kDecodedSpecs[static_cast<std::size_t>(part)],
                          (part == RecordPart::Key ? record.key : record.value).value_or(Bytes()), field.pos, share);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <re2/re2.h>
 
-#include "core/io/directory.h"
 #include "core/io/path.h"
 #include "core/io/saved_text.h"
 #include "core/schema/schema_set.h"
@@ -41,6 +40,38 @@ bool isJsonSchemaDocument(JsonValue root)
            (root.isObject() && !root["type"]) || (root["type"].json() == "\"array\"" && root["items"]["properties"]);
 }
 
+/// Without what `curl -i` or a chat puts around it. Line numbers stay.
+std::string unwrappedSchemaText(std::string_view text)
+{
+    static const RE2 kHttpHead(R"((HTTP/[\d.]+ \d{3}[^"\n]*\n(?:[\w-]+:[^\n]*\n)*\r?\n))", RE2::Latin1);
+    static const RE2 kFenced(R"((?m)^ {0,3}(?:```|~~~)+ *(\w*).*\n((?s:.*?))^ {0,3}(?:```|~~~).*)", RE2::Latin1);
+    std::string plain(text);
+    const auto blank = [&](const char* from, const char* to) {
+        std::replace_if(
+            plain.begin() + (from - text.data()), plain.begin() + (to - text.data()), [](char c) { return c != '\n'; },
+            ' ');
+    };
+    re2::StringPiece rest(text.data(), text.size());
+    re2::StringPiece language;
+    const char* kept = text.data(); // up to here
+    for (re2::StringPiece code; RE2::FindAndConsume(&rest, kFenced, &language, &code);) {
+        if (kept == text.data() && std::string_view(kept, code.data()).find("/*") != std::string_view::npos) {
+            return plain; // an example in a comment
+        }
+        if (language != "sh" && language != "bash" && language != "shell") {
+            blank(kept, code.data());
+            kept = code.data() + code.size();
+        }
+    }
+    blank(kept == text.data() ? text.data() + text.size() : kept, text.data() + text.size());
+    rest = {text.data(), text.size()};
+    const bool answer = plain.compare(std::min(plain.find_first_not_of(" \t\r\n"), plain.size()), 5, "HTTP/") == 0;
+    for (re2::StringPiece head; answer && RE2::FindAndConsume(&rest, kHttpHead, &head);) {
+        blank(head.data(), head.data() + head.size());
+    }
+    return plain;
+}
+
 class SchemaFileReader {
 public:
     Status add(LooseSchema loose)
@@ -49,11 +80,18 @@ public:
         if (!file) {
             return file.error();
         }
-        loose.text = textOf(file.value().bytes());
-        const std::size_t first = std::min(loose.text.find_first_not_of(" \t\r\n"), loose.text.size());
-        const bool json =
-            loose.path.ends_with(".avsc") || std::string_view("{[\"").find(loose.text[first]) != std::string_view::npos;
-        if (isDescriptorSet(loose.text) || !json) {
+        static const RE2 kProto(R"(\b(syntax|edition)\s*=|\b(message|enum)\s+\w+\s*\{|^[\w+/=\s]+$)", RE2::Latin1);
+        const std::string_view saved = textOf(file.value().bytes());
+        const bool binary = isDescriptorSet(saved);
+        loose.text = binary ? std::string(saved) : unwrappedSchemaText(saved);
+        const char first = loose.text[std::min(loose.text.find_first_not_of(" \t\r\n"), loose.text.size())];
+        const bool json = loose.path.ends_with(".avsc") ||
+                          std::string_view("{[\"").find(first) != std::string_view::npos ||
+                          (first == '/' && readJsonDocument(loose.text));
+        if (!binary && !json && !loose.path.ends_with(".proto") && !RE2::PartialMatch(loose.text, kProto)) {
+            return unusable(loose, makeError(Errc::Malformed, CORE_TEXT("core", "it is neither JSON nor Protobuf")));
+        }
+        if (binary || !json) {
             loose.format = SchemaFormat::Protobuf;
             loose_.push_back(std::move(loose));
             return Done{};
@@ -68,20 +106,19 @@ public:
         for (std::size_t i = 0; i < loose_.size(); ++i) {
             addImports(i);
         }
-        std::vector<std::shared_ptr<const ValueSchema>> schemas;
+        std::vector<CompiledSchema> schemas;
+        schemas.reserve(given);
         std::set<std::size_t> used;
         for (std::size_t i = 0; i < given; ++i) {
-            const CompiledSchema schema = compile(i, used);
-            if (!schema) {
-                return unusable(loose_[i], schema.error());
-            }
-            schemas.push_back(schema.value());
+            schemas.push_back(compile(i, used));
         }
-        // A file that only supplies types to another one is the last choice.
+        // A file that only supplies types to another one is the last choice, and may have nothing but enums.
         for (const bool supplies : {false, true}) {
             for (std::size_t i = 0; i < given; ++i) {
-                if (used.contains(i) == supplies) {
-                    assign(loose_[i].target, schemas[i]);
+                if (used.contains(i) == supplies && schemas[i]) {
+                    assign(loose_[i].target, schemas[i].value());
+                } else if (!used.contains(i) && !schemas[i]) {
+                    return unusable(loose_[i], schemas[i].error());
                 }
             }
         }
@@ -139,7 +176,7 @@ private:
     /// Looks beside the .proto file and above it, since imports count from the root of its source tree.
     void addImports(std::size_t index)
     {
-        static const RE2 kImport(R"re(\bimport\s+(?:public\s+|weak\s+)?"(\w[\w./-]*\.proto)")re", RE2::Latin1);
+        static const RE2 kImport(R"re(\bimport\s+(?:public\s+|weak\s+)?["'](\w[\w./-]*\.proto)["'])re", RE2::Latin1);
         if (loose_[index].format != SchemaFormat::Protobuf || isDescriptorSet(loose_[index].text)) {
             return;
         }
@@ -151,21 +188,21 @@ private:
             for (std::string dir = path; wanted && dir.size() > 1;) {
                 dir = parentPath(dir);
                 if (const std::optional<std::string> found = realPath(joinPath(dir, name))) {
-                    addImport(*found);
+                    addImport(*found, name);
                     break;
                 }
             }
         }
     }
 
-    void addImport(const std::string& path)
+    void addImport(const std::string& path, const std::string& name)
     {
         if (std::ranges::any_of(loose_, [&path](const LooseSchema& known) { return realPath(known.path) == path; })) {
             return;
         }
-        const Result<FileContent> file = diskDirectory(parentPath(path), false)->open(lastName(path));
+        const Result<FileContent> file = openSavedText(path);
         if (file && file.value().size() <= kMostSchemaBytes) {
-            loose_.push_back({path, {}, {}, SchemaFormat::Protobuf, {}, std::string(textOf(file.value().bytes()))});
+            loose_.push_back({path, {}, {}, SchemaFormat::Protobuf, name, std::string(textOf(file.value().bytes()))});
         }
     }
 

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <atomic>
+#include <condition_variable>
 #include <deque>
 #include <map>
 #include <mutex>
@@ -21,7 +22,7 @@ struct SchemaEntry {
         std::string name;
         std::string subject;
         std::int32_t version;
-        friend bool operator==(const Reference&, const Reference&) = default;
+        const SchemaEntry* target = nullptr; // what that version was when the schema was registered, if that is known
     };
     std::optional<std::int32_t> id;
     SchemaFormat format = SchemaFormat::Avro;
@@ -29,6 +30,7 @@ struct SchemaEntry {
     std::vector<Reference> references;
     std::string context;                         // ":.NAME:"; empty: the default one
     std::set<std::string, std::less<>> subjects; // without their context
+    bool deleted = false;                        // its first record already says so
     bool encrypted = false;                      // it has encoding rules, which transform the whole payload
     const SchemaIndex* index = nullptr;
     mutable std::once_flag once;
@@ -37,6 +39,8 @@ struct SchemaEntry {
     const CompiledSchema& schema() const;
     /// By the default naming strategy of subjects.
     bool belongsTo(const std::string& topic, RecordPart part) const;
+    /// A topic that it is registered for, if all its subjects name other topics than this one.
+    std::string_view otherTopic(std::string_view topic, std::string_view typeName) const;
 };
 
 struct FoundSchema {
@@ -53,18 +57,26 @@ public:
     /// A record of the registry's topic. False if its key is not a registry's.
     bool add(const Record& record);
 
-    FoundSchema find(std::int32_t id, const std::string& topic, RecordPart part) const;
-    const SchemaEntry* find(Bytes guid) const;
+    /// By its ID or GUID.
+    FoundSchema find(const Framing& framing, const std::string& topic, RecordPart part) const;
     bool empty() const { return entries_.empty(); }
 
 private:
     friend struct SchemaEntry;
+    /// A subject that was deleted for good counts its versions from 1 again.
+    struct Version {
+        const SchemaEntry* first;
+        const SchemaEntry* current;
+    };
+
+    const Version* versionOf(const SchemaEntry& from, const SchemaEntry::Reference& reference) const;
+    const SchemaEntry* targetOf(const SchemaEntry& from, const SchemaEntry::Reference& reference) const;
     CompiledSchema compile(const SchemaEntry& entry) const;
 
     std::deque<SchemaEntry> entries_;
     std::unordered_map<std::int32_t, std::vector<SchemaEntry*>> byId_;
-    std::map<std::string, const SchemaEntry*, std::less<>> byGuid_;
-    std::map<std::string, std::map<std::int32_t, const SchemaEntry*>> bySubject_;
+    std::map<std::string, std::vector<SchemaEntry*>, std::less<>> byGuid_;
+    std::map<std::string, std::map<std::int32_t, Version>> bySubject_;
     std::size_t storedBytes_ = 0; // beyond the text that was read
     mutable std::atomic<std::size_t> compiledBytes_ = 0;
 };
@@ -78,19 +90,27 @@ public:
 
 class SchemaSet {
 public:
-    using Loader = std::function<void(SchemaIndex&)>;
+    using Loader = std::function<void(SchemaIndex&, const std::stop_token&)>;
 
     /// `load` reads the registry's topic, when a record first needs it. Either may be empty.
     SchemaSet(Loader load, std::shared_ptr<const SchemaFiles> given);
 
     const SchemaFiles& given() const { return *given_; }
-    const SchemaIndex& stored() const;
+    /// Null if it was cancelled.
+    const SchemaIndex* stored(const std::stop_token& stop) const;
+    /// The schema that an Avro container file brings along.
+    CompiledSchema embedded(std::string_view text) const;
 
 private:
     Loader load_;
     std::shared_ptr<const SchemaFiles> given_;
-    mutable std::once_flag once_;
-    mutable SchemaIndex stored_;
+    mutable std::mutex mutex_;
+    mutable std::condition_variable_any loaded_;
+    mutable bool loading_ = false;
+    mutable std::unique_ptr<const SchemaIndex> stored_;
+    mutable std::atomic<bool> isStored_ = false;
+    mutable std::map<std::string, CompiledSchema, std::less<>> embedded_;
+    mutable std::size_t embeddedBytes_ = 0;
 };
 
 /// Of one schema with all that it refers to.

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "core/schema/value_framing.h"
 #include "core/schema/value_writer.h"
 
 namespace core {
@@ -13,22 +14,40 @@ struct SchemaSource {
     std::string_view text;
 };
 
+/// How a payload is to be read.
+struct Reading {
+    std::size_t pos = 0;     // of its first byte
+    std::size_t message = 0; // of Protobuf; 0: the usual one
+    std::size_t rival = 0;   // the message that other serializers mean by the same indexes, if there is one
+    bool bareBytes = false;  // a value of Avro's type "bytes" has no length
+    std::optional<std::uint64_t> objects = {}; // of a container file
+};
+
 class ValueSchema {
 public:
     virtual ~ValueSchema() = default;
 
     virtual SchemaFormat format() const = 0;
-    /// Reads `bytes` from `pos` to their end. `message` is a result of selectMessage(), or 0 for the usual one.
-    virtual bool read(ValueWriter& writer, Bytes bytes, std::size_t pos, std::size_t message) const = 0;
+    /// Reads `bytes` to their end.
+    virtual bool read(ValueWriter& writer, Bytes bytes, const Reading& reading) const = 0;
     virtual std::string_view typeName(std::size_t message) const = 0;
-    /// Reads what the framing has behind the schema ID, and moves `pos` past it. Nothing if that names no message.
-    virtual std::optional<std::size_t> selectMessage(Bytes /*framing*/, std::size_t& /*pos*/) const { return 0; }
+    /// Completes `reading` from what follows the schema's name in `bytes`, and moves its position past that. False if
+    /// it names no message. `registered`: this is the very text that the serializer used.
+    virtual bool prepare(const Framing& /*framing*/, Bytes /*bytes*/, bool /*registered*/, Reading& /*reading*/) const
+    {
+        return true;
+    }
+    /// CRC-64-AVRO of the parsing canonical form.
+    virtual std::optional<std::uint64_t> fingerprint() const { return std::nullopt; }
 
     /// The other sources that the first one refers to.
     std::set<std::size_t> usedSources;
 };
 
 using CompiledSchema = Result<std::shared_ptr<const ValueSchema>>;
+
+/// Names the source that has the error, unless it is the schema itself.
+Error errorOfSource(std::span<const SchemaSource> sources, std::size_t source, const Error& error);
 
 CompiledSchema compileAvro(std::span<const SchemaSource> sources);
 /// Without sources it takes any JSON.

@@ -72,6 +72,7 @@ bool ValueWriter::begin(std::size_t bytes)
     depth_ = 0;
     nodes_.clear();
     open_.clear();
+    traits_ = {};
     if (fault_.state != Decoding::State::Decoded) {
         fault_ = {};
     }
@@ -228,9 +229,19 @@ bool ValueWriter::undefinedType(std::size_t pos, const std::string& name)
                   {arg::path(name.substr(0, 200))});
 }
 
+void ValueWriter::tolerateUndefinedType(std::size_t pos, const std::string& name)
+{
+    if (fault_.state == Decoding::State::Decoded) {
+        tolerate(pos, sentence(CORE_TEXT("core", "The definition of the type %1 is missing, so fields of that type "
+                                                 "are shown as stored."),
+                               {arg::path(name.substr(0, 200))}));
+        fault_.ofSchema = true;
+    }
+}
+
 bool ValueWriter::overLimit(std::size_t pos)
 {
-    return giveUp(pos, CORE_TEXT("core", "The data is too large or nested too deeply."));
+    return giveUp(pos, kValueTooLargeText);
 }
 
 void ValueWriter::tolerate(std::size_t pos, Text what, std::optional<std::size_t> node)

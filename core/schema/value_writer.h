@@ -32,6 +32,13 @@ struct ValueFault {
     Text what = {};
     std::size_t pos = 0;
     std::size_t node = 0;
+    bool ofSchema = false; // the data is not to blame
+};
+
+/// What a reader has noticed besides the value.
+struct ValueTraits {
+    std::string_view branch = {}; // the named type that a union at the root holds
+    bool undeclaredFields = false;
 };
 
 class ValueWriter {
@@ -55,6 +62,7 @@ public:
     const std::vector<ValueNode>& nodes() const { return nodes_; }
     std::vector<ValueNode> takeNodes() { return std::move(nodes_); }
     const ValueFault& fault() const { return fault_; }
+    ValueTraits& traits() { return traits_; }
 
     /// Starts a value at `pos` of the bytes. `name` is empty or comes from memberName(). False at a limit.
     bool open(std::size_t pos, std::string_view name = {})
@@ -107,6 +115,8 @@ public:
     bool notUtf8(std::size_t pos);
     bool undefinedType(std::size_t pos, const std::string& name);
     bool overLimit(std::size_t pos);
+    /// The reader goes on, and shows the bytes of the field.
+    void tolerateUndefinedType(std::size_t pos, const std::string& name);
     /// Only the first counts. Without `node` it is the open one.
     void tolerate(std::size_t pos, Text what, std::optional<std::size_t> node = {});
 
@@ -165,11 +175,13 @@ private:
     std::vector<ValueNode> nodes_;
     std::vector<std::uint32_t> open_;
     ValueFault fault_;
+    ValueTraits traits_;
 };
 
 inline constexpr const char* kNotUtf8Text = CORE_TEXT("core", "The string is not valid UTF-8.");
 inline constexpr const char* kBytesLeftText = CORE_TEXT("core", "The last field ends here, with %1 left.");
 inline constexpr const char* kRequiredFieldText = CORE_TEXT("core", "The required field %1 is missing.");
+inline constexpr const char* kValueTooLargeText = CORE_TEXT("core", "The data is too large or nested too deeply.");
 inline constexpr const char* kSchemaTooLargeText = CORE_TEXT("core", "it is too large or nested too deeply");
 
 } // namespace core

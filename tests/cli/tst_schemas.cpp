@@ -6,6 +6,7 @@
 
 #include "core/case/case_schemas.h"
 #include "core/report/tables/record_export.h"
+#include "core/schema/schema_set.h"
 #include "core/segment/field_tree.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/field_trees.h"
@@ -46,14 +47,18 @@ std::string differenceFromOfficial(const Json& rows, const std::string& topic, s
 
 /// A directory with the partition t-0, which has these values, and without a registry.
 struct ValuesDir {
-    explicit ValuesDir(const std::vector<std::string>& values) { add("t", values); }
+    explicit ValuesDir(const std::vector<std::string>& values, const std::vector<BuiltHeader>& headers = {})
+    {
+        add("t", values, "k", headers);
+    }
 
-    void add(const std::string& topic, const std::vector<std::string>& values, const std::string& key = "k") const
+    void add(const std::string& topic, const std::vector<std::string>& values, const std::string& key,
+             const std::vector<BuiltHeader>& headers = {}) const
     {
         std::vector<BuiltRecord> records;
         records.reserve(values.size());
         for (const std::string& value : values) {
-            records.push_back({key, value, 1'700'000'000'000});
+            records.push_back({key, value, 1'700'000'000'000, {}, headers});
         }
         PartitionBuilder builder(topic, 0);
         builder.segment().batch({.records = records});
@@ -72,10 +77,10 @@ struct ValuesDir {
         add("_schemas", values, R"({"keytype":"SCHEMA"})");
     }
 
-    std::string file(const std::string& text) const
+    std::string file(const std::string& text, const std::string& name = "schema") const
     {
-        writeFile(path + "/schema", ofText(text));
-        return path + "/schema";
+        writeFile(path + '/' + name, ofText(text));
+        return path + '/' + name;
     }
 
     QTemporaryDir temporary;
@@ -88,14 +93,50 @@ std::string hexValue(std::string_view hex)
 }
 
 /// "STATE VALUE REASON"
-std::string outcomeBySchema(const std::string& schema, const std::string& value)
+std::string outcomeOfRow(const Json& row)
 {
-    const ValuesDir dir({value});
-    const Json row = decodedRows(dir.path + "/t-0", {"--schema", dir.file(schema)}).at(0);
     const Json& about = row.at("valueSchema");
     return about.at("state").get<std::string>() + ' ' + row.at("value").dump() +
            (about.contains("reason") ? ' ' + about.at("reason").get<std::string>() : "");
 }
+
+std::string outcomeBySchema(const std::string& schema, const std::string& value,
+                            const std::vector<BuiltHeader>& headers = {})
+{
+    const ValuesDir dir({value}, headers);
+    return outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", dir.file(schema)}).at(0));
+}
+
+std::string outcomeByRegistry(const std::vector<Json>& entries, std::string_view hex,
+                              const std::vector<BuiltHeader>& headers = {})
+{
+    const ValuesDir dir({hexValue(hex)}, headers);
+    dir.addRegistry(entries);
+    return outcomeOfRow(decodedRows(dir.path + "/t-0").at(0));
+}
+
+/// `more` has further members, such as "references".
+Json registryEntry(const std::string& subject, int id, const std::string& schema, const std::string& more = "")
+{
+    Json entry = Json::parse('{' + more + '}');
+    entry.update({{"subject", subject}, {"version", 1}, {"id", id}, {"schema", schema}});
+    return entry;
+}
+
+std::string recordOfInt(const std::string& name, const std::string& field)
+{
+    return R"({"type":"record","name":")" + name + R"(","fields":[{"name":")" + field + R"(","type":"int"}]})";
+}
+
+constexpr const char* kPaySchema =
+    R"({"type": "record", "name": "Pay", "fields": [{"name": "order", "type": "string"}, )"
+    R"({"name": "cents", "type": "int"}]})";
+constexpr const char* kPaid = R"(decoded {"cents":500,"order":"A1"})";
+constexpr const char* kShopProto = "syntax = 'proto3'; package shop; message Order { map<string, string> labels = 1; "
+                                   "message Paid { int32 cents = 1; } "
+                                   "message Refunded { int32 back = 1; string why = 2; } } "
+                                   "message Cart { int32 items = 1; }";
+constexpr const char* kProtobufType = R"("schemaType":"PROTOBUF")";
 
 std::string offsetsMatching(const std::string& path, const std::string& filter)
 {
@@ -137,6 +178,18 @@ private Q_SLOTS:
     void saysWhereAValueFails();
     void stopsAtItsLimits();
     void choosesAmongTheRegistrysEntries();
+    void referencesMeanTheVersionOfTheirTime();
+    void findsEveryKindOfGuid();
+    void doubtsASchemaThatMayBeAnother();
+    void topLevelBytesHaveNoLength();
+    void namesTheBranchOfAUnion();
+    void messageIndexesCanCountMapEntries();
+    void knowsTheTypesThatNeedNoReference();
+    void followsPublicImports();
+    void readsOtherFramings();
+    void readsContainerFiles();
+    void takesSchemaFilesAsPeopleSaveThem();
+    void loadingTheRegistryCanBeCancelled();
     void filtersReachDecodedFields();
     void everyByteBelongsToOneField();
     void exportsHaveDecodedValues();
@@ -287,6 +340,301 @@ void TestSchemas::choosesAmongTheRegistrysEntries()
     QCOMPARE(rows.at(4).at("value").dump(), "{}");
     QVERIFY(rows.at(5).is_null());       // a Long
     QCOMPARE(rows.at(6).at("value"), 1); // the GUID is the MD5 of the schema
+}
+
+void TestSchemas::referencesMeanTheVersionOfTheirTime()
+{
+    const std::string refers = R"("references":[{"name":"A","subject":"a","version":1}])";
+    const std::string list = R"({"type":"array","items":"A"})";
+    const Json first = registryEntry("a", 1, recordOfInt("A", "first"));
+    const Json second = registryEntry("a", 3, recordOfInt("A", "second"));
+    const Json user = registryEntry("t-value", 2, list, refers);
+    const Json deleted = registryEntry("t-value", 2, list, refers + R"(,"deleted":true)");
+    const auto outcome = [&](const std::vector<Json>& entries) {
+        return outcomeByRegistry(entries, "0000000002 04 0e 0e 00");
+    };
+    QCOMPARE(outcome({first, user, deleted, second}), R"(decoded [{"first":7},{"first":7}])");
+    QCOMPARE(outcome({first, user, deleted, second, first, user, deleted, second}),
+             R"(decoded [{"first":7},{"first":7}])");
+    QCOMPARE(outcome({first, second, user}), R"(decoded [{"second":7},{"second":7}])");
+    // After compaction.
+    QCOMPARE(outcome({user, first}), R"(decoded [{"first":7},{"first":7}])");
+    QVERIFY(outcome({deleted, second}).ends_with("the type A, whose definition is missing."));
+    // The same ID, text and reference in two contexts.
+    QCOMPARE(
+        outcome({first, registryEntry("u-value", 2, list, refers), registryEntry(":.eu:a", 1, recordOfInt("A", "eu")),
+                 registryEntry(":.eu:t-value", 2, list, refers)}),
+        R"(decoded [{"eu":7},{"eu":7}])");
+    QCOMPARE(outcome({first, registryEntry(":.eu:t-value", 2, list,
+                                           R"("references":[{"name":"A","subject":":.:a","version":1}])")}),
+             R"(decoded [{"first":7},{"first":7}])");
+}
+
+void TestSchemas::findsEveryKindOfGuid()
+{
+    const auto outcome = [](const std::string& more, const QByteArray& guid) {
+        return outcomeByRegistry({registryEntry("other-value", 1, "\"int\"", more)}, "02",
+                                 {{"__value_schema_id", '\x01' + guid.toStdString()}});
+    };
+    const auto md5 = [](const char* text) { return QCryptographicHash::hash(text, QCryptographicHash::Md5); };
+    QCOMPARE(outcome(R"("md5":"MDEyMzQ1Njc4OWFiY2RlZg==")", "0123456789abcdef"), "decoded 1");
+    // In the order of the registry's Schema.updateHash().
+    QCOMPARE(outcome(R"("metadata":{"sensitive":["s"],"properties":{"y":"2","x\"":"1"},"tags":{"f":["B","A"]}})",
+                     md5("\"int\"\001fABx\"1y2s")),
+             "decoded 1");
+    QCOMPARE(outcome(R"("metadata":null,"ruleSet":{"domainRules":[{"expr":"e","name":"n","kind":"CONDITION",)"
+                     R"("mode":"WRITE","type":"CEL","disabled":true},{"name":"m","disabled":false}]})",
+                     md5("\"int\"\001nCONDITIONWRITECELe\001m")),
+             "decoded 1");
+    QVERIFY(outcome(R"("metadata":{})", md5("\"int\"")).ends_with("is not among the known schemas."));
+}
+
+void TestSchemas::doubtsASchemaThatMayBeAnother()
+{
+    const std::string schema = recordOfInt("w.Wind", "knots");
+    const auto under = [&](const std::vector<std::string>& subjects) {
+        std::vector<Json> entries;
+        entries.reserve(subjects.size());
+        for (const std::string& subject : subjects) {
+            entries.push_back(registryEntry(subject, 1, schema));
+        }
+        return outcomeByRegistry(entries, "0000000001 0e");
+    };
+    const std::string sure = R"(decoded {"knots":7})";
+    const std::string foreign =
+        R"(tolerated {"knots":7} Schema 1 belongs to another topic, t-2, and may be the wrong one.)";
+    QCOMPARE(under({"t-2-value"}), foreign);
+    QCOMPARE(under({"t-2-w.Wind"}), foreign);
+    QCOMPARE(under({"t-2-value", "t-value"}), sure);
+    QCOMPARE(under({"t-w.Wind"}), sure);
+    QCOMPARE(under({"t-2-value", "w.Wind"}), sure); // by the name of the record, for any topic
+    QVERIFY(outcomeByRegistry({registryEntry("t-value", 1, "\"long\""), registryEntry("t-value", 1, schema)},
+                              "0000000001 0e")
+                .starts_with(R"(tolerated {"knots":7} Several schemas have the ID 1.)"));
+
+    const ValuesDir dir({hexValue("0000000001 0e")});
+    dir.addRegistry({registryEntry("t-2-value", 1, schema)});
+    QCOMPARE(outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", dir.file("\"int\"")}).at(0)), "decoded 7");
+}
+
+void TestSchemas::topLevelBytesHaveNoLength()
+{
+    const std::string decimal = R"({"type":"bytes","logicalType":"decimal","precision":9,"scale":2})";
+    QCOMPARE(outcomeByRegistry({registryEntry("t-value", 1, decimal)}, "0000000001 0207"), R"(decoded "5.19")");
+    QCOMPARE(outcomeBySchema(decimal, hexValue("0000000001 0207")), R"(decoded "5.19")");
+    // Only Confluent's serializers leave it out.
+    QCOMPARE(outcomeBySchema(decimal, hexValue("000000000000000001 0207")), R"(decoded "0.07")");
+    QCOMPARE(outcomeBySchema(decimal, hexValue("0207")), R"(decoded "0.07")");
+    QCOMPARE(outcomeBySchema("\"bytes\"", "abc"), R"(decoded "YWJj")");
+}
+
+void TestSchemas::namesTheBranchOfAUnion()
+{
+    const std::string events = '[' + recordOfInt("Paid", "n") + ',' + recordOfInt("s.Cancelled", "n") + ']';
+    const ValuesDir dir({hexValue("0000000001 0002"), hexValue("0000000001 0202")});
+    dir.addRegistry({registryEntry("t-value", 1, events)});
+    const Json second = decodedRows(dir.path + "/t-0").at(1);
+    QCOMPARE(outcomeOfRow(second), R"(decoded {"@type":"s.Cancelled","n":1})");
+    QCOMPARE(second.at("valueSchema").at("name").dump(), R"("s.Cancelled")");
+    QCOMPARE(offsetsMatching(dir.path + "/t-0", "value.@type = Paid and value.n = 1"), "0");
+    QCOMPARE(outcomeBySchema(R"({"type":"array","items":)" + events + '}', hexValue("02 0002 00")),
+             R"(decoded [{"@type":"Paid","n":1}])");
+    QCOMPARE(outcomeBySchema(R"(["null",)" + recordOfInt("Paid", "n") + ']', hexValue("0202")), R"(decoded {"n":1})");
+}
+
+void TestSchemas::messageIndexesCanCountMapEntries()
+{
+    const auto byFile = [](const std::string& hex) {
+        return outcomeBySchema(kShopProto, hexValue("0000000001" + hex));
+    };
+    QVERIFY(byFile("040002 0805")
+                .starts_with(R"(tolerated {"cents":5} This is shop.Order.Paid, or shop.Order.Refunded if)"));
+    QCOMPARE(byFile("040002 0805 120178"), R"(decoded {"back":5,"why":"x"})"); // Paid has no such field
+    QCOMPARE(byFile("040000 0805"), R"(decoded {"cents":5})");                 // no value is a map's entry
+    QCOMPARE(byFile("040004 0805"), R"(decoded {"back":5,"why":""})");
+    QVERIFY(byFile("040006 0805").ends_with("names no message of the schema."));
+
+    const auto byRegistry = [](const std::string& text) {
+        return outcomeByRegistry({registryEntry("t-value", 1, text, kProtobufType)}, "0000000001 040002 0805");
+    };
+    QCOMPARE(byRegistry(kShopProto), R"(decoded {"back":5,"why":""})");
+    QCOMPARE(byRegistry("syntax = 'proto3'; message O { message E { option map_entry = true; string key = 1; "
+                        "string value = 2; } message P { int32 cents = 1; } message R { int32 back = 1; } }"),
+             R"(decoded {"cents":5})");
+}
+
+// Protobuf 7.37.1 for Python wrote the bytes and the JSON, with the definitions of Google and Confluent.
+void TestSchemas::knowsTheTypesThatNeedNoReference()
+{
+    std::string proto = "syntax = 'proto3'; message M { confluent.type.Variant f12 = 12; ";
+    int number = 0;
+    for (const char* const type : {"CalendarPeriod", "Color", "DateTime", "DayOfWeek", "Expr", "Fraction", "Interval",
+                                   "Month", "PhoneNumber", "PostalAddress", "Quaternion"}) {
+        proto += QStringLiteral("google.type.%1 f%2 = %2; ").arg(QLatin1String(type)).arg(++number).toStdString();
+    }
+    const Json expected = Json::parse(
+        R"({"f1":"YEAR","f2":{"red":0.5,"green":1,"blue":0.25,"alpha":1},"f3":{"year":2024,"month":2,"day":29,)"
+        R"("hours":8,"minutes":30,"seconds":1,"nanos":2,"time_zone":{"id":"UTC","version":"v"}},"f4":"SUNDAY",)"
+        R"("f5":{"expression":"e","title":"t","description":"d","location":"l"},"f6":{"numerator":"1",)"
+        R"("denominator":"3"},"f7":{"start_time":"1970-01-01T00:00:01Z","end_time":"1970-01-01T00:00:02Z"},)"
+        R"("f8":"DECEMBER","f9":{"short_code":{"region_code":"NO","number":"112"},"extension":"1"},"f10":{)"
+        R"("revision":1,"region_code":"NO","language_code":"nb","postal_code":"1","sorting_code":"s",)"
+        R"("administrative_area":"a","locality":"Oslo","sublocality":"b","address_lines":["l"],"recipients":["r"],)"
+        R"("organization":"o"},"f11":{"x":1,"y":2,"z":3,"w":4},"f12":{"metadata":"AQ==","value":"Ag=="}})");
+    const std::string value = hexValue(
+        "080712160d0000003f150000803f1d0000803e22050d0000803f1a1908e80f1002181d2008281e300138024a080a0355544312017620"
+        "072a0c0a01651201741a016422016c3204080110033a080a02080112020802400c4a0e12090a024e4f12033131321a01315225080112"
+        "024e4f1a026e622201312a01733201613a044f736c6f4201624a016c5201725a016f5a2409000000000000f03f110000000000000040"
+        "19000000000000084021000000000000104062060a0101120102");
+    QCOMPARE(outcomeBySchema(proto + '}', value), "decoded " + expected.dump());
+    QCOMPARE(outcomeBySchema("message M { optional google.protobuf.Mixin m = 1; "
+                             "optional google.protobuf.FileDescriptorProto f = 2; }",
+                             hexValue("0a030a0161")),
+             R"(decoded {"m":{"name":"a","root":""}})");
+    QVERIFY(outcomeBySchema("syntax = 'proto3'; message M { Gone a = 1; Gone b = 2; int32 c = 3; }",
+                            hexValue("0a020801 1005 1807"))
+                .starts_with(R"(tolerated {"a":"CAE=","b":5,"c":7} The definition of the type Gone is missing)"));
+}
+
+void TestSchemas::followsPublicImports()
+{
+    const std::string facade = "syntax = 'proto3'; import public 'lib/shop.proto';";
+    const std::string refers =
+        kProtobufType + std::string(R"(,"references":[{"name":"lib/shop.proto","subject":"s","version":1}])");
+    const Json user = registryEntry("t-value", 2, facade, refers);
+    QCOMPARE(outcomeByRegistry({registryEntry("s", 1, kShopProto, kProtobufType), user}, "0000000002 0202 0803"),
+             R"(decoded {"items":3})");
+    QVERIFY(mentions(outcomeByRegistry({user}, "0000000002 0202 0803"), "it only imports lib/shop.proto"));
+
+    const ValuesDir dir({hexValue("0000000002 0202 0803")});
+    std::filesystem::create_directory(dir.path + "/lib");
+    dir.file(kShopProto, "lib/shop.proto");
+    QCOMPARE(outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", dir.file(facade)}).at(0)),
+             R"(decoded {"items":3})");
+}
+
+// The bytes come from the Java serializers of Apicurio 2.6.8, AWS Glue 1.1.23 and Apache Avro.
+void TestSchemas::readsOtherFramings()
+{
+    const std::string glue = "1f2e3d4c5b6a49788796a5b4c3d2e1f0";
+    const std::string zlib = "0305" + glue + "789c6371347cc10e0003870166";
+    const std::string single = "c30153f3bc9bfa0ed5f1044131e807";
+    for (const std::string& hex :
+         {"0300" + glue + "044131e807", zlib, single, std::string("000000000000000007044131e807")}) {
+        QCOMPARE(outcomeBySchema(kPaySchema, hexValue(hex)), kPaid);
+    }
+    for (const char* const hex : {"000000000000000007060a04436172740803", "0000000007060a04436172740803"}) {
+        QCOMPARE(outcomeBySchema(kShopProto, hexValue(hex)), R"(decoded {"items":3})");
+    }
+    for (const std::string& hex : {"0300" + glue + "0308f403", "0305" + glue + "789c63e6f8c20c0002130103"}) {
+        QCOMPARE(outcomeBySchema(kShopProto, hexValue(hex)), R"(decoded {"cents":500})");
+    }
+    const BuiltHeader id{"apicurio.value.globalId", hexValue("0000000000000007")};
+    QCOMPARE(outcomeBySchema(kShopProto, hexValue("0803"), {id, {"apicurio.protobuf.type", "Cart"}}),
+             R"(decoded {"items":3})");
+    QCOMPARE(outcomeBySchema(kPaySchema, R"({"order":"A1","cents":500})", {id, {"apicurio.value.encoding", "JSON"}}),
+             kPaid);
+    // Its IDs are not those of _schemas.
+    QVERIFY(outcomeByRegistry({registryEntry("t-value", 7, "\"int\"")}, "02", {id}).starts_with("unknown null"));
+    QVERIFY(mentions(outcomeByRegistry({registryEntry("t-value", 7, "\"int\"")}, zlib), "AWS Glue"));
+
+    QCOMPARE(outcomeBySchema(R"({"type":"record","name":"R","namespace":"n","doc":"d","fields":[{"name":"e","type":)"
+                             R"({"type":"enum","name":"E","symbols":["a","b"]}},{"name":"u","type":["null","R",)"
+                             R"({"type":"fixed","name":"F","size":2},{"type":"map","values":{"type":"array",)"
+                             R"("items":"E"}},{"type":"int","logicalType":"date"}]}]})",
+                             hexValue("c301b38b6650d5ecf9ad0200")),
+             R"(decoded {"e":"b","u":null})");
+    QVERIFY(outcomeBySchema(recordOfInt("Pay", "n"), hexValue("c30153f3bc9bfa0ed5f1 02"))
+                .starts_with(R"(tolerated {"n":1} The fingerprint shows)"));
+    QVERIFY(
+        outcomeBySchema(kPaySchema, hexValue(zlib.substr(0, zlib.size() - 2))).starts_with("mismatch null The zlib"));
+    // Bare payloads that start like a framing, and a framing of some other maker.
+    const std::string fixed = R"({"type":"fixed","name":"F","size":18})";
+    QCOMPARE(outcomeBySchema(fixed, hexValue("0305" + glue)), R"(decoded "AwUfLj1MW2pJeIeWpbTD0uHw")");
+    QVERIFY(outcomeBySchema(kPaySchema, hexValue("7f7f7f 044131e807"))
+                .starts_with("unknown null The data fits the schema only from position 3."));
+}
+
+// As fastavro 1.14 writes them.
+void TestSchemas::readsContainerFiles()
+{
+    const std::string sync = "0123456789abcdef";
+    const auto head = [&](const std::string& codec) {
+        return hexValue("4f626a01 04 14") + "avro.codec" + static_cast<char>(2 * codec.size()) + codec + '\x16' +
+               "avro.schema\xe8\x01" + kPaySchema + '\0' + sync;
+    };
+    const std::string one = head("null") + hexValue("02 0a 044131e807") + sync;
+    const ValuesDir dir(
+        {one, head("deflate") + hexValue("020e 6371347cc10e00") + sync + hexValue("020e 6371347cc50e00") + sync,
+         one.substr(0, one.size() - 1), head("xz") + hexValue("0200") + sync,
+         head("null") + hexValue("feffffffffffffff7f 00") + sync});
+    const Json rows = decodedRows(dir.path + "/t-0");
+    QCOMPARE(outcomeOfRow(rows.at(0)), kPaid);
+    QCOMPARE(rows.at(0).at("valueSchema").at("framing").dump(), R"("container")");
+    QCOMPARE(outcomeOfRow(rows.at(1)), R"(decoded [{"cents":500,"order":"A1"},{"cents":501,"order":"A1"}])");
+    QCOMPARE(outcomeOfRow(rows.at(2)), "mismatch null This Avro container file is corrupt or incomplete.");
+    QVERIFY(outcomeOfRow(rows.at(3)).starts_with("unknown null This is an Avro container file with the codec xz"));
+    QVERIFY(outcomeOfRow(rows.at(4)).ends_with("The data ends too early."));
+}
+
+void TestSchemas::takesSchemaFilesAsPeopleSaveThem()
+{
+    const std::string value = hexValue("0000000001 044131e807");
+    const std::string entry = registryEntry("t-value", 1, kPaySchema).dump();
+    const std::string other = registryEntry("u-value", 2, "\"int\"").dump();
+    const std::string http = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n";
+    for (const std::string& text :
+         {http + entry, "HTTP/2 307\nlocation: /x\n\n" + http + other + http + entry, "```json\n" + entry + "\n```",
+          "Run:\n```sh\ncurl -i x\n```\nIt says:\r\n```\r\n" + http + entry + "\r\n```\r\nThanks",
+          "/* A payment */" + std::string(kPaySchema)}) {
+        QCOMPARE(outcomeBySchema(text, value), kPaid);
+    }
+    const std::string proto = "syntax = 'proto3';\nmessage M { int32 n = 1; }\n";
+    QCOMPARE(outcomeBySchema("```protobuf\n" + proto + "```\n", hexValue("0801")), R"(decoded {"n":1})");
+    QCOMPARE(outcomeBySchema("/*\n```\nexample\n```\n*/" + proto, hexValue("0801")), R"(decoded {"n":1})");
+
+    const ValuesDir dir({hexValue("0801")});
+    const auto complaint = [&](const std::string& file) {
+        return runCli({"records", dir.path + "/t-0", "--payload", "decoded", "--schema", file}).err;
+    };
+    QVERIFY(mentions(complaint(dir.file("<html>401</html>")), "it is neither JSON nor Protobuf"));
+    const std::string user = dir.file("syntax = 'proto3'; import 'e.proto'; message M { E e = 1; }");
+    const std::string enums = dir.file("\xef\xbb\xbfsyntax = 'proto3'; enum E { A = 0; B = 1; }", "e.proto");
+    QCOMPARE(outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", user}).at(0)), R"(decoded {"e":"B"})");
+    QCOMPARE(outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", enums, "--schema", user}).at(0)),
+             R"(decoded {"e":"B"})");
+    dir.file("\nenum {", "e.proto");
+    QVERIFY(mentions(complaint(user), "in e.proto: line 2"));
+}
+
+void TestSchemas::loadingTheRegistryCanBeCancelled()
+{
+    const auto value = fromHex("0000000001 02");
+    const auto stateWith = [&](const core::SchemaDecoder& decoder) {
+        std::string json;
+        return decoder.appendJson(json, {.value = core::Bytes(value)}, core::RecordPart::Value).state;
+    };
+    std::stop_source midway;
+    int loads = 0;
+    const auto load = [&](core::SchemaIndex& index, const std::stop_token&) {
+        index.add(core::readJsonDocument(registryEntry("t-value", 1, "\"int\"").dump()).value().root());
+        midway.request_stop();
+        ++loads;
+    };
+    const auto schemas = std::make_shared<core::SchemaSet>(load, nullptr);
+    QVERIFY(stateWith({schemas, "t", midway.get_token()}) == core::Decoding::State::Unknown);
+    // What a cancelled load has read is not taken for the whole registry.
+    QVERIFY(stateWith({schemas, "t"}) == core::Decoding::State::Decoded);
+    QVERIFY(stateWith({schemas, "t"}) == core::Decoding::State::Decoded);
+    QCOMPARE(loads, 2);
+
+    const auto logs = core::diskDirectory(registryPath("logs"), false);
+    const auto orders = core::glancePartition(logs, "orders-0", std::make_shared<core::RootState>()).value();
+    const core::CaseSchemas ofCase(core::caseOf(logs));
+    QVERIFY(!ofCase.loadedDecoderFor(orders, {.stop = midway.get_token()}));
+    // Once it is loaded, no stop matters.
+    QVERIFY(ofCase.loadedDecoderFor(orders, {}));
+    QVERIFY(stateWith(ofCase.decoderFor(orders, midway.get_token())) == core::Decoding::State::Mismatch);
 }
 
 void TestSchemas::filtersReachDecodedFields()

@@ -1,4 +1,5 @@
-// A schema of each format as a registry stores it, a second one that it refers to, and a record that uses them.
+// A schema of each format as a registry stores it, a second one that it refers to, and a record that uses them
+// in any framing.
 
 #include <nlohmann/json.hpp>
 
@@ -37,7 +38,8 @@ void addEntry(core::SchemaIndex& index, const char* type, int id, core::Bytes te
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     fuzz::Input input(data, size);
-    const std::uint8_t choice = input.byte() % 5;
+    const std::uint8_t mode = input.byte();
+    const int choice = mode % 5;
     const core::Bytes first = input.part();
     const core::Bytes second = input.part();
     const auto files = std::make_shared<core::SchemaFiles>();
@@ -51,9 +53,17 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
         addEntry(files->index, type, 1, first);
         addEntry(files->index, type, 2, second);
     }
+    if (const core::SchemaEntry* const entry = files->index.find({.id = 1}, "", {}).entry;
+        mode / 5 % 2 == 1 && entry != nullptr && entry->schema()) { // as --schema FILE
+        files->byPart[1] = entry->schema().value();
+    }
     const core::SchemaDecoder decoder(std::make_shared<core::SchemaSet>(nullptr, files), "topic");
 
-    const core::Record record{.value = input.rest()};
+    core::Record record;
+    for (int i = 0; i < mode / 10 % 3; ++i) {
+        record.headers.push_back({input.part(), input.part()});
+    }
+    record.value = input.rest();
     std::string json;
     if (core::appendSchemaJson(json, record, decoder)) {
         // That parser refuses numbers beyond the range of a double, which a record in JSON may hold.

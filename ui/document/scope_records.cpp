@@ -37,7 +37,7 @@ public:
     core::Result<core::RecordList::Shared> operator()(std::size_t number, const core::RunContext& context)
     {
         if (reader_.open) {
-            return listed(names_.front(), *reader_.open->files);
+            return listed(names_.front(), *reader_.open->files, context);
         }
         if (topic_.empty() || reader_.scope.topic != topics_[number]) {
             topic_.clear();
@@ -53,17 +53,21 @@ public:
             return core::makeError(core::Errc::Io, CORE_TEXT("core", "no replica of %1 can be read"),
                                    {core::arg::path(names_[number])});
         }
-        return listed(found->dir, *found->files);
+        return listed(found->dir, *found->files, context);
     }
 
 private:
-    core::RecordList::Shared listed(const std::string& path, const core::PartitionDir& files) const
+    core::Result<core::RecordList::Shared> listed(const std::string& path, const core::PartitionDir& files,
+                                                  const core::RunContext& context) const
     {
         const auto topic = files.name ? std::optional<std::string_view>(files.name->topic) : std::nullopt;
         const auto cluster = case_ != nullptr ? case_->brokerOf(files).cluster : nullptr;
-        const auto schemas = schemas_ != nullptr ? schemas_->decoderFor(files) : core::SchemaDecoder();
+        const auto schemas = schemas_ != nullptr ? schemas_->loadedDecoderFor(files, context) : core::SchemaDecoder();
+        if (!schemas) {
+            return schemas.error();
+        }
         return std::make_shared<const core::ListedPartition>(path, files,
-                                                             core::InternalDecoder(topic, cluster, schemas));
+                                                             core::InternalDecoder(topic, cluster, schemas.value()));
     }
 
     ScopeReader reader_;

@@ -129,7 +129,7 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
             checkOffsetsElsewhere(topic, positions_, *onlyDirs, options, sink);
         }
     } else if (!internalTopicOf(key->topic)) {
-        checkValueFormats(topic, {schemas_, key->topic});
+        checkValueFormats(topic, {schemas_, key->topic, context.stop});
         checkMovedKeys(topic);
         checkGroupProgress(topic, found);
         checkKeptData(topic);

@@ -10,12 +10,15 @@ namespace core {
 
 namespace {
 
-// By Decoding::State and SchemaFormat.
+// By Decoding::State, SchemaFormat and FramingKind.
 constexpr auto kDecodingStates =
     std::to_array<std::string_view>({"", R"(Schema":{"state":"decoded")", R"(Schema":{"state":"tolerated")",
                                      R"(Schema":{"state":"unknown")", R"(Schema":{"state":"mismatch")"});
 constexpr auto kDecodedFormats =
     std::to_array<std::string_view>({R"(,"format":"avro")", R"(,"format":"protobuf")", R"(,"format":"json")"});
+constexpr auto kDecodedFramings =
+    std::to_array<std::string_view>({"", "", R"(,"framing":"apicurio")", R"(,"framing":"glue")",
+                                     R"(,"framing":"single-object")", R"(,"framing":"container")"});
 
 /// Two members and a comma, or nothing.
 void appendDecodedPart(std::string& out, const Record& record, RecordPart part, const SchemaDecoder& schemas)
@@ -36,6 +39,7 @@ void appendDecodedPart(std::string& out, const Record& record, RecordPart part, 
     if (decoding.format) {
         out += kDecodedFormats[static_cast<std::size_t>(*decoding.format)];
     }
+    out += kDecodedFramings[static_cast<std::size_t>(decoding.framing)];
     if (decoding.schemaId) {
         appendField(out, R"(,"id":)", *decoding.schemaId);
     }

@@ -1,0 +1,228 @@
+#include "core/schema/value_framing.h"
+
+#include <algorithm>
+#include <zlib.h>
+
+#include "core/codec/codec.h"
+#include "core/schema/value_format.h"
+#include "core/schema/value_writer.h"
+
+namespace core {
+
+namespace {
+
+struct FramingPrefix {
+    FramingKind kind;
+    std::string_view magic;
+    std::size_t nameBytes;
+    bool isId = false;
+    bool packed = false;
+};
+
+/// The first that fits counts. Apicurio's ID has 8 bytes, and begins like the ID 0, which no registry gives out.
+constexpr auto kFramingPrefixes = std::to_array<FramingPrefix>({
+    {FramingKind::Apicurio, {"\0\0\0\0\0", 5}, 4, true},
+    {FramingKind::Confluent, {"\0", 1}, 4, true},
+    {FramingKind::Confluent, "\x01", 16},
+    {FramingKind::Glue, {"\x03\0", 2}, 16},
+    {FramingKind::Glue, "\x03\x05", 16, false, true},
+    {FramingKind::SingleObject, "\xc3\x01", 8},
+    {FramingKind::Container, "Obj\x01", 0, false, true},
+});
+
+Framing prefixFraming(Bytes bytes, bool inHeader)
+{
+    Framing framing{
+        .kind = inHeader ? FramingKind::Confluent : FramingKind::None, .inHeader = inHeader, .bytes = bytes};
+    for (const FramingPrefix& prefix : kFramingPrefixes) {
+        const std::size_t length = prefix.magic.size() + prefix.nameBytes;
+        if (bytes.size() < length || textOf(bytes)[0] != prefix.magic[0] || !textOf(bytes).starts_with(prefix.magic) ||
+            (inHeader && prefix.kind != FramingKind::Confluent)) {
+            continue;
+        }
+        framing.kind = prefix.kind;
+        framing.length = length;
+        framing.packed = prefix.packed;
+        if (prefix.isId) {
+            framing.id = loadBe<std::int32_t>(&bytes[prefix.magic.size()]);
+        } else {
+            framing.key = bytes.subspan(prefix.magic.size(), prefix.nameBytes);
+        }
+        break;
+    }
+    if (framing.kind == FramingKind::Glue) { // its UUIDs are random ones, of version 4
+        framing.unlikely = (framing.key[6] >> 4) != std::byte{4} || (framing.key[8] >> 6) != std::byte{2};
+    } else if (!inHeader && framing.kind <= FramingKind::Apicurio) {
+        framing.unlikely = schemaIdOf(bytes) == 0;
+    }
+    return framing;
+}
+
+/// Appends to `out`. `windowBits` is zlib's way to say whether the stream has a header.
+Decompressed::State inflateValue(Bytes input, int windowBits, std::vector<std::byte>& out)
+{
+    z_stream stream = {};
+    if (inflateInit2(&stream, windowBits) != Z_OK) { // NOLINT: zlib's macro has the C cast
+        throw std::bad_alloc();
+    }
+    stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(input.data()));
+    stream.avail_in = static_cast<uInt>(input.size());
+    int code = Z_OK;
+    while (code == Z_OK && out.size() <= kMostDecodedBytes) {
+        const std::size_t room = std::clamp<std::size_t>(stream.total_out, 1024, 1 << 20);
+        out.resize(out.size() + room);
+        stream.next_out = reinterpret_cast<Bytef*>(out.data() + out.size() - room);
+        stream.avail_out = static_cast<uInt>(room);
+        code = inflate(&stream, Z_NO_FLUSH);
+        out.resize(out.size() - stream.avail_out);
+    }
+    inflateEnd(&stream);
+    return code == Z_STREAM_END ? Decompressed::State::Whole
+           : code == Z_OK       ? Decompressed::State::OverLimit
+                                : Decompressed::State::Damaged;
+}
+
+class ContainerReader {
+public:
+    ContainerReader(Bytes bytes, Unpacked& into)
+        : cursor_(bytes)
+        , into_(into)
+    {
+    }
+
+    Decompressed::State readAll()
+    {
+        constexpr std::size_t kSyncBytes = 16;
+        const std::optional<Bytes> sync = readMetadata() ? cursor_.read(kSyncBytes) : std::nullopt;
+        Decompressed::State state = sync ? Decompressed::State::Whole : Decompressed::State::Damaged;
+        std::uint64_t objects = 0;
+        while (state == Decompressed::State::Whole && !cursor_.atEnd()) {
+            const std::int64_t count = cursor_.readVarlong().value_or(-1);
+            const std::optional<Bytes> block = readSized();
+            if (count < 0 || !block || textOf(cursor_.read(kSyncBytes).value_or(Bytes())) != textOf(*sync)) {
+                return Decompressed::State::Damaged;
+            }
+            objects += std::min<std::uint64_t>(static_cast<std::uint64_t>(count), std::uint64_t{1} << 32);
+            state = addBlock(*block);
+        }
+        into_.objects = objects;
+        return state;
+    }
+
+    std::string_view codec() const { return codec_; }
+
+private:
+    std::optional<Bytes> readSized()
+    {
+        return cursor_.read(static_cast<std::size_t>(cursor_.readVarlong().value_or(-1)));
+    }
+
+    bool readMetadata()
+    {
+        std::optional<std::int64_t> count;
+        while ((count = cursor_.readVarlong()) && *count != 0 && (*count > 0 || cursor_.readVarlong())) {
+            for (std::int64_t left = *count; left != 0; left += left < 0 ? 1 : -1) {
+                const std::optional<Bytes> name = readSized();
+                const std::optional<Bytes> value = readSized();
+                if (!name || !value) {
+                    return false;
+                }
+                into_.schema = textOf(*name) == "avro.schema" ? textOf(*value) : into_.schema;
+                codec_ = textOf(*name) == "avro.codec" ? textOf(*value) : codec_;
+            }
+        }
+        return count == 0;
+    }
+
+    Decompressed::State addBlock(Bytes block)
+    {
+        constexpr std::size_t kSnappyChecksumBytes = 4;
+        if (into_.bytes.size() > kMostDecodedBytes) {
+            return Decompressed::State::OverLimit;
+        }
+        if (codec_ == "deflate") {
+            return inflateValue(block, -MAX_WBITS, into_.bytes);
+        }
+        std::vector<std::byte> plain;
+        Decompressed::State state = Decompressed::State::Whole;
+        if (codec_ == "snappy" || codec_ == "zstandard") {
+            const bool snappy = codec_ == "snappy";
+            block = block.first(block.size() - std::min(block.size(), snappy ? kSnappyChecksumBytes : 0));
+            const std::size_t limit = kMostDecodedBytes - into_.bytes.size();
+            state = decompress(snappy ? CodecId::Snappy : CodecId::Zstd, 2, block, limit, plain).state;
+            block = plain;
+        } else if (codec_ != "null") {
+            return Decompressed::State::UnknownCodec;
+        }
+        into_.bytes.insert(into_.bytes.end(), block.begin(), block.end());
+        return state;
+    }
+
+    ByteCursor cursor_;
+    Unpacked& into_;
+    std::string_view codec_ = "null";
+};
+
+} // namespace
+
+std::string_view framingName(FramingKind kind)
+{
+    constexpr auto kNames =
+        std::to_array<std::string_view>({"", "", "Apicurio", "AWS Glue", "Avro single object", "Avro container file"});
+    return kNames[static_cast<std::size_t>(kind)];
+}
+
+Framing framingOf(const Record& record, RecordPart part, Bytes payload)
+{
+    const bool key = part == RecordPart::Key;
+    const std::string_view ofApicurio = key ? "apicurio.key." : "apicurio.value.";
+    std::optional<Bytes> ofConfluent;
+    Framing apicurio{.kind = FramingKind::Apicurio};
+    for (const RecordHeader& header : record.headers) {
+        const std::string_view name = textOf(header.key);
+        const Bytes value = header.value.value_or(Bytes());
+        if (header.value && name == (key ? "__key_schema_id" : "__value_schema_id")) {
+            ofConfluent = value;
+        } else if (name == (key ? "apicurio.protobuf.type.key" : "apicurio.protobuf.type")) {
+            apicurio.message = textOf(value);
+        } else if (name.starts_with(ofApicurio)) {
+            const std::string_view what = name.substr(ofApicurio.size());
+            const bool isId = what == "globalId" || what == "contentId";
+            apicurio.inHeader = apicurio.inHeader || isId || what == "artifactId" || what == "contentHash";
+            apicurio.json = apicurio.json || (what == "encoding" && textOf(value) == "JSON");
+            if (isId && value.size() == 8 && loadBe<std::int32_t>(value.data()) == 0) {
+                apicurio.id = loadBe<std::int32_t>(&value[4]);
+            }
+        }
+    }
+    if (!ofConfluent && apicurio.inHeader) {
+        return apicurio;
+    }
+    return prefixFraming(ofConfluent.value_or(payload), ofConfluent.has_value());
+}
+
+Unpacked unpack(const Framing& framing)
+{
+    Unpacked result;
+    const Bytes rest = framing.bytes.subspan(framing.length);
+    const bool glue = framing.kind == FramingKind::Glue;
+    ContainerReader container(rest, result);
+    const Decompressed::State state = rest.size() > kMostDecodedBytes ? Decompressed::State::OverLimit
+                                      : glue                          ? inflateValue(rest, MAX_WBITS, result.bytes)
+                                                                      : container.readAll();
+    if (state == Decompressed::State::Damaged) {
+        result.state = Decoding::State::Mismatch;
+        result.why = sentence(glue ? CORE_TEXT("core", "The zlib data after the AWS Glue header is corrupt.")
+                                   : CORE_TEXT("core", "This Avro container file is corrupt or incomplete."));
+    } else if (state != Decompressed::State::Whole) {
+        result.state = Decoding::State::Unknown;
+        result.why = state == Decompressed::State::OverLimit
+                         ? sentence(kValueTooLargeText)
+                         : sentence(CORE_TEXT("core", "This is an Avro container file with the codec %1, which "
+                                                      "Seglens cannot read."),
+                                    {arg::path(std::string(container.codec().substr(0, 40)))});
+    }
+    return result;
+}
+
+} // namespace core
