@@ -36,11 +36,13 @@ std::int64_t leadingTime(std::string_view text)
         return 0;
     }
     bool valid = true;
-    const auto number = [&](std::size_t at, std::size_t digits) {
+    const auto number = [&](std::size_t at, std::size_t digits) __attribute__((always_inline))
+    {
         int value = 0;
-        for (const char c : text.substr(at, digits)) {
-            valid = valid && isDecimal(c);
-            value = value * 10 + (c - '0');
+#pragma GCC unroll 4
+        for (std::size_t i = 0; i < digits; ++i) {
+            valid &= isDecimal(text[at + i]);
+            value = value * 10 + (text[at + i] - '0');
         }
         return value;
     };
@@ -281,7 +283,8 @@ LineHead headOf(std::string_view line)
         } else if (c >= 'D' && c <= 'W' && (at == 0 || !isNameCharacter(line[at - 1]))) {
             for (const Word& word : kLevels) {
                 const std::size_t end = at + word.name.size();
-                if (line.substr(at).starts_with(word.name) && (end == line.size() || !isNameCharacter(line[end]))) {
+                if (c == word.name[0] && line.substr(at).starts_with(word.name) &&
+                    (end == line.size() || !isNameCharacter(line[end]))) {
                     return {word.level, head.time, end};
                 }
             }
@@ -290,7 +293,7 @@ LineHead headOf(std::string_view line)
     return {};
 }
 
-BareLine withoutPrefix(std::string_view line)
+[[gnu::flatten]] BareLine withoutPrefix(std::string_view line)
 {
     BareLine bare{line};
     std::string_view& text = bare.text;
@@ -336,6 +339,9 @@ BareLine withoutPrefix(std::string_view line)
 
 std::optional<std::string> linesOfJsonRecord(std::string_view line)
 {
+    if (!line.starts_with('{')) {
+        return std::nullopt;
+    }
     if (!line.starts_with("{\"") && !line.starts_with("{ \"")) {
         return std::nullopt;
     }

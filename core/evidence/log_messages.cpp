@@ -5,6 +5,7 @@
 #include <cassert>
 #include <charconv>
 #include <cstring>
+#include <utility>
 
 #include "core/base/pieces.h"
 #include "core/evidence/message_rows.h"
@@ -148,7 +149,155 @@ bool matchPattern(std::string_view pattern, std::string_view text, LogValues& va
     return true;
 }
 
-/// Patterns are hashed by their first six bytes, so an entry is read once however many there are.
+bool looksLikePath(std::string_view word)
+{
+    int zeros = 0;
+    for (const char c : word) {
+        zeros = c == '0' ? zeros + 1 : 0;
+        if (c == '/' || c == '\\' || zeros == 4) {
+            return true;
+        }
+    }
+    return word.ends_with("checkpoint");
+}
+
+/// False if it is not a file of Kafka.
+bool takePath(LogPlace& place, std::string_view word)
+{
+    const LogPlace path = placeOfPath(word);
+    if (path.file.empty()) {
+        return false;
+    }
+    place.file = path.file;
+    place.segment = path.segment ? path.segment : place.segment;
+    place.dir = path.dir.empty() ? place.dir : path.dir;
+    return true;
+}
+
+/// The longest run of a pattern that stands for itself.
+std::string_view longestLiteralOf(std::string_view pattern)
+{
+    std::string_view longest;
+    while (!pattern.empty()) {
+        const std::string_view literal = pattern.substr(0, std::min(pattern.find('*'), pattern.find('{')));
+        longest = literal.size() > longest.size() ? literal : longest;
+        pattern.remove_prefix(literal.size());
+        pattern.remove_prefix(pattern.starts_with('{') ? pattern.find('}') + 1 : pattern.empty() ? 0 : 1);
+    }
+    return longest;
+}
+
+/// Finds which of many literals a text contains, by a look at every fourth position. Each literal has four pieces in
+/// the table, so that one of them starts at such a position wherever the literal stands.
+class LiteralIndex {
+public:
+    static constexpr std::size_t kStride = 4;
+
+    explicit LiteralIndex(std::size_t pieceBytes)
+        : pieceBytes_(pieceBytes)
+        , mask_(padded(std::string(pieceBytes, '\xff')))
+    {
+    }
+
+    bool takes(std::string_view literal) const { return literal.size() >= pieceBytes_ + kStride - 1; }
+    void add(std::string_view literal, std::uint16_t id) { literals_.push_back({literal, id}); }
+
+    /// Pieces that many literals have are probably common in logs too, so it chooses the rarest.
+    void finish()
+    {
+        std::vector<std::uint16_t> counts(kBuckets);
+        const auto countAt = [&](std::string_view literal, std::size_t at) -> std::uint16_t& {
+            return counts[hashOfPiece(pieceAt(literal, at)) % kBuckets];
+        };
+        for (const Piece& each : literals_) {
+            for (std::size_t at = 0; at + pieceBytes_ <= each.literal.size(); ++at) {
+                ++countAt(each.literal, at);
+            }
+        }
+        for (const Piece& each : literals_) {
+            for (std::size_t first = 0; first < kStride; ++first) {
+                std::size_t best = first;
+                for (std::size_t at = first; at + pieceBytes_ <= each.literal.size(); at += kStride) {
+                    best = countAt(each.literal, at) <= countAt(each.literal, best) ? at : best;
+                }
+                const std::uint64_t bytes = pieceAt(each.literal, best);
+                const std::size_t hash = hashOfPiece(bytes);
+                present_[hash / 64] |= std::uint64_t{1} << hash % 64;
+                pieces_.push_back(
+                    {each.literal, each.id, static_cast<std::uint16_t>(best), first_[hash % kBuckets], bytes});
+                first_[hash % kBuckets] = static_cast<std::uint16_t>(pieces_.size() - 1);
+            }
+        }
+    }
+
+    using Found = std::vector<std::pair<std::uint16_t, std::size_t>>; // ids and positions
+
+    void find(std::string_view text, Found& found) const
+    {
+        const auto look = [&](std::size_t at, std::uint64_t bytes) {
+            if (const std::size_t hash = hashOfPiece(bytes); (present_[hash / 64] >> hash % 64 & 1U) != 0)
+                [[unlikely]] {
+                confirm(text, at, bytes, found);
+            }
+        };
+        const std::uint64_t mask = mask_;
+        std::size_t at = 0;
+#pragma GCC unroll 4
+        for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += kStride) {
+            std::memcpy(&word, text.data() + at, sizeof word);
+            look(at, word & mask);
+        }
+        if (at + pieceBytes_ <= text.size()) {
+            look(at, pieceAt(text, at));
+        }
+    }
+
+private:
+    static constexpr unsigned kHashBits = 18;
+    static constexpr std::size_t kBuckets = std::size_t{1} << 15;
+
+    struct Piece {
+        std::string_view literal = {};
+        std::uint16_t id = 0;
+        std::uint16_t at = 0;   // in the literal
+        std::uint16_t next = 0; // in its bucket
+        std::uint64_t bytes = 0;
+    };
+
+    static std::uint64_t padded(std::string_view text)
+    {
+        std::uint64_t word = 0;
+        std::memcpy(&word, text.data(), std::min(text.size(), sizeof word));
+        return word;
+    }
+    std::uint64_t pieceAt(std::string_view text, std::size_t at) const
+    {
+        return padded(text.substr(at)) & mask_;
+    }
+    static std::size_t hashOfPiece(std::uint64_t bytes)
+    {
+        return bytes * 0x9e3779b97f4a7c15ULL >> (64 - kHashBits);
+    }
+
+    [[gnu::noinline]] void confirm(std::string_view text, std::size_t at, std::uint64_t bytes, Found& found) const
+    {
+        for (std::size_t i = first_[hashOfPiece(bytes) % kBuckets]; i != 0; i = pieces_[i].next) {
+            const Piece& piece = pieces_[i];
+            if (piece.bytes == bytes && piece.at <= at && text.substr(at - piece.at).starts_with(piece.literal)) {
+                found.emplace_back(piece.id, at - piece.at);
+            }
+        }
+    }
+
+    std::size_t pieceBytes_;
+    std::uint64_t mask_;
+    std::vector<Piece> literals_;
+    std::vector<Piece> pieces_ = std::vector<Piece>(1); // 0 ends a bucket
+    std::array<std::uint64_t, (std::size_t{1} << kHashBits) / 64> present_ = {};
+    std::array<std::uint16_t, kBuckets> first_ = {};
+};
+
+/// Only the patterns whose longest literal is in an entry are tried, so it is read once however many there are.
 class PatternIndex {
 public:
     PatternIndex()
@@ -159,102 +308,72 @@ public:
         for (const EventRow& row : kEventRows) {
             std::ranges::for_each(row.patterns, [&](std::string_view text) { add(text, nullptr, row.event); });
         }
+        long_.finish();
+        short_.finish();
     }
 
     EntryMatch match(std::string_view entry, bool withFallbacks) const
     {
-        std::array<std::uint8_t, kMostPatterns> attempts = {};
+        thread_local LiteralIndex::Found literals;
+        literals.clear();
+        long_.find(entry, literals);
+        short_.find(entry, literals);
+        std::ranges::sort(literals);
         EntryMatch found;
-        std::size_t messageRank = kMostPatterns;
-        std::size_t eventRank = kMostPatterns;
-        const char* const end = entry.data() + entry.size();
-        if (entry.size() < kHashedBytes) {
-            return found;
-        }
-        const char* const last = end - kHashedBytes;
-        for (const char* at = nextCandidate(entry.data(), last); at <= last; at = nextCandidate(at + 1, last)) {
-            for (std::size_t rank = first_[bucketOf(at)]; rank != 0; rank = patterns_[rank].next) {
-                const Pattern& each = patterns_[rank];
-                const std::string_view text(at, end);
-                // Most candidates differ in their last byte, which is cheaper to compare than all.
-                if (text.size() < each.start.size() || at[each.start.size() - 1] != each.start.back()) {
-                    continue;
+        std::size_t tried = patterns_.size();
+        for (const auto& [rank, at] : literals) {
+            if (std::exchange(tried, rank) == rank) {
+                continue;
+            }
+            const Pattern& each = patterns_[rank];
+            const std::string_view rest = entry.substr(each.startIsLongest ? at : 0);
+            if (each.message == nullptr) {
+                if (LogValues values; each.matches(rest, values)) {
+                    found.event = each.event;
+                    break; // the events come last
                 }
-                std::size_t& best = each.message != nullptr ? messageRank : eventRank;
-                if (rank >= best || attempts[rank] == each.mostAttempts || !text.starts_with(each.start) ||
-                    (!withFallbacks && each.message != nullptr && each.message->impact == Impact::Fallback)) {
-                    continue;
-                }
-                ++attempts[rank];
-                if (LogValues values; matchPattern(each.text, text, values) && each.accepts(values)) {
-                    best = rank;
-                    if (each.message != nullptr) {
-                        found.message = each.message;
-                        found.values = std::move(values);
-                    } else {
-                        found.event = each.event;
-                    }
-                }
+            } else if (found.message == nullptr && (withFallbacks || each.message->impact != Impact::Fallback)) {
+                found.message = each.matches(rest, found.values) ? each.message : nullptr;
             }
         }
         return found;
     }
 
 private:
-    static constexpr std::size_t kMostPatterns = 1024;
-    static constexpr std::size_t kHashedBytes = 6;
-    static constexpr unsigned kBucketBits = 16;
-
     struct Pattern {
         std::string_view text = {};
         std::string_view start = {}; // up to the first "*" or value
         const LogMessage* message = nullptr;
         RunEvent event = RunEvent::None;
-        std::uint16_t next = 0; // in its bucket
-        std::uint8_t mostAttempts = 0;
+        bool startIsLongest = false;
 
-        bool accepts(const LogValues& values) const
+        bool matches(std::string_view entry, LogValues& values) const
         {
-            return message == nullptr || message->holds == nullptr || message->holds(values);
+            // A "*" reads to the end, which would take quadratic time if it were tried everywhere.
+            int attempts = text.substr(start.size()).starts_with('*') ? 1 : 4;
+            for (std::size_t at = 0; attempts-- > 0 && (at = entry.find(start, at)) != std::string_view::npos; ++at) {
+                if (matchPattern(text, entry.substr(at), values) &&
+                    (message == nullptr || message->holds == nullptr || message->holds(values))) {
+                    return true;
+                }
+                values = {};
+            }
+            return false;
         }
     };
 
-    static std::size_t bucketOf(const char* hashedBytes)
-    {
-        std::uint32_t first = 0;
-        std::uint16_t rest = 0;
-        std::memcpy(&first, hashedBytes, sizeof first);
-        std::memcpy(&rest, hashedBytes + sizeof first, sizeof rest);
-        return ((first + rest * 257U) * 0x9E3779B1U) >> (32 - kBucketBits);
-    }
-
-    /// The next position at which a pattern may start; `last` + 1 if there is none.
-    const char* nextCandidate(const char* at, const char* last) const
-    {
-        while (last - at >= 4 && (first_[bucketOf(at)] | first_[bucketOf(at + 1)] | first_[bucketOf(at + 2)] |
-                                  first_[bucketOf(at + 3)]) == 0) {
-            at += 4;
-        }
-        while (at <= last && first_[bucketOf(at)] == 0) {
-            ++at;
-        }
-        return at;
-    }
-
     void add(std::string_view text, const LogMessage* message, RunEvent event)
     {
-        assert(patterns_.size() < kMostPatterns && text.substr(0, text.find_first_of("*{")).size() >= kHashedBytes);
-        std::uint16_t& first = first_[bucketOf(text.data())];
-        // A "*" reads to the end, which would take quadratic time if it were tried everywhere.
-        constexpr std::uint8_t kMostAttempts = 4;
-        const std::string_view start = text.substr(0, text.find_first_of("*{"));
-        const bool searchesRest = text.substr(start.size()).starts_with('*');
-        patterns_.push_back({text, start, message, event, first, searchesRest ? std::uint8_t{1} : kMostAttempts});
-        first = static_cast<std::uint16_t>(patterns_.size() - 1);
+        const std::string_view literal = longestLiteralOf(text);
+        assert(short_.takes(literal));
+        (long_.takes(literal) ? long_ : short_).add(literal, static_cast<std::uint16_t>(patterns_.size()));
+        patterns_.push_back(
+            {text, text.substr(0, text.find_first_of("*{")), message, event, literal.data() == text.data()});
     }
 
-    std::vector<Pattern> patterns_ = std::vector<Pattern>(1); // by rank; 0 ends a bucket
-    std::array<std::uint16_t, std::size_t{1} << kBucketBits> first_ = {};
+    std::vector<Pattern> patterns_; // by rank
+    LiteralIndex long_{8};
+    LiteralIndex short_{5}; // few, since so short pieces are often found
 };
 
 } // namespace
@@ -361,25 +480,23 @@ EntryMatch matchEntry(std::string_view entry, bool withFallbacks)
     return match;
 }
 
-void completePlace(LogPlace& place, const LogMessage& message, std::string_view entry)
+[[gnu::flatten]] void completePlace(LogPlace& place, const LogMessage& message, std::string_view entry)
 {
+    const auto mayHavePath = [](std::string_view text) {
+        return text.find('/') != std::string_view::npos || text.find('\\') != std::string_view::npos ||
+               text.find("0000") != std::string_view::npos || text.find("checkpoint") != std::string_view::npos;
+    };
+    const bool hasPaths = mayHavePath(entry);
     std::string_view previous;
-    for (std::string_view rest = entry; !rest.empty() && (place.file.empty() || place.dir.empty());) {
+    for (std::string_view rest = entry; !rest.empty() && ((hasPaths && place.file.empty()) || place.dir.empty());) {
         const bool afterPartition = previous.ends_with("artition");
         if (afterPartition) {
             skipTopicId(rest);
         }
         const std::string_view word = takeWord(rest);
-        const bool mayBePath = word.find("0000") != std::string_view::npos ||
-                               word.find('/') != std::string_view::npos || word.find('\\') != std::string_view::npos ||
-                               word.ends_with("checkpoint");
-        if (const LogPlace path = mayBePath && place.file.empty() ? placeOfPath(word) : LogPlace();
-            !path.file.empty()) {
-            place.file = path.file;
-            place.segment = path.segment ? path.segment : place.segment;
-            place.dir = path.dir.empty() ? place.dir : path.dir;
-        } else if (place.dir.empty() && (afterPartition || rest.starts_with(" in dir ")) &&
-                   parsePartitionDirName(word)) {
+        const bool mayBePath = hasPaths && looksLikePath(word);
+        if (!(mayBePath && place.file.empty() && takePath(place, word)) && place.dir.empty() &&
+            (afterPartition || rest.starts_with(" in dir ")) && parsePartitionDirName(word)) {
             place.dir = word;
         }
         previous = word.empty() ? previous : word;
@@ -410,16 +527,21 @@ bool isKafkaFileName(std::string_view name)
 
 LogPlace placeOfPath(std::string_view path)
 {
-    auto parts = piecesOf(path, "/\\");
-    std::erase(parts, std::string_view());
-    if (parts.empty() || !isKafkaFileName(parts.back())) {
+    const auto takeLast = [&path] {
+        const auto isSlash = [](char c) { return c == '/' || c == '\\'; };
+        const auto end = std::find_if_not(path.rbegin(), path.rend(), isSlash);
+        const std::string_view last(std::find_if(end, path.rend(), isSlash).base(), end.base());
+        path = {path.data(), last.data()};
+        return last;
+    };
+    const std::string_view file = takeLast();
+    if (file.empty() || !isKafkaFileName(file)) {
         return {};
     }
-    const FileName name = parseFileName(parts.back());
-    LogPlace place{.file = std::string(parts.back()), .segment = name.base};
-    parts.pop_back();
-    if (!parts.empty() && !isRootFile(name.kind) && parsePartitionDirName(parts.back())) {
-        place.dir = parts.back();
+    const FileName name = parseFileName(file);
+    LogPlace place{.file = std::string(file), .segment = name.base};
+    if (const std::string_view dir = takeLast(); !isRootFile(name.kind) && parsePartitionDirName(dir)) {
+        place.dir = dir;
     }
     return place;
 }

@@ -58,10 +58,11 @@ struct LogValues {
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the rows are written in this order
 struct LogMessage {
     const char* id;
-    /// Kafka's own words, starting with at least six literal bytes. "*" skips text; {segment}, {offset} and {dir}
-    /// capture a base offset, an offset and a partition, {n} any number and {count} one above zero; {end} ends the
-    /// text. Occurrences with different words for {name} are counted apart, and the most frequent one is told; {same}
-    /// is that word again. Without patterns, it is concluded from a stack trace or the course of the log.
+    /// Kafka's own words, starting with literal text and having eight literal bytes in a row. "*" skips text;
+    /// {segment}, {offset} and {dir} capture a base offset, an offset and a partition, {n} any number and {count} one
+    /// above zero; {end} ends the text. Occurrences with different words for {name} are counted apart, and the most
+    /// frequent one is told; {same} is that word again. Without patterns, it is concluded from a stack trace or the
+    /// course of the log.
     std::initializer_list<std::string_view> patterns;
     const char* versions;
     std::string_view file; // the suffix or name of the file concerned; empty: whichever the message names

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstring>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -28,9 +29,37 @@ constexpr std::size_t kMaxContainers = 64;
 constexpr std::size_t kMaxTopics = 2'000;
 constexpr std::ptrdiff_t kMaxNamesOfMessage = 32;
 
-bool containsText(std::string_view text, std::string_view part)
+[[gnu::always_inline]] inline bool containsText(std::string_view text, std::string_view part)
 {
     return text.find(part) != std::string_view::npos;
+}
+
+/// starts_with() is a call of strlen and one of memcmp, too much for every line.
+template <std::size_t Size>
+[[gnu::always_inline]] inline bool hasLiteralStart(std::string_view text, const char (&start)[Size])
+{
+    return text.size() >= Size - 1 && std::memcmp(text.data(), start, Size - 1) == 0;
+}
+
+/// Without an escape sequence or a byte beyond ASCII, plainText() has nothing to do.
+bool isPlainAscii(std::string_view line)
+{
+    using Block [[gnu::vector_size(16)]] = std::int8_t;
+    if (line.size() < sizeof(Block)) {
+        return false;
+    }
+    const auto oddAt = [line](std::size_t at) {
+        Block block;
+        std::memcpy(&block, line.data() + at, sizeof block);
+        return block | (block == '\x1b');
+    };
+    Block odd = oddAt(line.size() - sizeof(Block));
+    for (std::size_t at = 0; at + sizeof(Block) < line.size(); at += sizeof(Block)) {
+        odd |= oddAt(at);
+    }
+    std::array<std::uint64_t, 2> words = {};
+    std::memcpy(words.data(), &odd, sizeof odd);
+    return ((words[0] | words[1]) & 0x8080808080808080ULL) == 0;
 }
 
 std::optional<std::int32_t> leadingNodeId(std::string_view text)
@@ -49,8 +78,9 @@ std::optional<std::int32_t> nodeIdIn(std::string_view line)
          "[QuorumController id=", "[BrokerLifecycleManager id=", "[GroupCoordinator "});
     std::size_t at = line.find('[');
     for (int tries = 0; tries < 2 && at != std::string_view::npos; ++tries, at = line.find('[', at + 1)) {
+        const char initial = at + 1 < line.size() ? line[at + 1] : ' ';
         for (const std::string_view context : kContexts) {
-            if (line.substr(at).starts_with(context)) {
+            if (context[1] == initial && line.substr(at).starts_with(context)) {
                 return leadingNodeId(line.substr(at + context.size()));
             }
         }
@@ -163,18 +193,19 @@ bool startsWithException(std::string_view line)
     if (line.empty() || line.front() < 'a' || line.front() > 'z') {
         return false;
     }
-    const std::string_view first = line.substr(0, line.find_first_of(": "));
+    const std::string_view word = line.substr(0, line.find(' '));
+    const std::string_view first = word.substr(0, word.find(':'));
     return first.find('.') != std::string_view::npos && (containsText(first, "Exception") || first.ends_with("Error"));
 }
 
 /// "at offset 5" at the start of a wrapped line is not one.
 bool isStackFrame(std::string_view line)
 {
-    if (line.starts_with("at ")) {
+    if (hasLiteralStart(line, "at ")) {
         const std::string_view method = line.substr(0, line.find(' ', 3));
         return method.find('.') < method.size() - 1;
     }
-    return line.starts_with("... ") && (line.ends_with(" more") || line.ends_with(" omitted"));
+    return hasLiteralStart(line, "... ") && (line.ends_with(" more") || line.ends_with(" omitted"));
 }
 
 /// A log level, a timestamp or a part of a stack trace never continues a wrapped line.
@@ -269,11 +300,16 @@ void MessageScanner::scan(std::string_view text)
 {
     while (!text.empty()) {
         const std::size_t end = text.find('\n');
-        line_ += text.substr(0, std::min(end, kMaxLineBytes - line_.size()));
-        if (end == std::string_view::npos) {
-            return;
+        if (line_.empty() && end > 0 && end < kMaxLineBytes) { // needs no copy
+            ++lineNumber_;
+            takeLine(text.substr(0, end));
+        } else {
+            line_ += text.substr(0, std::min(end, kMaxLineBytes - line_.size()));
+            if (end == std::string_view::npos) {
+                return;
+            }
+            endLine();
         }
-        endLine();
         text.remove_prefix(end + 1);
     }
 }
@@ -290,7 +326,8 @@ void MessageScanner::endLine()
 void MessageScanner::takeLine(std::string_view line, bool mayBeJson)
 {
     std::string plain;
-    if (containsText(line, "\x1b") || containsText(line, "\xa0") || containsText(line, "\xe2\x80")) {
+    if (!isPlainAscii(line) &&
+        (containsText(line, "\x1b") || containsText(line, "\xa0") || containsText(line, "\xe2\x80"))) {
         line = plain = plainText(line);
     }
     const BareLine bare = withoutPrefix(line);
@@ -354,7 +391,7 @@ bool MessageScanner::takeText(std::string_view line, bool mayRefuse)
     while (!line.empty() && (line.back() == ' ' || line.back() == '\t')) {
         line.remove_suffix(1);
     }
-    if (line.empty() || line.starts_with("Suppressed: ")) {
+    if (line.empty() || hasLiteralStart(line, "Suppressed: ")) {
         return true;
     }
     if (isStackFrame(line)) {
@@ -364,21 +401,25 @@ bool MessageScanner::takeText(std::string_view line, bool mayRefuse)
             const std::size_t dash = line.find('-', jar);
             takeRelease(dash == std::string_view::npos ? "" : line.substr(dash + 1));
         }
-        inBrokerMain_ = inBrokerMain_ || line.starts_with("at kafka.Kafka$.") || line.starts_with("at kafka.Kafka.");
+        inBrokerMain_ =
+            inBrokerMain_ || hasLiteralStart(line, "at kafka.Kafka$.") || hasLiteralStart(line, "at kafka.Kafka.");
         if (frames_.size() < kMaxFramesBytes) {
             frames_ += line;
         }
         return true;
     }
     constexpr std::string_view kCausedBy = "Caused by: ";
-    const bool causedBy = line.starts_with(kCausedBy.substr(0, 9));
+    const bool causedBy = hasLiteralStart(line, "Caused by");
     const bool exception = causedBy || startsWithException(line);
-    const LineHead head = exception ? LineHead() : headOf(line);
     // The value of metrics.recording.level looks like the level of a message.
-    if ((head.level == LogLevel::None || inSettings_) && !exception && takeSetting(line)) {
+    if (inSettings_ && !exception && takeSetting(line)) {
         return true;
     }
-    const bool gapOfDump = head.level == LogLevel::None && entry_.starts_with("Non-consecutive offsets in") &&
+    const LineHead head = exception ? LineHead() : headOf(line);
+    if (head.level == LogLevel::None && !exception && takeSetting(line)) {
+        return true;
+    }
+    const bool gapOfDump = head.level == LogLevel::None && hasLiteralStart(entry_, "Non-consecutive offsets in") &&
                            containsText(line, " is followed by ");
     if (entry_.empty() || !(causedBy || (exception && !hasException_) || gapOfDump)) {
         endEntry();
@@ -389,13 +430,13 @@ bool MessageScanner::takeText(std::string_view line, bool mayRefuse)
     } else if (exception) {
         entry_.resize(std::min(entry_.size(), kMaxEntryBytes)); // the innermost cause matters most
         causeStart_ = entry_.size() + (causedBy ? std::min(kCausedBy.size(), line.size()) : 0);
-        const bool ofJvm = line.starts_with("java.lang.OutOfMemoryError"); // printed behind any line
+        const bool ofJvm = hasLiteralStart(line, "java.lang.OutOfMemoryError"); // printed behind any line
         level_ = std::max(level_, ofJvm ? LogLevel::Error : LogLevel::Warn);
     }
     hasException_ = hasException_ || exception;
     frames_.resize(exception ? 0 : frames_.size());
     if (exception || entry_.size() < kMaxEntryBytes) {
-        entry_.append(line).append(" ");
+        entry_.append(line).push_back(' ');
     }
     return true;
 }
@@ -424,7 +465,7 @@ bool MessageScanner::takeAuthor(std::string_view line, const LineHead& head, boo
 bool MessageScanner::takeSetting(std::string_view line)
 {
     const std::size_t blank = line.find(' ');
-    if (blank == std::string_view::npos || !line.substr(blank).starts_with(" =") || !digest_.hasLevels) {
+    if (blank == std::string_view::npos || !hasLiteralStart(line.substr(blank), " =") || !digest_.hasLevels) {
         return false;
     }
     endEntry();
@@ -445,7 +486,7 @@ void MessageScanner::beginEntry(std::string_view line, const LineHead& head)
     textStart_ = head.size;
     textEnd_ = line.size();
     if (head.level == LogLevel::None) { // it continues a message of several lines, unless the JVM printed it
-        level_ = line.starts_with("Exception in thread") ? LogLevel::Error : level_;
+        level_ = hasLiteralStart(line, "Exception in thread") ? LogLevel::Error : level_;
         return;
     }
     level_ = head.level;

@@ -118,7 +118,9 @@ void DistinctCounter::addToRegisters(std::uint64_t hash)
     const auto index = static_cast<std::size_t>(hash >> (64 - kIndexBits));
     const std::uint64_t rest = (hash << kIndexBits) | (std::uint64_t{1} << (kIndexBits - 1));
     const auto rank = static_cast<std::uint8_t>(std::countl_zero(rest) + 1);
-    registers_[index] = std::max(registers_[index], rank);
+    if (rank > registers_[index]) { // rare, and a store would hold up later loads
+        registers_[index] = rank;
+    }
 }
 
 void DistinctCounter::giveUpExactness()

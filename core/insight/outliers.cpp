@@ -13,6 +13,7 @@ constexpr std::size_t kMostShapes = 256;
 constexpr std::size_t kMostProducers = 4096;
 constexpr std::size_t kMostExamples = 5;
 constexpr std::size_t kMostLookedAt = 256; // bytes at the start of a key or value
+constexpr std::size_t kUuidTextBytes = 36;
 constexpr std::uint32_t kMostSchemaId = 10'000'000;
 constexpr std::uint64_t kLeastRecords = 200;
 constexpr std::uint64_t kOverwhelming = 990; // per mille of all records
@@ -22,7 +23,7 @@ constexpr std::int64_t kOffsetsAfter = 100;  // that the log went on as before
 
 bool isUuid(Bytes bytes)
 {
-    if (bytes.size() != 36) {
+    if (bytes.size() != kUuidTextBytes) {
         return false;
     }
     for (std::size_t i = 0; i < bytes.size(); ++i) {
@@ -56,13 +57,21 @@ bool isPrintable(Bytes bytes)
     return (words[0] | words[1]) == 0;
 }
 
+using Block16 [[gnu::vector_size(16)]] = std::uint8_t;
+using Block8 [[gnu::vector_size(8)]] = std::uint8_t;
+
+/// Of at least 8 bytes.
+bool startsPrintable(Bytes bytes)
+{
+    return bytes.size() >= 16 ? isPrintable<Block16>(bytes.first(std::min(bytes.size(), kMostLookedAt)))
+                              : isPrintable<Block8>(bytes);
+}
+
 /// UTF-8 without control characters but blanks, at the start at least.
 bool isText(Bytes bytes)
 {
-    using Block16 [[gnu::vector_size(16)]] = std::uint8_t;
-    using Block8 [[gnu::vector_size(8)]] = std::uint8_t;
     const std::size_t end = std::min(bytes.size(), kMostLookedAt);
-    if (end >= 16 ? isPrintable<Block16>(bytes.first(end)) : end >= 8 && isPrintable<Block8>(bytes)) {
+    if (end >= 8 && startsPrintable(bytes)) {
         return true;
     }
     for (std::size_t i = 0; i < end;) {
@@ -114,11 +123,6 @@ std::uint32_t firstFieldOf(Bytes bytes)
         return 0;
     }
     return static_cast<std::uint32_t>(hashOf(bytes.subspan(open, close - open)));
-}
-
-Shape joined(const Shape& a, const Shape& b)
-{
-    return a == b ? a : Shape{ShapeKind::Mixed};
 }
 
 bool isBinary(ShapeKind kind)
@@ -203,22 +207,55 @@ void ShapeCounter::beginBatch()
     batchRecords_ = 0;
 }
 
+[[gnu::noinline]] void ShapeCounter::joinAny(Shape& shape, std::optional<Bytes> bytes, JsonStart& last)
+{
+    shape = shape == shapeOf(bytes) ? shape : Shape{ShapeKind::Mixed};
+    if (shape.kind != ShapeKind::Json || bytes->size() < sizeof last.bytes || !textOf(*bytes).starts_with("{\"")) {
+        return;
+    }
+    if (const std::size_t close = textOf(*bytes).find('"', 2); close < sizeof last.bytes) {
+        last = {{}, {}, shape.mark};
+        std::memcpy(last.bytes.data(), bytes->data(), close + 1);
+        std::memset(last.mask.data(), 0xff, close + 1);
+    }
+}
+
+/// The usual case, printable ASCII like the one before, costs no call.
+inline void ShapeCounter::join(Shape& shape, const std::optional<Bytes>& bytes, JsonStart& last)
+{
+    if (!bytes) {
+        shape = shape.kind == ShapeKind::Null ? shape : Shape{ShapeKind::Mixed};
+        return;
+    }
+    const Bytes text = *bytes;
+    bool alike = false;
+    if (shape.kind == ShapeKind::Text) {
+        alike = text.size() >= 8 && text.size() != kUuidTextBytes && !isJson(text);
+    } else if (shape.kind == ShapeKind::Json && text.size() >= sizeof last.bytes) {
+        std::array<std::uint64_t, 2> start = {};
+        std::memcpy(start.data(), text.data(), sizeof start);
+        alike = (start[0] & last.mask[0]) == last.bytes[0] && (start[1] & last.mask[1]) == last.bytes[1] &&
+                last.mark == shape.mark && text.back() == std::byte{'}'};
+    }
+    if (alike ? !startsPrintable(text) : shape.kind != ShapeKind::Mixed) {
+        joinAny(shape, text, last);
+    }
+}
+
 void ShapeCounter::add(const Record& record)
 {
     std::uint64_t headers = 0;
     for (const RecordHeader& each : record.headers) {
         headers = hashOf(headers, hashOf(each.key)) | 1;
     }
-    const Shape key = shapeOf(record.key);
-    const Shape value = shapeOf(record.value);
     if (batchRecords_++ == 0) {
-        batch_ = {key, value, headers, false};
+        batch_ = {shapeOf(record.key), shapeOf(record.value), headers, false};
         example_.keyBytes = record.key ? record.key->size() : 0;
         example_.valueBytes = record.value ? record.value->size() : 0;
         return;
     }
-    batch_.key = joined(batch_.key, key);
-    batch_.value = joined(batch_.value, value);
+    join(batch_.key, record.key, keyStart_);
+    join(batch_.value, record.value, valueStart_);
     if (batch_.headers != headers) {
         batch_.headers = 0;
         batch_.mixedHeaders = true;

@@ -76,6 +76,16 @@ public:
     std::optional<bool> onlyIn(std::int64_t producerId, const BatchShape& shape) const;
 
 private:
+    /// How the last JSON object began, up to the end of its first name. Comparing that is quicker than hashing it.
+    struct JsonStart {
+        std::array<std::uint64_t, 2> bytes = {1, 0}; // none so far
+        std::array<std::uint64_t, 2> mask = {};
+        std::uint32_t mark = 0;
+    };
+
+    /// Makes `shape` that of one more key or value.
+    static void join(Shape& shape, const std::optional<Bytes>& bytes, JsonStart& last);
+    static void joinAny(Shape& shape, std::optional<Bytes> bytes, JsonStart& last);
     Count* countOf(const BatchShape& shape);
 
     std::map<BatchShape, Count> counts_;
@@ -89,6 +99,8 @@ private:
     BatchShape batch_;
     std::uint64_t batchRecords_ = 0;
     Example example_;
+    JsonStart keyStart_;
+    JsonStart valueStart_;
 };
 
 struct Deviation {

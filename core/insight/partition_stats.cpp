@@ -33,6 +33,10 @@ public:
         for (std::size_t i = 0; i < batches.size() && !context.stopRequested(); ++i) {
             add(batches[i]);
         }
+        if (earliest_ <= latest_) {
+            keep(stats_.smallestTimestamp, std::optional(TimestampMs{earliest_}), std::less<>());
+            keep(stats_.largestTimestamp, std::optional(TimestampMs{latest_}), std::greater<>());
+        }
     }
 
 private:
@@ -55,14 +59,18 @@ private:
         addRecords(header);
     }
 
-    void addRecords(const BatchHeader& header)
+    [[gnu::flatten]] void addRecords(const BatchHeader& header)
     {
         CodecStats& codec = stats_.byCodec[static_cast<std::size_t>(header.codec())];
         stats_.shapes.beginBatch();
-        const DecodeOutcome outcome = decoder_.decodeInline(log_, header, [&](const Record& record) {
+        const auto addRecord = [&](const Record& record) __attribute__((always_inline)) {
             add(record, header);
             return true;
-        });
+        };
+        const DecodeOutcome outcome = header.isControl() ? decoder_.decode(log_, header, [](const Record&) { return true; })
+                                                         : decoder_.decodeInline(log_, header, addRecord);
+        stats_.records += static_cast<std::uint64_t>(outcome.records);
+        stats_.controlRecords += header.isControl() ? static_cast<std::uint64_t>(outcome.records) : 0;
         stats_.shapes.endBatch(header, outcome.baseOffset);
         stats_.undecodableBatches += outcome.state == DecodeOutcome::State::Whole ? 0U : 1U;
         ++codec.batches;
@@ -75,27 +83,25 @@ private:
 
     [[gnu::always_inline]] void add(const Record& record, const BatchHeader& header)
     {
-        ++stats_.records;
-        if (header.isControl()) {
-            ++stats_.controlRecords;
-            return;
-        }
         if (header.magic != 0 && record.timestamp.value != -1) {
-            keep(stats_.smallestTimestamp, std::optional(record.timestamp), std::less<>());
-            keep(stats_.largestTimestamp, std::optional(record.timestamp), std::greater<>());
+            if (record.timestamp.value < earliest_) [[unlikely]] {
+                earliest_ = record.timestamp.value;
+            }
+            latest_ = std::max(latest_, record.timestamp.value);
         }
-        stats_.largestRecord.add((record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0),
-                                 record.offset);
+        std::uint64_t bytes = (record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0);
+        const std::uint64_t keyAndValue = bytes;
         stats_.shapes.add(record);
         stats_.keys.add(record.key);
         stats_.values.add(record.value);
-        std::uint64_t bytes = (record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0);
         for (const RecordHeader& each : record.headers) {
             stats_.headers.add(each.key);
             stats_.headers.bytes += each.value ? each.value->size() : 0;
             bytes += each.key.size() + (each.value ? each.value->size() : 0);
         }
-        stats_.topRecords.add(bytes, record.offset);
+        if (bytes >= leastOfNote_) [[unlikely]] {
+            addLarge(keyAndValue, bytes, record.offset);
+        }
         ++stats_.recordSizes[std::min(static_cast<std::size_t>(std::bit_width(bytes)), stats_.recordSizes.size() - 1)];
         stats_.payloadBytes += bytes;
         if (record.key) {
@@ -103,9 +109,21 @@ private:
         }
     }
 
+    [[gnu::noinline]] void addLarge(std::uint64_t keyAndValue, std::uint64_t withHeaders, Offset offset)
+    {
+        stats_.largestRecord.add(keyAndValue, offset);
+        stats_.topRecords.add(withHeaders, offset);
+        if (const std::vector<TopList::Entry>& top = stats_.topRecords.entries(); top.size() == TopList::kMost) {
+            leastOfNote_ = std::min(top.back().bytes, stats_.largestRecord.bytes) + 1;
+        }
+    }
+
     Bytes log_;
     PartitionStats& stats_;
     BatchDecoder decoder_;
+    std::uint64_t leastOfNote_ = 0; // a smaller record is not among the largest
+    std::int64_t earliest_ = INT64_MAX;
+    std::int64_t latest_ = INT64_MIN;
 };
 
 /// Ranges of batches with about so many bytes of log each.
@@ -150,8 +168,10 @@ void SizeStats::add(const std::optional<Bytes>& value)
         return;
     }
     const std::uint64_t size = value->size();
-    smallest = count == 0 ? size : std::min(smallest, size);
-    largest = std::max(largest, size);
+    if (size < smallest || size > largest || count == 0) [[unlikely]] {
+        smallest = count == 0 ? size : std::min(smallest, size);
+        largest = std::max(largest, size);
+    }
     bytes += size;
     ++count;
 }

@@ -29,7 +29,9 @@ void measureCommands(const Options& options, const std::string& root)
     running({"sync", logs.front(), archive})();
 
     const auto checksums = [&] { expect(checksumBatches(logs) == written.batches, "a checksum is wrong"); };
-    const auto decode = [&] { expect(decodeBatches(logs) > 0, "no record was decoded"); };
+    const auto decoding = [](const std::vector<std::string>& files) {
+        return [files] { expect(decodeBatches(files) > 0, "no record was decoded"); };
+    };
     const auto row = [&](const char* name, double goal, std::vector<std::string> arguments,
                          const std::function<void()>& baseline) {
         arguments.insert(arguments.begin(), options.seglens);
@@ -40,9 +42,21 @@ void measureCommands(const Options& options, const std::string& root)
                              "checksum, a bare decode loop (twice), and gzip -t",
                              mib(written.bytes)));
     row("check --depth walk", 1.1, {"check", copy, "--depth", "walk"}, checksums);
-    row("records --jsonl, as text", 5, {"records", copy, "--jsonl", "--payload", "text"}, decode);
-    row("stats", 2, {"stats", copy}, decode);
+    row("records --jsonl, as text", 5, {"records", copy, "--jsonl", "--payload", "text"}, decoding(logs));
+    row("stats", 2, {"stats", copy}, decoding(logs));
     row("check of a .tar.gz", 0.35, {"check", archive}, running({"gzip", "-t", archive}));
+
+    const Workload small = writeEvents(home + "/written", options.bytes);
+    const std::string events = home + "/events-0";
+    const std::vector eventLogs = {events + small.logs.front().substr(small.dir.size())};
+    running({"cp", "-r", small.dir, events})();
+    std::filesystem::remove_all(small.dir);
+    running({"sync", eventLogs.front()})();
+    printHeading("The same with records of 100 bytes, over a bare decode loop");
+    row("records --jsonl", 4, {"records", events, "--jsonl"}, decoding(eventLogs));
+    row("records --jsonl, as text", 4, {"records", events, "--jsonl", "--payload", "text"}, decoding(eventLogs));
+    row("stats", 2, {"stats", events}, decoding(eventLogs));
+    std::filesystem::remove_all(events);
 
     // Both are log dirs after a clean shutdown, so startup recovers only a segment without its index.
     const std::string intact = home + "/intact";

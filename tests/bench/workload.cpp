@@ -278,6 +278,11 @@ Workload writeOrders(const std::string& root, std::uint64_t bytes)
     return Writer(root, Shape{"orders", core::CodecId::None, 40, true, false, true}, bytes).write(bytes);
 }
 
+Workload writeEvents(const std::string& root, std::uint64_t bytes)
+{
+    return Writer(root, Shape{"events", core::CodecId::None, 150, true}, bytes).write(bytes);
+}
+
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count, std::uint64_t bytesEach)
 {
     return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, bytesEach).writeSegments(count);

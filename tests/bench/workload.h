@@ -36,6 +36,9 @@ Workload writeSegment(const std::string& root, const std::string& name, std::uin
 /// A partition of one segment of about `bytes`: JSON records with a key and a header, in batches of 16 KiB.
 Workload writeOrders(const std::string& root, std::uint64_t bytes);
 
+/// The same with records of about 100 bytes and no header.
+Workload writeEvents(const std::string& root, std::uint64_t bytes);
+
 /// A partition of about this many records of a dozen bytes, in batches of 100.
 Workload writeSmallRecords(const std::string& root, const std::string& name, std::uint64_t records);
 

@@ -116,6 +116,7 @@ private Q_SLOTS:
     void outcomesAgreeWithTheBrokersIndexes();
     void readCommitted();
     void numbersOfEveryLength();
+    void rowsOfALongBatch();
     void controlRecordsAreTold();
     void payloadsAreShownWhenAskedFor();
     void leftoversCanBeListed();
@@ -332,6 +333,40 @@ void TestBatches::numbersOfEveryLength()
     QCOMPARE(rows.size(), batch.records.size());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         QCOMPARE(rows[i]["timestamp"], Json(batch.records[i].timestamp));
+    }
+}
+
+/// Its lines fill the writer's buffer many times and at many places, and its numbers pass several thousands.
+void TestBatches::rowsOfALongBatch()
+{
+    test::BuiltBatch batch{.baseOffset = 99'000};
+    batch.producerId = 1;
+    batch.producerEpoch = 0;
+    batch.baseSequence = 500;
+    for (std::size_t i = 0; i < 1'600; ++i) {
+        const std::string text(i % 200 == 0 ? 2 * i : i % 90, i % 7 == 0 ? '\x01' : '"');
+        batch.records.push_back({.key = i % 3 == 0 ? std::nullopt : std::optional("k" + std::to_string(i)),
+                                 .value = text,
+                                 .timestamp = static_cast<std::int64_t>(1'700'000'000'000 + i * 331 % 2'500)});
+    }
+    batch.records.back().headers.assign(900, {"h", std::nullopt});
+    const QTemporaryDir dir;
+    const std::string file = dir.path().toStdString() + "/00000000000000099000.log";
+    test::writeFile(file, test::encodeBatch(batch));
+    const std::vector<Json> rows = listedRows({"records", file, "--payload", "text"});
+    QCOMPARE(rows.size(), batch.records.size());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const test::BuiltRecord& record = batch.records[i];
+        const Json expected = {{"offset", 99'000 + i},
+                               {"sequence", 500 + i},
+                               {"timestamp", record.timestamp},
+                               {"key", record.key ? Json(*record.key) : Json()},
+                               {"value", *record.value},
+                               {"valueSize", record.value->size()}};
+        for (const auto& member : expected.items()) {
+            QCOMPARE(rows[i].at(member.key()).dump(), member.value().dump());
+        }
+        QCOMPARE(rows[i].at("headers").size(), record.headers.size());
     }
 }
 

@@ -256,6 +256,12 @@ private Q_SLOTS:
                 line.replace("{end}", "");
                 const auto matches = core::scanPastedText(line.toStdString());
                 QVERIFY2(matches.size() == 1 && matches[0].message == message, line.constData());
+                for (int indent = 1; indent <= 4; ++indent) { // only every fourth position is looked at
+                    const std::string indented = (QByteArray(indent, '#') + line).toStdString();
+                    QVERIFY2(core::matchEntry(indented, true).message ==
+                                 core::matchEntry(line.toStdString(), true).message,
+                             indented.c_str());
+                }
             }
             for (const std::string_view id : core::piecesOf(message->findings.ids, " ")) {
                 QVERIFY2(id.empty() || core::findCheck(id) != nullptr, std::string(id).c_str());

@@ -1,10 +1,10 @@
 #include "core/report/tables/record_json.h"
 
 #include <algorithm>
-#include <bit>
 #include <charconv>
 #include <cstring>
 
+#include "core/base/checksum.h"
 #include "core/format/java_text.h"
 #include "core/report/text/control_text.h"
 #include "core/report/text/decoded_json.h"
@@ -18,112 +18,212 @@ namespace core {
 namespace {
 
 constexpr std::size_t kNumberRoom = 24;
+constexpr std::uint64_t kEachByte = 0x0101010101010101;
 
-/// The 8 digits of a number below 10^8, the first in the lowest byte. All parts of the word are divided at once.
-[[gnu::always_inline]] inline std::uint64_t eightDigits(std::uint64_t value)
+/// Four bytes for each number, so that one load fetches it.
+constexpr auto kThreeDigits = [] {
+    std::array<char, 4004> digits = {};
+    for (std::size_t i = 0; i < 1000; ++i) {
+        digits[4 * i] = static_cast<char>('0' + i / 100);
+        digits[4 * i + 1] = static_cast<char>('0' + i / 10 % 10);
+        digits[4 * i + 2] = static_cast<char>('0' + i % 10);
+    }
+    return digits;
+}();
+
+[[gnu::always_inline]] inline char* writePiece(char* to, std::string_view text)
 {
-    const std::uint64_t fours = value / 10'000 | value % 10'000 << 32;
-    const std::uint64_t hundreds = (fours * 10'486 >> 20) & 0x0000007f0000007fULL;
-    const std::uint64_t twos = hundreds | (fours - 100 * hundreds) << 16;
-    const std::uint64_t tens = (twos * 103 >> 10) & 0x000f000f000f000fULL;
-    return tens | (twos - 10 * tens) << 8;
+    std::memcpy(to, text.data(), text.size());
+    return to + text.size();
 }
 
-/// Like std::to_chars, which took a third of the time for small records.
 [[gnu::always_inline]] inline char* writeDecimal(char* to, std::int64_t number)
 {
-    constexpr std::uint64_t kPart = 100'000'000;
-    constexpr std::uint64_t kZeros = 0x3030303030303030ULL;
     const auto value = static_cast<std::uint64_t>(number);
-    if (number == -1) {
-        return std::copy_n("-1", 2, to);
+    if (value >= 1000) {
+        return number == -1 ? writePiece(to, "-1") : std::to_chars(to, to + kNumberRoom, number).ptr;
     }
-    if (value >= kPart * kPart || std::endian::native != std::endian::little) {
-        return std::to_chars(to, to + kNumberRoom, number).ptr;
-    }
-    const std::uint64_t leading = eightDigits(value < kPart ? value : value / kPart);
-    const int zeros = std::countr_zero(leading | std::uint64_t{1} << 56) / 8;
-    std::uint64_t text = (leading | kZeros) >> 8 * zeros;
-    std::memcpy(to, &text, sizeof text);
-    to += 8 - zeros;
-    if (value >= kPart) {
-        text = eightDigits(value % kPart) | kZeros;
-        std::memcpy(to, &text, sizeof text);
-        to += 8;
-    }
-    return to;
+    const std::size_t zeros = (value < 100 ? 1U : 0U) + (value < 10 ? 1U : 0U);
+    std::memcpy(to, kThreeDigits.data() + 4 * value + zeros, 4);
+    return to + 3 - zeros;
 }
 
-/// Gathers the short pieces of a line, since each append to a string is a call.
-class LineBuffer {
+[[gnu::always_inline]] inline char* writeSize(char* to, const std::optional<Bytes>& bytes)
+{
+    return writeDecimal(to, bytes ? std::ssize(*bytes) : -1);
+}
+
+/// False unless `text` has 8 to 16 bytes that need no escape, as most keys do.
+[[gnu::always_inline]] inline bool copyShortKey(char* to, std::string_view text)
+{
+    if (text.size() < 8 || text.size() > 16) {
+        return false;
+    }
+    std::array<std::uint64_t, 2> words = {};
+    std::memcpy(words.data(), text.data(), 8);
+    std::memcpy(&words[1], text.data() + text.size() - 8, 8);
+    std::memcpy(to, words.data(), 8);
+    std::memcpy(to + text.size() - 8, &words[1], 8);
+    const auto special = [](std::uint64_t word) {
+        return word | (word - kEachByte * ' ') | ((word ^ (kEachByte * '"')) - kEachByte) |
+               ((word ^ (kEachByte * '\\')) - kEachByte);
+    };
+    return ((special(words[0]) | special(words[1])) & (kEachByte * 0x80)) == 0;
+}
+
+} // namespace
+
+/// Gathers lines on the stack, since each append to a string is a call. The position is passed along, because a member
+/// would be loaded again after every character.
+class RecordJson::Lines {
 public:
-    using Storage = char[std::size_t{16} << 10];
-
-    LineBuffer(std::string& out, Storage& storage)
-        : out_(out)
-        , begin_(storage)
-        , at_(begin_)
+    Lines(RecordJson& json, std::string& out)
+        : json_(json)
+        , out_(out)
     {
+        storage_[0] = 0; // or GCC warns of appending none of its bytes
+        std::memcpy(start_.data(), json.start_.data(), std::min(start_.size(), json.start_.size()));
     }
 
-    /// The string, with everything so far, for appending to it directly.
-    [[gnu::always_inline]] std::string& flushed()
+    char* begin() { return storage_; }
+
+    char* flush(const char* at)
     {
-        out_.append(begin_, static_cast<std::size_t>(at_ - begin_));
-        at_ = begin_;
-        return out_;
+        out_.append(storage_, static_cast<std::size_t>(at - storage_));
+        return storage_;
     }
 
-    [[gnu::always_inline]] void put(std::string_view text)
+    /// Without the closing brace. Like all that write here, it leaves kSpare bytes for short pieces.
+    /// `Plain`: nothing is decoded. No call then needs the record in memory, so the reader does not build it there.
+    template <bool Plain>
+    [[gnu::always_inline]] char* record(char* at, const Record& record)
     {
-        if (fits(text.size())) [[likely]] {
-            std::memcpy(at_, text.data(), text.size());
-            at_ += text.size();
+        if (json_.start_.size() <= start_.size() && fits(at, start_.size())) [[likely]] {
+            std::memcpy(at, start_.data(), start_.size());
+            at += json_.start_.size();
         } else {
-            flushed() += text;
+            at = flush(at);
+            out_ += json_.start_;
         }
-    }
-
-    [[gnu::always_inline]] void number(std::int64_t value)
-    {
-        if (!fits(kNumberRoom)) [[unlikely]] {
-            flushed();
+        at = running(at, record.offset.value, json_.offset_);
+        at = writePiece(at, R"(,"timestamp":)");
+        at = json_.batch_.magic != 0 ? running(at, record.timestamp.value, json_.timestamp_) : writePiece(at, "null");
+        at = writeSize(writePiece(at, R"(,"keySize":)"), record.key);
+        at = writeSize(writePiece(at, R"(,"valueSize":)"), record.value);
+        at = writePiece(at, R"(,"headers":[)");
+        if (!record.headers.empty()) {
+            at = headers(at, record.headers);
         }
-        at_ = writeDecimal(at_, value);
-    }
-
-    [[gnu::always_inline]] void numberIf(bool known, std::int64_t value) { known ? number(value) : put("null"); }
-    [[gnu::always_inline]] void size(const std::optional<Bytes>& bytes) { number(bytes ? std::ssize(*bytes) : -1); }
-
-    [[gnu::always_inline]] void payload(const std::optional<Bytes>& bytes, PayloadForm form)
-    {
-        if (!bytes) {
-            put("null");
-            return;
+        at = writePiece(at, R"(],"sequence":)");
+        at = !json_.batch_.isLegacy() ? running(at, record.sequence, json_.sequence_) : writePiece(at, "null");
+        if (json_.outcome_ == TxnOutcome::None) {
+            at = writePiece(at, R"(,"transaction":null,"control":)");
+        } else {
+            at = writePiece(writePiece(at, R"(,"transaction":")"), outcomeName(json_.outcome_));
+            at = writePiece(at, R"(","control":)");
         }
-        const bool asText = form != PayloadForm::Hidden && form != PayloadForm::Hex && form != PayloadForm::Base64;
-        if (asText && fits(jsonEscapeRoom(bytes->size()) + 2)) {
-            std::string_view rest = textOf(*bytes);
-            char* const end = escapeJson(at_ + 1, rest);
-            if (rest.empty()) {
-                *at_ = '"';
-                *end = '"';
-                at_ = end + 1;
-                return;
-            }
+        if (!Plain && json_.batch_.isControl()) {
+            at = flush(at);
+            appendJsonString(out_, controlName(record).value_or("UNKNOWN"));
+        } else {
+            at = writePiece(at, "null");
         }
-        appendPayloadJson(flushed(), bytes, form);
+        at = payload(writePiece(at, R"(,"key":)"), record.key);
+        at = payload(writePiece(at, R"(,"value":)"), record.value);
+        at = writePiece(at, R"(,"decoded":)");
+        if (!Plain) {
+            at = flush(at);
+        }
+        return Plain || !json_.appendDecoded(out_, record) ? writePiece(at, "null") : at;
     }
 
 private:
-    bool fits(std::size_t bytes) const { return bytes <= sizeof(Storage) - static_cast<std::size_t>(at_ - begin_); }
+    static constexpr std::size_t kGathered = std::size_t{16} << 10;
+    static constexpr std::size_t kSpare = 512; // for the names and numbers between two payloads
 
+    bool fits(const char* at, std::size_t bytes) const
+    {
+        return static_cast<std::size_t>(at - storage_) + bytes <= kGathered;
+    }
+
+    [[gnu::always_inline]] static char* running(char* at, std::int64_t number, RunningNumber& column)
+    {
+        const auto value = static_cast<std::uint64_t>(number);
+        if (number < 1000) {
+            return writeDecimal(at, number);
+        }
+        if (value - column.thousands >= 1000) {
+            char* const digits = column.digits.data();
+            column.thousands = value / 1000 * 1000;
+            column.length =
+                static_cast<std::size_t>(std::to_chars(digits, digits + kNumberRoom, value / 1000).ptr - digits);
+        }
+        const std::size_t length = column.length;
+        const char* const last = kThreeDigits.data() + 4 * (value - column.thousands);
+        std::memcpy(at, column.digits.data(), 16);
+        std::memcpy(at + length, last, 4);
+        return at + length + 3;
+    }
+
+    char* headers(char* at, std::span<const RecordHeader> all)
+    {
+        for (const RecordHeader& header : all) {
+            at = fits(at, 0) ? at : flush(at);
+            at = &header != all.data() ? writePiece(at, ",") : at;
+            at = writeSize(writePiece(at, R"({"keySize":)"), header.key);
+            at = writeSize(writePiece(at, R"(,"valueSize":)"), header.value);
+            at = payload(writePiece(at, R"(,"key":)"), header.key);
+            at = payload(writePiece(at, R"(,"value":)"), header.value);
+            at = writePiece(at, "}");
+        }
+        return at;
+    }
+
+    [[gnu::always_inline]] char* payload(char* at, const std::optional<Bytes>& bytes)
+    {
+        const PayloadForm form = json_.payload_;
+        if (!bytes) {
+            return writePiece(at, "null");
+        }
+        const std::size_t room = form == PayloadForm::Hidden ? 0 : jsonEscapeRoom(bytes->size());
+        if (!fits(at, room)) [[unlikely]] {
+            at = flush(at);
+        }
+        if (form == PayloadForm::Hidden) {
+            return writePiece(writePayloadHash(writePiece(at, R"({"hash":")"), *bytes), "\"}");
+        }
+        if ((form == PayloadForm::Text || form == PayloadForm::Decoded) && room <= kGathered) {
+            std::string_view rest = textOf(*bytes);
+            *at = '"';
+            if (copyShortKey(at + 1, rest)) {
+                return writePiece(at + 1 + rest.size(), "\"");
+            }
+            char* const end = escapeJson(at + 1, rest);
+            if (rest.empty()) {
+                return writePiece(end, "\"");
+            }
+        }
+        at = flush(at);
+        appendPayloadJson(out_, Bytes(*bytes), form);
+        return at;
+    }
+
+    static char* writePayloadHash(char* at, Bytes bytes)
+    {
+        std::uint64_t digits = crc32c(bytes); // a byte for each
+        digits = (digits | digits << 16U) & 0x0000ffff0000ffffULL;
+        digits = (digits | digits << 8U) & 0x00ff00ff00ff00ffULL;
+        digits = (digits | digits << 4U) & (kEachByte * 0x0f);
+        const std::uint64_t letters = (digits + kEachByte * 6) >> 4U & kEachByte;
+        storeBe(reinterpret_cast<std::byte*>(at), digits + kEachByte * '0' + letters * ('a' - '0' - 10));
+        return at + 8;
+    }
+
+    RecordJson& json_;
     std::string& out_;
-    char* const begin_;
-    char* at_;
+    std::array<char, 96> start_ = {}; // of each line, if it fits: a copy of a fixed size is no call
+    char storage_[kGathered + kSpare];
 };
-
-} // namespace
 
 RecordJson::RecordJson(const RowOrigin& origin, const InternalDecoder& decoder, PayloadForm payload)
     : decoder_(decoder)
@@ -148,62 +248,49 @@ void RecordJson::beginBatch(const BatchHeader& batch, TxnOutcome outcome)
     outcome_ = outcome;
     start_.resize(originBytes_);
     appendNumber(start_, batch.pos.value);
+    start_ += R"(,"offset":)";
 }
 
-void RecordJson::append(std::string& out, const Record& record, std::string_view ending) const
+void RecordJson::append(std::string& out, const Record& record, std::string_view ending)
 {
-    LineBuffer::Storage storage;
-    storage[0] = 0; // or GCC warns of appending none of its bytes
-    LineBuffer line(out, storage);
-    line.put(start_);
-    line.put(R"(,"offset":)");
-    line.number(record.offset.value);
-    line.put(R"(,"timestamp":)");
-    line.numberIf(batch_.magic != 0, record.timestamp.value);
-    line.put(R"(,"keySize":)");
-    line.size(record.key);
-    line.put(R"(,"valueSize":)");
-    line.size(record.value);
-    line.put(R"(,"headers":[)");
-    for (const RecordHeader& header : record.headers) {
-        if (&header != record.headers.data()) {
-            line.put(",");
-        }
-        line.put(R"({"keySize":)");
-        line.size(header.key);
-        line.put(R"(,"valueSize":)");
-        line.size(header.value);
-        line.put(R"(,"key":)");
-        line.payload(header.key, payload_);
-        line.put(R"(,"value":)");
-        line.payload(header.value, payload_);
-        line.put("}");
-    }
-    line.put(R"(],"sequence":)");
-    line.numberIf(!batch_.isLegacy(), record.sequence);
-    if (outcome_ == TxnOutcome::None) {
-        line.put(R"(,"transaction":null,"control":)");
-    } else {
-        line.put(R"(,"transaction":")");
-        line.put(outcomeName(outcome_));
-        line.put(R"(","control":)");
-    }
-    if (batch_.isControl()) {
-        appendJsonString(line.flushed(), controlName(record).value_or("UNKNOWN"));
-    } else {
-        line.put("null");
-    }
-    line.put(R"(,"key":)");
-    line.payload(record.key, payload_);
-    line.put(R"(,"value":)");
-    line.payload(record.value, payload_);
-    line.put(R"(,"decoded":)");
+    Lines lines(*this, out);
+    lines.flush(lines.record<false>(lines.begin(), record));
+    out += ending;
+}
+
+DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes log, const OffsetRange& range,
+                                    bool asLines, std::uint64_t& left)
+{
+    Lines lines(*this, out.text());
+    char* end = lines.begin();
+    std::size_t flushed = out.text().size();
+    const auto sink = [&](auto plain) {
+        return [&](const Record& record) __attribute__((always_inline))
+        {
+            if (!range.holds(record.offset.value)) {
+                return true;
+            }
+            char* const at = lines.record<decltype(plain)::value>(asLines ? end : writePiece(end, ",\n"), record);
+            end = asLines ? writePiece(at, "}\n") : writePiece(at, "}");
+            if (--left == 0) {
+                out.stop();
+                return false;
+            }
+            if (out.text().size() == flushed) {
+                return true;
+            }
+            end = lines.flush(end); // the text is only handed on in whole lines
+            const bool goOn = out.lineEnd();
+            flushed = out.text().size();
+            return goOn;
+        };
+    };
     const bool plain = !batch_.isControl() && decoder_.neverDecodes() && payload_ <= PayloadForm::Base64;
-    if (plain || !appendDecoded(line.flushed(), record)) {
-        line.put("null");
-    }
-    line.put(ending);
-    line.flushed();
+    DecodeOutcome outcome = plain ? decoder.decodeInline(log, batch_, sink(std::true_type()))
+                                  : decoder.decode(log, batch_, sink(std::false_type()));
+    lines.flush(end);
+    out.lineEnd();
+    return outcome;
 }
 
 bool RecordJson::appendDecoded(std::string& out, const Record& record) const

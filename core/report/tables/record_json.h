@@ -1,13 +1,16 @@
 #pragma once
 // A record as the JSON object of `records` and of exports. Logs have millions of them, so it bypasses Row.
 
+#include <array>
 #include <string>
 
 #include "core/format/record.h"
 #include "core/payload/internal_record.h"
 #include "core/report/tables/batch_rows.h"
+#include "core/report/text/ordered_text.h"
 #include "core/report/text/payload_text.h"
 #include "core/segment/batch_row.h"
+#include "core/segment/decode.h"
 
 namespace core {
 
@@ -18,9 +21,22 @@ public:
 
     void beginBatch(const BatchHeader& batch, TxnOutcome outcome);
     /// A record of that batch, followed by `ending`: the closing brace, and whatever else the caller needs.
-    void append(std::string& out, const Record& record, std::string_view ending) const;
+    void append(std::string& out, const Record& record, std::string_view ending);
+    /// All its records that lie in `range`, as lines or as further elements of an array. `left` counts them down, and
+    /// stops `out` at 0.
+    DecodeOutcome appendAll(TextOut& out, BatchDecoder& decoder, Bytes log, const OffsetRange& range, bool asLines,
+                            std::uint64_t& left);
 
 private:
+    class Lines;
+
+    /// A column in which neighbours mostly differ in their last three digits only.
+    struct RunningNumber {
+        std::uint64_t thousands = 1000;
+        std::array<char, 24> digits = {'1'}; // of the thousands
+        std::size_t length = 1;
+    };
+
     /// False if there is nothing to decode.
     bool appendDecoded(std::string& out, const Record& record) const;
 
@@ -30,6 +46,9 @@ private:
     TxnOutcome outcome_ = TxnOutcome::None;
     std::string start_;       // the members that all records of the batch share
     std::size_t originBytes_; // of start_
+    RunningNumber offset_;
+    RunningNumber timestamp_;
+    RunningNumber sequence_;
 };
 
 } // namespace core

@@ -68,6 +68,7 @@ class TestInsightOutliers : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aBatchHasTheShapeOfAllItsRecords();
     void shapes_data();
     void shapes();
     void aForeignBatchIsNamed();
@@ -259,6 +260,32 @@ void TestInsightOutliers::realPartitions()
     }
     QVERIFY2(partitions > 100, std::to_string(partitions).c_str());
     QCOMPARE(found, (std::map<std::string, std::size_t>{{"partitions/replicas-diverged/broker3/orders-0", 1}}));
+}
+
+void TestInsightOutliers::aBatchHasTheShapeOfAllItsRecords()
+{
+    const std::vector<std::string> values = {R"({"order":1,"state":"paid"})",
+                                             R"({"order":22,"customer":"Zoë"})",
+                                             R"({"orders":1,"state":"paid"})",
+                                             R"({"orderNumber_a":1,"b":2})",
+                                             R"({"orderNumber_b":1,"b":2})",
+                                             R"({"order":1,"state":"paid")",
+                                             "{\"order\":1,\"state\":\"\x01\"}",
+                                             "ff010203-0405-0607-0809-0a0b0c0d0e0f",
+                                             "a line of text",
+                                             "a line of \xff"};
+    for (const std::string& usual : values) {
+        for (const std::string& last : values) {
+            ShapeCounter counter;
+            counter.beginBatch();
+            for (const std::string& value : {usual, usual, last}) {
+                counter.add({.value = std::as_bytes(std::span(value))});
+            }
+            counter.endBatch({}, {});
+            const Shape expected = shapeOfText(usual) == shapeOfText(last) ? shapeOfText(last) : Shape{ShapeKind::Mixed};
+            QVERIFY2(counter.counts().begin()->first.value == expected, last.c_str());
+        }
+    }
 }
 
 QTEST_GUILESS_MAIN(TestInsightOutliers)
