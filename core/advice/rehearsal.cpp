@@ -382,6 +382,12 @@ private:
         for (const RepairCandidate* const candidate : group) {
             for (const Finding* const finding : openProblems(*candidate)) {
                 remaining_.erase(keyOf(*finding));
+                if (finding->repair.verb == RepairVerb::Restore) { // the next check tells what remains of that replica
+                    std::erase_if(remaining_, [finding](const FindingKey& key) {
+                        return std::get<0>(key) == finding->logDir &&
+                               std::get<1>(key) == lastName(finding->partition());
+                    });
+                }
             }
         }
         if (step.repair->acceptLoss) {

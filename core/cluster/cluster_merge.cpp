@@ -530,7 +530,8 @@ private:
             if (unseen == cluster.replicasOfUnseen.end()) {
                 continue;
             }
-            std::vector findings{emptyLogDirFinding(unseen->first, places_[place].path, clusterId, unseen->second)};
+            std::vector findings{emptyLogDirFinding(unseen->first, places_[place].path,
+                                                    cluster.newest.rules != nullptr ? clusterId : "", unseen->second)};
             findings.front().input = static_cast<std::uint32_t>(host);
             advise(countCompared(findings, incidentsOf(findings).front(), 1),
                    adviceFor(findings.front(), places_[place]));
@@ -679,6 +680,11 @@ private:
         const std::size_t compared = findings.size();
         if (partition.isComplete() && std::ranges::none_of(findings, needsAFix)) {
             stopAskingForReplicas(partition);
+        }
+        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
+            // It may only lack the marker, and the host that is ahead tells whether there is one.
+            incident->superseded = incident->findings.front().has(Trait::OpenTransaction) &&
+                                   lagsBehind(partition, partition.comparison, *replica);
         }
         if (findings.empty()) {
             return;

@@ -77,6 +77,9 @@ public:
             steps.push_back(fetchStep(source, folder));
             command.append(" --replica ").append(shellPath(joinPath(folder, dir)));
         }
+        if (needs_.otherTopic && partition_.assignment) {
+            command.append(" --topic-id=").append(shellWord(rawName(partition_.assignment->topicId)));
+        }
         const Text loses = lossOfRepair();
         // Their copies look like parts of a partition. A result lists only the last epochs.
         const bool startLate = (state_.absent || state_.end == state_.start) && !sources.empty() &&

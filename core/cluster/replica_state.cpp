@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/input/log_dir_set.h"
+#include "core/segment/cleanup_policy.h"
 
 namespace core {
 
@@ -133,6 +134,21 @@ std::vector<Offset> provenMarkers(const PartitionDir& partition, const ReplicaSt
     return offsets;
 }
 
+/// Its own check takes any gap in a compacted log for the cleaner's, since a follower copies the gaps of its leader.
+/// The merge knows how far any replica was cleaned.
+bool hasGapAboveCleaned(PartitionDir partition)
+{
+    while (partition.segments.size() > 1 &&
+           partition.segments.back().base > partition.cleanerPoint.value_or(Offset{})) {
+        const Offset next = partition.segments.back().base;
+        partition.segments.pop_back();
+        if (glanceLogEnd(partition).value_or(next) < next) {
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
 void ReplicaCollector::add(const Finding& finding)
@@ -174,17 +190,21 @@ void ReplicaCollector::add(const PartitionChecked& one)
         !replica.state.running && !replica.state.cleanShutdown && isIndexAhead(partition, replica.state.end);
     // By itself this looks like retention, but beside another replica it can be a lost first segment.
     const bool mayLackItsStart = lacksItsStart(replica.state) && partition.logStartCheckpoint < replica.state.start;
-    if (replica.usable && (mayLackItsStart || damaged_.contains({one.logDir, one.name}))) {
+    const bool mayLackSegments = !replica.state.running && cleanupPolicyOf(partition, one.settings).everCompacted &&
+                                 hasGapAboveCleaned(partition);
+    replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
+    if (replica.usable && (mayLackItsStart || mayLackSegments || damaged_.contains({one.logDir, one.name}))) {
         std::array files{ReplicaFiles{partition}};
+        SurveyOptions options = surveyOptionsFor(files, one.settings);
+        options.mayBeTiered = isTiered(one.settings) || !replica.assignment;
         const RunContext quiet = context_.withoutProgress();
-        const std::optional<ReplicaState> state = surveyReplica(files[0], surveyOptionsFor(files, one.settings), quiet);
+        const std::optional<ReplicaState> state = surveyReplica(files[0], options, quiet);
         replica.usable = state && state->holes.size() <= kMaxListedHoles;
         replica.state = state.value_or(replica.state);
         if (replica.usable && replica.state.transactional) {
             replica.markers = provenMarkers(partition, replica.state, quiet);
         }
     }
-    replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
     entryOf(one.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
 

@@ -97,7 +97,8 @@ public:
                 noteOutcome(finding);
                 take(std::move(finding));
             };
-            result_.replicas = checkReplicas(case_, {options_.followed, options_.showsKeys}, context_, found);
+            const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.surveyedBefore};
+            result_.replicas = checkReplicas(case_, compared, context_, found);
         }
         for (const Broker& broker : case_.brokers()) {
             if (broker.inView && result_.coverage.progress == Coverage::Progress::Done) {
@@ -190,11 +191,25 @@ private:
                !restsOnUnreadData(finding, *logDir.directory, failures_);
     }
 
+    /// A replica that lags may only lack the marker. The check of the one that is ahead tells whether it exists.
+    bool isJudgedElsewhere(const Finding& finding) const
+    {
+        return finding.has(Trait::OpenTransaction) &&
+               std::ranges::any_of(result_.replicas, [&](const SurveyedPartition& each) {
+                   const std::vector<ReplicaState>& replicas = each.partition.replicas;
+                   const auto own = std::ranges::find(replicas, finding.logDir, &ReplicaState::place);
+                   return each.partition.name == finding.dir && own != replicas.end() &&
+                          lagsBehind(each.partition, each.comparison, *own) &&
+                          case_.logDirs()[replicas[each.comparison.reference].place].viewOf(finding.dir) != nullptr;
+               });
+    }
+
     /// Gives the finding the names that it has in its input. False if it is to be dropped.
     bool admit(Finding& finding) const
     {
         const CaseView* const view = viewOf(finding);
-        if (view == nullptr || !(options_.only.empty() || options_.only.contains(finding.id)) || !applies(finding)) {
+        if (view == nullptr || !(options_.only.empty() || options_.only.contains(finding.id)) || !applies(finding) ||
+            isJudgedElsewhere(finding)) {
             return false;
         }
         const std::string& prefix = view == &outside_ ? case_.logDirs()[finding.logDir].path : view->prefix;

@@ -25,6 +25,8 @@ struct AssessOptions {
     std::vector<CaseInput> adopt = {};      // the files of an old cluster, which are to go into this one
     /// Partitions whose replicas are returned even if they are healthy, and whose findings on other replicas count.
     std::set<std::string> followed = {};
+    /// Of the same case before a restore. Intact replicas in the log dirs that it has not changed are not read again.
+    std::span<const SurveyedPartition> surveyedBefore = {};
     bool showsKeys = true; // findings may quote a record's key
     /// Repairs are rehearsed if all replicas of their partitions have at most this much log.
     std::uint64_t rehearsalLimitBytes = std::uint64_t{4} << 30;

@@ -22,19 +22,6 @@ constexpr int kMostRounds = 16;
 constexpr Traits kOfDerivedFiles =
     Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
 
-/// An assessment names a finding as in its input: "broker-1/orders-0".
-void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject)
-{
-    for (Finding& finding : findings) {
-        const std::string& prefix = subject.logDirs()[finding.logDir].path;
-        for (std::string* const path : {finding.dir.empty() ? &finding.file : &finding.dir, &finding.lineOf}) {
-            if (!prefix.empty() && (*path + '/').starts_with(prefix + '/')) {
-                path->erase(0, prefix.size() + 1);
-            }
-        }
-    }
-}
-
 bool isAboutEveryPartition(const Finding& ofRoot)
 {
     return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
@@ -85,7 +72,7 @@ Status guardSalvage(const SurveyedPartition& before, Offset end, const OffsetSet
     if (const OffsetSet displaced = outcomeOf(before.partition, before.comparison).intact - intact;
         !displaced.empty()) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep misplaced batches, and give up the intact records at %2"),
+                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
                          {dir, arg::text(offsetsPhrase(displaced))});
     }
     return Done{};
@@ -118,6 +105,18 @@ void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& 
 }
 
 } // namespace
+
+void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject)
+{
+    for (Finding& finding : findings) {
+        const std::string& prefix = subject.logDirs()[finding.logDir].path;
+        for (std::string* const path : {finding.dir.empty() ? &finding.file : &finding.dir, &finding.lineOf}) {
+            if (!prefix.empty() && (*path + '/').starts_with(prefix + '/')) {
+                path->erase(0, prefix.size() + 1);
+            }
+        }
+    }
+}
 
 CaseRepair::CaseRepair(const Case& subject, std::vector<Finding> findings, std::vector<SurveyedPartition> surveys,
                        Scope scope, const RunContext& context, const RepairEvents& events)
@@ -458,7 +457,8 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
     Changed changed;
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};
-        if (!needsRemoving(finding) || !mayLoseAny(finding) || replica.second.empty() ||
+        const bool torn = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
+        if (!(needsRemoving(finding) || torn) || !mayLoseAny(finding) || replica.second.empty() ||
             !isAsked(replica.first, replica.second) || subject_.brokerOf(finding.logDir).running ||
             awaitsRestore(replica) ||
             !tried_.emplace(Replica{replica.first, '/' + replica.second}, Way::Lossy).second) {
@@ -492,6 +492,9 @@ Status CaseRepair::assessAgain(const Changed& changed)
     std::map<std::size_t, std::shared_ptr<const Directory>> directories;
     std::map<std::size_t, std::optional<std::vector<std::string>>> view;
     AssessOptions options = AssessOptions::atDepth(request_.depth);
+    if (way_ == Way::Lossless) {
+        options.surveyedBefore = surveys_;
+    }
     bool metadataChanged = false;
     for (const auto& [logDir, work] : work_) {
         Result<RepairPlan> plan = work.plan("repair", {}, context_);
@@ -620,9 +623,11 @@ void CaseRepair::explainWhatStays()
                                 {arg::text(nodesPhrase(*unseen))})});
         } else if (scope_ == Scope::Case && !workOf(replica.first).hasOmissions(replica.second) &&
                    explained.insert(replica).second) {
-            const Text why = subject_.brokerOf(replica.first).running
-                                 ? sentence(CORE_TEXT("core", "The broker is running."))
-                                 : finding.repair.how;
+            const Text why =
+                subject_.brokerOf(replica.first).running
+                    ? sentence(CORE_TEXT("core", "The broker is running."))
+                    : sentence(
+                          CORE_TEXT("core", "The plan does not repair this. `seglens check` lists the steps for it."));
             workOf(replica.first)
                 .omit(replica.second,
                       {finding.segment, replica.second,

@@ -96,6 +96,9 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
                                                const RunContext& context, const RepairEvents& events = {},
                                                const Assessment* found = nullptr);
 
+/// An assessment names a finding as in its input, "broker-1/orders-0". This makes it "orders-0".
+void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject);
+
 /// What the finding's replica needs from the others. Null unless it was surveyed with at least one.
 const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys);
 /// Its repair corrects the header of a batch that no other replica has, so it is part of restoring the partition.

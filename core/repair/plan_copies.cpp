@@ -56,7 +56,8 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
                                        const RepairRequest& request, const RunContext& context)
 {
     const Settings settings = broker.settingsOf(files.front().files);
-    const SurveyOptions options = surveyOptionsFor(files, settings);
+    SurveyOptions options = surveyOptionsFor(files, settings);
+    options.mayBeTiered = isTiered(settings) || (broker.cluster == nullptr && settings.topics == nullptr);
     if (options.compacted) { // of equal donors the first is taken, and a missing segment leaves no hole there
         std::ranges::stable_sort(files.begin() + 1, files.end(), std::greater(),
                                  [](const ReplicaFiles& each) { return each.files.logBytes(); });
@@ -86,6 +87,9 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
     surveyed.partition.assignment =
         Assignment{.state = {.replicas = {-1}, .isr = {}, .directories = {}},
                    .topicId = known && (ownId.empty() || outdatedId) ? known->topicId : ownId};
+    if (!request.topicId.empty()) { // this broker's copy of the metadata may be as old as its replica
+        surveyed.partition.assignment->topicId = request.topicId;
+    }
     // A marker that other files prove needs no other replica either, and --lossless refuses to give up anything else.
     const ReplicaState& own = surveyed.partition.replicas.front();
     surveyed.partition.noOtherCopies =
@@ -116,7 +120,7 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
 bool mayBelongInNewLogDir(const std::string& dir, const RootState& root, const Broker& broker)
 {
     const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-    if (!root.highWatermarks.entries.empty() || !name || name->state != PartitionDirState::Live) {
+    if (!root.meta || !root.highWatermarks.entries.empty() || !name || name->state != PartitionDirState::Live) {
         return false;
     }
     if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
@@ -176,8 +180,10 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         }
     }
     auto expected = absentReplicas(subject, broker, broker.cluster.get()).logDirs;
-    if (broker.kraft && copies.size() == 1) { // among other partitions, it may belong in a metadata.log.dir
-        expected.emplace(kClusterMetadataDir, logDir);
+    if (copies.size() == 1) {
+        if (broker.kraft) { // among other partitions, it may belong in a metadata.log.dir
+            expected.emplace(kClusterMetadataDir, logDir);
+        }
         if (const std::string& dir = copies.begin()->first; mayBelongInNewLogDir(dir, *root.value(), broker)) {
             expected.emplace(dir, logDir);
         }
@@ -189,6 +195,7 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
     std::vector<std::string> replaced; // whole, so that their own offsets say nothing about the result
     std::optional<Error> refusal;
     std::optional<Error> nothing;
+    bool lostInCopies = false;
     for (auto& [dir, files] : copies) {
         const bool absent = std::ranges::count(present, dir) == 0;
         if (absent && (!target.dirs.empty() || !expected.contains(dir) || expected.at(dir) != logDir)) {
@@ -212,6 +219,9 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         const SurveyedPartition& one = surveyed.value();
         if (one.comparison.needs.empty() || !needsRestoring(one.partition, one.comparison, 0)) {
             nothing = nothing.value_or(nothingToRestore(one));
+            lostInCopies =
+                lostInCopies || (!one.comparison.needs.empty() && !one.comparison.needs.front().lost.empty() &&
+                                 !one.comparison.needs.back().otherTopic);
             continue;
         }
         Result<RepairOutcome> outcome =
@@ -219,7 +229,7 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         if (outcome) {
             work.add(dir, std::move(outcome).value());
             const ReplicaNeeds& needs = one.comparison.needs.front();
-            if (needs.otherTopic || needs.outdated || !one.files.front().foreign.empty() ||
+            if (needs.otherTopic || needs.outdated || needs.dropsTail || !one.files.front().foreign.empty() ||
                 one.partition.replicas.front().cleanedTo > Offset{}) {
                 replaced.push_back(dir);
             }
@@ -234,6 +244,11 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
     Result<RepairPlan> plan = work.plan("repair", commandLineOf(request, path), context);
     if (!plan) {
         return plan.error();
+    }
+    if (plan.value().steps.empty() && request.acceptLoss && !refusal && lostInCopies) {
+        RepairRequest alone = request;
+        alone.replicas.clear();
+        return planRepair(subject, target, alone, context);
     }
     if (plan.value().steps.empty()) {
         return refusal.value_or(nothing.value_or(

@@ -149,8 +149,8 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
     if (walked && walked.value().nextOffset) {
         end = *walked.value().nextOffset;
     }
-    if (!zeros) {
-        work.lose({end, end, size - pos});
+    if (const Offset next = std::max(end, at.nextBase.value_or(end)); !zeros || next > end) {
+        work.lose({end, next, size - pos});
     }
     if (at.isActive()) { // the entries of a closed segment stay, as the proof of markers that its end held
         stateCutOffTransactionsStep(work);

@@ -32,6 +32,7 @@ public:
     RestoredLog run() &&
     {
         std::vector<ReplicaFill> fills = needs_.fills;
+        std::ranges::for_each(fills, [this](ReplicaFill& fill) { includeFirstBatch(fill); });
         log_.replaced = true;
         if (state_.absent || needs_.outdated || needs_.otherTopic) {
             requireOneState(fills);
@@ -49,7 +50,8 @@ public:
                 log_.pieces.push_back({target_, run});
             }
         }
-        for (const ReplicaFill& fill : fills) {
+        for (ReplicaFill& fill : fills) {
+            includeFirstBatch(fill);
             requireUndisputed(fill);
             if (!log_.proofs.contains(fill.donor)) {
                 log_.proofs[fill.donor] = proofOf(fill.donor);
@@ -129,6 +131,27 @@ private:
         refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."), {nameOf(piece.replica)}));
     }
 
+    /// The base offset of the replica's batch that holds `offset`, or `offset` itself if there is none.
+    Offset batchStartOf(std::size_t replica, Offset offset) const
+    {
+        const std::vector<BatchRun>& runs = surveyed_.files[replica].runs;
+        const auto run =
+            std::ranges::upper_bound(runs, offset, {}, [](const BatchRun& each) { return each.offsets.to; });
+        return run != runs.end() && run->offsets.from < offset
+                   ? std::min(offset, batchFrom({replica, *run}, offset).baseOffset)
+                   : offset;
+    }
+
+    /// DeleteRecords can put the log start inside a batch.
+    void includeFirstBatch(ReplicaFill& fill) const
+    {
+        const Offset from = fill.offsets.from;
+        const bool first = state_.segments.empty() || log_.replaced || from < state_.segments.front();
+        if (first && std::ranges::count(replicas_, from, &ReplicaState::start) > 0) {
+            fill.offsets.from = batchStartOf(fill.donor, from);
+        }
+    }
+
     /// The position at which the batches from `offset` on begin.
     std::uint64_t boundary(const RestorePiece& piece, Offset offset) const
     {
@@ -189,7 +212,9 @@ private:
 
     bool fitsExactly(std::size_t donor, const ReplicaHole& hole) const
     {
-        if (!hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys()) {
+        if (!hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys() ||
+            batchStartOf(donor, hole.offsets.from) != hole.offsets.from ||
+            batchStartOf(donor, hole.offsets.to) != hole.offsets.to) {
             return false;
         }
         if (hole.bytes == 0) {

@@ -117,7 +117,7 @@ private Q_SLOTS:
         row("follower-ahead-of-its-leader", "fatal truncation-refused", "2051 to 2390, which are up to 340 records");
         row("cleaner-died-offsets-topic-huge", "degraded cleaner-buffer-too-small", "18,012 records for 120 keys");
         row("min-isr-above-replicas", "degraded topic-min-isr-unreachable", "No group can join or commit");
-        row("corrupt-index-found", "", "the index of segment 254473 still ends in preallocated zeros");
+        row("corrupt-index-found", "", "index 254473 still ends in preallocated zeros");
     }
 
     void publicReports()
@@ -713,7 +713,7 @@ private Q_SLOTS:
         QVERIFY2(told.problems == "fatal killed-in-recovery, fatal disk-full" ||
                      told.problems == "fatal disk-full, fatal killed-in-recovery",
                  told.screen.c_str());
-        QVERIFY2(mentions(told.screen, "Broker 2 does not start. Something outside") &&
+        QVERIFY2(mentions(told.screen, "Broker 2 does not start. It is killed") &&
                      mentions(told.screen, "Container kafka-3") && mentions(told.screen, "all.log, line 10"),
                  told.screen.c_str());
     }

@@ -102,7 +102,7 @@ void TestPreview::aCutIsALoss()
     const std::string text = preview({logDir("crc-s1-first-unclean")}).out;
     for (const char* line : {"The next startup of Kafka 4.4.0 (unclean shutdown) succeeds.",
                              "\nDelete segment   segment 98 ", "\nLost: offsets 49 to 180, ",
-                             "\nThen: log start offset 0, log end offset 49, recovery point 0, segments 2.\n",
+                             "\nAfterwards: log start offset 0, log end offset 49, recovery point 0. Segments: 2.\n",
                              "    The batch at position 0 of 00000000000000000049.log is corrupt.\n"}) {
         QVERIFY2(text.find(line) != std::string::npos, (line + ("\n" + text)).c_str());
     }

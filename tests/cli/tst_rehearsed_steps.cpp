@@ -252,7 +252,7 @@ private Q_SLOTS:
     {
         const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
         catchUpFromSnapshot();
-        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 return while broker 3 is the leader");
+        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 reappear while broker 3 is the leader");
         QCOMPARE(bench.followAll(), "");
         for (int node = 1; node <= 3; ++node) {
             QVERIFY(logBytes(replicaOf(node, "comp-0")) == healthyBytes(2, "comp-0"));

@@ -329,7 +329,8 @@ private Q_SLOTS:
         fs::remove_all(copy.node(3));
         const std::size_t before = batchesIn(copy.node(1) + "/orders-0").size();
         const std::string screen = runCli({"check", copy.path, "--depth", "walk"}).out;
-        QVERIFY2(mentions(screen, "log dir of broker 3 too") && !mentions(screen, "What is lost"), screen.c_str());
+        QVERIFY2(mentions(screen, "broker 3, so add that log dir") && !mentions(screen, "What is lost"),
+                 screen.c_str());
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk"}).exitCode, 4);
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk", "--finding", "replica-incomplete"}).exitCode, 0);
         const std::string restored = batchesIn(copy.node(1) + "/orders-0");
@@ -521,7 +522,8 @@ private Q_SLOTS:
         removeSegment(segmentsIn(copy.node(3) + "/orders-0").front());
         mergedResultsOf(copy);
         const CliRun run = runCli({"report", "--from", copy.beside("host2.jsonl"), copy.beside("host3.jsonl")});
-        QVERIFY2(mentions(run.out, "log dir of broker 1") && !mentions(run.out, "--replica"), run.out.c_str());
+        QVERIFY2(mentions(run.out, "broker 1, so add that log dir") && !mentions(run.out, "--replica"),
+                 run.out.c_str());
     }
 
     void hostsKeepWhatFollowsALossOnAllOfThem()
@@ -592,7 +594,7 @@ private Q_SLOTS:
             };
             const CliRun run = with(drill + "/kafka-3");
             QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) &&
-                         mentions(run.out, "replicas of broker 3 are absent") &&
+                         mentions(run.out, "replicas of broker 3 are missing") &&
                          !mentions(run.out + run.err, "contains no Kafka data"),
                      (run.out + run.err).c_str());
             const CliRun other = with(unmounted.path().toStdString());

@@ -120,7 +120,8 @@ private Q_SLOTS:
                     slips.push_back({{name, "--dry-rnu"}, "is followed by"});
                 }
                 if (*option.letter != '\0') {
-                    slips.push_back({{std::string("-") + option.letter, ""}, "is empty"});
+                    slips.push_back(
+                        {{std::string("-") + option.letter, ""}, option.path ? "is empty" : "an empty value"});
                 }
                 for (auto& [words, says] : slips) {
                     words.insert(words.begin(), {command.name, "d"});
@@ -405,7 +406,7 @@ private Q_SLOTS:
     void yesIsUnderstoodInAnyCase()
     {
         for (const char* const answer : {"Yes", "YES", " y\r"}) {
-            QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {answer}, true).out, "Written"));
+            QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {answer}, true).out, "To revert"));
             QCOMPARE(unlessGives("undo d --yes", 0), "");
         }
         QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {"yes, no"}, true).out, "Nothing was changed"));

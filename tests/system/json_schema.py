@@ -50,6 +50,7 @@ COMMANDS = f"""
     find demo/orders-0 --filter 'value contains graz' --limit 3
     follow demo/orders-0 --from 550 --limit 3
     lab 1 --output lab
+    lab list
     monitor demo odd/data0
     move odd/data0 odd/data1 --partition stays-0 --to odd/data1 --assignment topics.txt --output moves.json
     move odd/data0 odd/data1 --verify moves.json

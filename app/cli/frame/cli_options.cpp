@@ -174,7 +174,7 @@ CommandSpec labSpec()
          .target = &Arguments::handout,
          .help = CORE_TEXT("core", "Write the lesson with its diagrams to this .html file"),
          .path = true},
-        {.name = "no-answers", .target = &Arguments::noAnswers, .help = "Leave the answers out of the handout"},
+        {.name = "no-answers", .target = &Arguments::noAnswers, .help = CORE_TEXT("core", "Leave the answers out of the handout")},
         {"exercise", "N", &Arguments::exercise,
          CORE_TEXT("core", "With --output, write a partition with one fault, which N selects")},
         {.name = "answer", .target = &Arguments::answer, .help = CORE_TEXT("core", "Show the answer to that exercise")},

@@ -130,8 +130,8 @@ const CheckRow kEvidenceRows[] = {
                                 "offset, and logs \"Corrupt index found\"."),
               kEvidenceSection},
      .text = {.message = {CORE_TEXT(
-                  "core", "Kafka 2.2 and older log \"Corrupt index found\" for {dir}, but that is harmless: the broker "
-                          "was killed, so the index of segment {segment} still ends in preallocated zeros.")},
+                  "core", "Kafka 2.2 and older log a harmless \"Corrupt index found\" for {dir}: after a kill, index "
+                          "{segment} still ends in preallocated zeros.")},
               .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::None, false,

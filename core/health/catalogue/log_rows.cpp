@@ -131,7 +131,7 @@ const CheckRow kLogRows[] = {
               .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
               .fix = kDamageTruncate},
      .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup}},
+                  kDamageTailMaybeRecovered, kLogStopsStartup, {.variant = "gap-follows", .fix = kDamageSalvage}}},
     {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
               CORE_TEXT(
                   "core",

@@ -295,7 +295,17 @@ const CheckRow kReplicaRows[] = {
                         {CORE_TEXT("core",
                                    "Start it while the other brokers are running, so that it fetches from them. If "
                                    "they are stopped, check again first, because the empty broker could be elected."),
-                         "seglens check {inputs}", "", StepSpec::Recheck}}}},
+                         "seglens check {inputs}", "", StepSpec::Recheck}}},
+     .variants = {{.variant = "zookeeper",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core",
+                                     "Check the mount. If the data is gone, start the other brokers first. Start "
+                                     "this one only when each of its partitions has a leader.")},
+                   .consequence = {CORE_TEXT("core", "The log dir of {broker} is empty. If it starts first, it can be "
+                                                     "elected and erase the other replicas.")},
+                   .steps = {{CORE_TEXT("core", "Keep {broker} stopped, and start the other brokers.")},
+                             {CORE_TEXT("core", "Start {broker} only when this command lists no partition."),
+                              "kafka-topics.sh --bootstrap-server HOST:PORT --describe --unavailable-partitions"}}}}},
     {.info = {"replica-behind", Depth::Walk, CORE_TEXT("core", "Replica lags behind"),
               CORE_TEXT("core", "Another broker has newer records of this partition. They are lost if this replica "
                                 "becomes leader before it has caught up."),

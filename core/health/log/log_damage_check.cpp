@@ -267,6 +267,9 @@ void LogDamageCheck::reportZeroTail(RangeFault& fault)
     if (abortsStart) {
         finding.variant("stops-startup");
     }
+    if (losesWithNext(fault)) {
+        finding.variant("gap-follows");
+    }
     context_.report(std::move(finding));
 }
 

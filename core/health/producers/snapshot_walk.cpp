@@ -20,6 +20,8 @@ std::int64_t expiration(const CheckContext& context)
     return std::clamp<std::int64_t>(value, 0, kShortestExpirationMs);
 }
 
+constexpr std::int64_t kDefaultTransactionTimeoutMs = 900'000; // transaction.max.timeout.ms
+
 bool sameBatch(const ProducerEntry& a, const ProducerEntry& b)
 {
     return a.lastSequence == b.lastSequence && a.lastOffset == b.lastOffset && a.offsetDelta == b.offsetDelta;
@@ -92,7 +94,8 @@ bool SnapshotWalk::agrees(const ProducerEntry& stored, const ProducerState::Prod
     }
     const bool noBatch = log.lastOffset == kNoTransaction;
     if (sameBatch(stored, log)) {
-        return stored.timestamp == log.timestamp || stored.timestamp == trace.dataTimestamp ||
+        // The cleaner may have removed the batch's newest record since.
+        return log.lastOffset < context_.partition().cleanerPoint || stored.timestamp == log.timestamp || stored.timestamp == trace.dataTimestamp ||
                (noBatch && stored.timestamp.value == -1);
     }
     // 0.11: the marker is the last batch.
@@ -308,7 +311,9 @@ void SnapshotWalk::checkDataGone()
         const ProducerState::Producer* const producer = replay_.state().find(stored.producerId);
         const bool ended = producer == nullptr ? !replay_.isExact() // may have been
                                                : producer->entry.currentTxnFirstOffset != stored.currentTxnFirstOffset;
-        if (ended) {
+        // While it has records in the log or its producer is active, it is an open transaction like any other.
+        const ProducerEntry& newest = producer == nullptr ? stored : producer->entry;
+        if (ended || newest.lastOffset >= logStart || context_.now() - newest.timestamp < kDefaultTransactionTimeoutMs) {
             continue;
         }
         first = places.empty() ? i : first;

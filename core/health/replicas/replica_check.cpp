@@ -23,6 +23,7 @@ struct ListedLogDir {
     std::shared_ptr<const RootState> root = {}; // null: it cannot be read, or is a single file
     std::vector<std::string> dirs = {};         // sorted
     bool hasUnusedMetadataDir = false;          // as formatting leaves it
+    bool hasQuorumState = false;                // a KRaft node has run on it
 
     bool has(const std::string& dir) const { return std::ranges::binary_search(dirs, dir); }
 };
@@ -38,11 +39,13 @@ ListedLogDir listingOf(const Directory& directory)
     }
     std::ranges::sort(listing.value().partitionDirs);
     ListedLogDir listed{root.value(), std::move(listing.value().partitionDirs)};
-    if (const auto files = listed.dirs == std::vector<std::string>{kClusterMetadataDir}
-                               ? directory.names(kClusterMetadataDir)
-                               : Error{}) {
-        listed.hasUnusedMetadataDir = std::ranges::none_of(
-            files.value(), [](const DirEntry& file) { return parseFileName(file.name).kind == FileKind::Log; });
+    if (const auto files = listed.has(kClusterMetadataDir) ? directory.names(kClusterMetadataDir) : Error{}) {
+        const auto hasFile = [&files](FileKind kind) {
+            return std::ranges::any_of(files.value(),
+                                       [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
+        };
+        listed.hasUnusedMetadataDir = !hasFile(FileKind::Log);
+        listed.hasQuorumState = hasFile(FileKind::QuorumState);
     }
     return listed;
 }
@@ -74,7 +77,49 @@ std::vector<std::string> expectedPartitions(const RootState& root, const Cluster
     return {dirs.begin(), dirs.end()};
 }
 
-AbsentReplicas absentOn(const Broker& broker, const Listings& listings, const ClusterState* cluster)
+/// By node: from the metadata, or without that from the output of kafka-topics.sh --describe in the case.
+std::map<std::int32_t, std::vector<std::string>> assignedPartitions(const Case& subject, const ClusterState* cluster)
+{
+    std::map<std::int32_t, std::vector<std::string>> dirs;
+    const auto add = [&dirs](const std::string& dir, const ClusterPartition& state) {
+        for (const std::int32_t node : state.replicas) {
+            dirs[node].push_back(dir);
+        }
+    };
+    if (cluster == nullptr) {
+        for (const auto& [dir, state] : subject.evidence().partitions) {
+            add(dir, state);
+        }
+        return dirs;
+    }
+    for (const auto& [id, topic] : cluster->topics) {
+        for (const auto& [number, state] : topic.partitions) {
+            add(topic.name + '-' + std::to_string(number), state);
+        }
+    }
+    return dirs;
+}
+
+/// No broker has run on it since it was formatted, although a repair may have restored some of its replicas. A
+/// metadata log with segments and nothing else may also be a metadata.log.dir, or all that was collected.
+bool isUnused(const ListedLogDir& listed, std::int32_t node, const ClusterState* cluster)
+{
+    if (!listed.root->highWatermarks.entries.empty()) {
+        return false;
+    }
+    if (cluster == nullptr || listed.dirs.size() == (listed.hasUnusedMetadataDir ? 1 : 0)) {
+        return cluster != nullptr || listed.dirs.empty() || !listed.has(kClusterMetadataDir);
+    }
+    const std::string* const own = listed.root->meta ? listed.root->meta->find("directory.id") : nullptr;
+    const auto isElsewhere = [own](const AssignedPartition& each) {
+        return !each.directory.empty() && each.directory != *own && each.directory != kUnassignedDirectory &&
+               each.directory != kMigratingDirectory;
+    };
+    return own != nullptr && !listed.hasQuorumState && std::ranges::all_of(cluster->assignedTo(node), isElsewhere);
+}
+
+AbsentReplicas absentOn(const Case& subject, const Broker& broker, const Listings& listings,
+                        const ClusterState* cluster)
 {
     std::map<std::string, std::size_t> absent;
     bool unused = broker.nodeId && !broker.running;
@@ -86,17 +131,41 @@ AbsentReplicas absentOn(const Broker& broker, const Listings& listings, const Cl
         for (const std::string& dir : expectedPartitions(*listed.root, cluster)) {
             absent.emplace(dir, i);
         }
-        // A metadata log with segments and nothing else may be a metadata.log.dir, or all that was collected.
-        unused = unused && listed.root->highWatermarks.entries.empty() &&
-                 listed.dirs.size() == (listed.hasUnusedMetadataDir ? 1 : 0);
+        unused = unused && isUnused(listed, *broker.nodeId, cluster);
     }
-    if (unused && cluster != nullptr) { // it was formatted again
-        for (const AssignedPartition& each : cluster->assignedTo(*broker.nodeId)) {
-            absent.emplace(each.topic + '-' + std::to_string(each.partition), broker.logDirs.front());
+    if (unused) {
+        auto assigned = assignedPartitions(subject, cluster);
+        for (const std::string& dir : assigned[*broker.nodeId]) {
+            absent.emplace(dir, broker.logDirs.front());
         }
     }
     std::erase_if(absent, [&](const auto& each) { return hasPartition(broker, listings, each.first); });
     return {std::move(absent), unused};
+}
+
+/// Its replicas differ only in which batches they have.
+bool agreesInContent(const SurveyedPartition& surveyed)
+{
+    const auto isCleaned = [](const ReplicaState& each) { return each.cleanedTo > Offset{}; };
+    const auto isContradicted = [](const ReplicaFiles& each) {
+        return !each.foreign.empty() || !each.disputed.empty();
+    };
+    return surveyed.files.size() > 1 && std::ranges::none_of(surveyed.partition.replicas, isCleaned) &&
+           std::ranges::none_of(surveyed.files, isContradicted);
+}
+
+/// The earlier survey of a stopped replica without holes, if its log dir is still the same object.
+std::optional<ReplicaState> takeUnchanged(const SurveyedPartition& earlier, ReplicaFiles& replica)
+{
+    for (std::size_t i = 0; i < earlier.files.size(); ++i) {
+        const ReplicaState& state = earlier.partition.replicas[i];
+        if (earlier.files[i].files.directory == replica.files.directory && !state.running && !state.absent &&
+            state.holes.empty()) {
+            replica = earlier.files[i];
+            return state;
+        }
+    }
+    return std::nullopt;
 }
 
 struct ReplicaPlace {
@@ -136,7 +205,7 @@ public:
             if (context_.stopRequested()) {
                 return;
             }
-            SurveyedPartition surveyed = survey(dir, places);
+            SurveyedPartition surveyed = survey(dir, places, options.surveyedBefore);
             report(surveyed, options);
             const auto differs = [](const ReplicaNeeds& needs) {
                 return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt;
@@ -167,7 +236,7 @@ private:
     /// The metadata log counts too if the nodes keep it in a log dir, so that none needs a metadata.log.dir.
     std::map<std::string, std::size_t> absentOf(const Broker& broker) const
     {
-        std::map<std::string, std::size_t> absent = absentOn(broker, listed_, cluster_.get()).logDirs;
+        std::map<std::string, std::size_t> absent = absentOn(case_, broker, listed_, cluster_.get()).logDirs;
         if (cluster_ != nullptr && broker.nodeId && cluster_->quorum.voters.contains(*broker.nodeId) &&
             !hasPartition(broker, listed_, kClusterMetadataDir) && std::ranges::any_of(listed_, [](const auto& each) {
                 return each.second.dirs.size() > 1 && each.second.has(kClusterMetadataDir);
@@ -237,7 +306,8 @@ private:
         }
     }
 
-    SurveyedPartition survey(const std::string& dir, const std::vector<ReplicaPlace>& places) const
+    SurveyedPartition survey(const std::string& dir, const std::vector<ReplicaPlace>& places,
+                             std::span<const SurveyedPartition> before = {}) const
     {
         const Settings settings = settingsOfTopic(brokers_.front()->settings, cluster_.get(),
                                                   parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
@@ -254,7 +324,15 @@ private:
             }
         }
         leaveOutScrubbed(all, read);
-        const SurveyOptions options = surveyOptionsFor(all, settings);
+        SurveyOptions& options = surveyed.options = surveyOptionsFor(all, settings);
+        options.mayBeTiered = isTiered(settings) || !surveyed.partition.assignment;
+        const auto earlier = std::ranges::find_if(before, [&](const SurveyedPartition& each) {
+            return each.partition.name == dir && !options.compacted && agreesInContent(each) &&
+                   listed_.contains(each.partition.replicas.front().place);
+        });
+        if (earlier != before.end()) { // what a restore has added is a copy of the others
+            options.digested = earlier->options.digested;
+        }
         // Of equal donors the first is taken. In a compacted log a missing segment leaves no hole, so size must decide.
         std::vector<std::size_t> order(all.size());
         std::iota(order.begin(), order.end(), std::size_t{0});
@@ -262,7 +340,10 @@ private:
                                  [&](std::size_t i) { return options.compacted ? all[i].files.logBytes() : 0; });
         for (const std::size_t i : order) {
             std::optional<ReplicaState> state =
-                read[i].absent ? stateOfBroker(*all[i].files.root) : surveyReplica(all[i], options, context_);
+                earlier != before.end() ? takeUnchanged(*earlier, all[i]) : std::nullopt;
+            if (!state) {
+                state = read[i].absent ? stateOfBroker(*all[i].files.root) : surveyReplica(all[i], options, context_);
+            }
             if (state) {
                 state->place = read[i].logDir;
                 state->cleanShutdown = cleanShutdownOf(read[i].logDir);
@@ -337,7 +418,7 @@ private:
     /// are suspect and many are not.
     void reportAbsentAlone(const Broker& broker) const
     {
-        std::map<std::string, std::size_t> absent = absentOn(broker, listed_, cluster_.get()).logDirs;
+        std::map<std::string, std::size_t> absent = absentOn(case_, broker, listed_, cluster_.get()).logDirs;
         std::erase_if(absent, [this](const auto& each) {
             return std::ranges::any_of(listed_, [&](const auto& other) { return other.second.has(each.first); });
         });
@@ -373,12 +454,10 @@ private:
     /// Brokers with replicas whose files are nowhere. An empty folder that is named like the log dirs may be theirs.
     void reportUnseenBrokers() const
     {
-        if (cluster_ == nullptr) {
-            return;
-        }
+        const auto assigned = assignedPartitions(case_, cluster_.get());
         std::vector<std::int32_t> unseen;
-        for (const auto& each : cluster_->quorum.brokers) {
-            if (!hasNode(each.first) && !cluster_->assignedTo(each.first).empty()) {
+        for (const auto& each : assigned) {
+            if (!hasNode(each.first) && (cluster_ == nullptr || cluster_->quorum.brokers.contains(each.first))) {
                 unseen.push_back(each.first);
             }
         }
@@ -398,8 +477,9 @@ private:
             return;
         }
         for (std::size_t i = 0; i < unseen.size(); ++i) {
-            sink_(first, emptyLogDirFinding(unseen[i], escapeName(empty[i]), escapeName(brokers_.front()->clusterId),
-                                            std::ssize(cluster_->assignedTo(unseen[i]))));
+            sink_(first, emptyLogDirFinding(unseen[i], escapeName(empty[i]),
+                                            brokers_.front()->kraft ? escapeName(brokers_.front()->clusterId) : "",
+                                            std::ssize(assigned.at(unseen[i]))));
         }
     }
 
@@ -522,7 +602,7 @@ AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const C
     for (const std::size_t i : broker.logDirs) {
         listings[i] = listingOf(*subject.logDirs()[i].directory);
     }
-    return absentOn(broker, listings, cluster);
+    return absentOn(subject, broker, listings, cluster);
 }
 
 } // namespace core

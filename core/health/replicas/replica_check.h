@@ -10,6 +10,7 @@ namespace core {
 struct ReplicaCheckOptions {
     std::set<std::string> kept = {}; // the partitions that are returned even if they are healthy
     bool showsKeys = true;
+    std::span<const SurveyedPartition> surveyedBefore = {};
 };
 
 /// Covers the partitions that have a replica in view; the others of their replicas are read too. Corruption and read

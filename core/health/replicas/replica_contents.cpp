@@ -212,7 +212,9 @@ private:
             return running || (surveyed_.partition.partialCopies && without > 0) ? std::nullopt
                                                                                  : std::optional(keys->first);
         }
-        if (keys->deleted || (!running && !replicas_[with].hasDeletedKeys())) {
+        // A running replica may be about to clean them. One that stopped before the other's tombstones never will.
+        const bool missedTombstones = !replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo;
+        if (keys->deleted || ((!running || missedTombstones) && !replicas_[with].hasDeletedKeys())) {
             replicas_[with].extraKeys = std::move(keys);
         }
         return std::nullopt;

@@ -79,6 +79,14 @@ private:
 
     Offset firstLacked(std::size_t i) const { return lacked(i).empty() ? replicas_[i].end : lacked(i).first(); }
 
+    /// Without log recovery, corrupt bytes stay at the end of the log, and the follower appends behind them. Recovery
+    /// keeps valid batches too, wherever they belong.
+    bool keepsItsTail(std::size_t i) const
+    {
+        const ReplicaState& replica = replicas_[i];
+        return replica.tail.bytes > 0 && !replica.recoveryCut && (replica.cleanShutdown || replica.tail.holdsBatches);
+    }
+
     /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
     bool fetchesWhatItLacks(std::size_t i) const
     {
@@ -190,7 +198,9 @@ private:
         const std::vector<ReplicaHole>& holes = replicas_[i].holes;
         const auto corrupt = std::ranges::find_if(holes, &ReplicaHole::bytes);
         const auto foreign = std::ranges::find_if(holes, &ReplicaHole::foreign);
-        if (firstLacked(i) >= replicas_[i].end || fetchesWhatItLacks(i)) {
+        if (firstLacked(i) >= replicas_[i].end && keepsItsTail(i)) {
+            draft.variant("corrupt").fact("offset", replicas_[i].end);
+        } else if (firstLacked(i) >= replicas_[i].end || fetchesWhatItLacks(i)) {
             draft.severity = Severity::Degraded;
             draft.variant("follower");
         } else if (foreign != holes.end()) {
@@ -480,7 +490,13 @@ Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const s
                            std::int64_t replicas)
 {
     FindingDraft draft = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, {}, "../" + lastName(folder));
-    draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).fact("clusterId", clusterId).plural(replicas);
+    draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).plural(replicas);
+    if (clusterId.empty()) {
+        draft.severity = Severity::Loss;
+        draft.variant("zookeeper");
+    } else {
+        draft.fact("clusterId", clusterId);
+    }
     return std::move(draft).finish();
 }
 

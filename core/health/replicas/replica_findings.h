@@ -42,7 +42,8 @@ private:
     bool refetched_ = false;
 };
 
-/// `folder` would be the log dir of a broker with this many replicas. The names are escaped.
+/// `folder` would be the log dir of a broker with this many replicas. The names are escaped. `clusterId` is what
+/// it must be formatted with, and is empty for a ZooKeeper broker, which starts without that.
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
                            std::int64_t replicas);
 

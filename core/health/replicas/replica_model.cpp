@@ -253,7 +253,9 @@ private:
         const Offset others = firstOffsetOfOthers(target);
         const bool startsEmpty = replica.absent || needs.otherTopic;
         needs.outdated = !startsEmpty && replica.end < others && !needs.divergedAt && !partition_.partialCopies;
-        needs.dropsTail = needs.divergedAt && needs.electable == true && !replica.running &&
+        // Whoever names the copies and accepts a loss wants their history, whether this replica can be elected or not.
+        const bool mustFollow = needs.electable.value_or(partition_.noOtherCopies && target == 0);
+        needs.dropsTail = needs.divergedAt && mustFollow && !replica.running &&
                           *needs.divergedAt < std::min(result_.committed, result_.end);
         if (startsEmpty || needs.outdated) {
             lose(fill(target, {others, result_.end}, replicas_[result_.reference]), {});
@@ -363,6 +365,16 @@ Offset intactUntil(const ReplicaState& replica, Offset offset)
         std::ranges::upper_bound(replica.holes, offset, {}, [](const ReplicaHole& each) { return each.offsets.to; });
     hole = std::find_if(hole, replica.holes.end(), [](const ReplicaHole& each) { return each.offsets.size() > 0; });
     return hole == replica.holes.end() ? replica.end : std::max(hole->offsets.from, offset);
+}
+
+bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica)
+{
+    if (comparison.needs.empty()) {
+        return false;
+    }
+    const ReplicaNeeds& needs = comparison.needs[static_cast<std::size_t>(&replica - partition.replicas.data())];
+    const ReplicaState& reference = partition.replicas[comparison.reference];
+    return !needs.otherTopic && !needs.divergedAt && reference.holes.empty() && reference.end > replica.end;
 }
 
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica)

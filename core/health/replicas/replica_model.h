@@ -121,6 +121,9 @@ std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaSta
 /// The offset up to which `replica` is intact from `offset` on; `offset` itself if it lacks that.
 Offset intactUntil(const ReplicaState& replica, Offset offset);
 
+/// Whether an undamaged replica has the same history and later batches. `replica` is one of the partition's.
+bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica);
+
 /// Whether a repair changes this replica: it is damaged, has deleted keys, or can be elected and lacks records.
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 

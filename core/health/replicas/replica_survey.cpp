@@ -237,10 +237,26 @@ private:
 
     /// Compaction leaves gaps, but keeps the first base offset. Above what it has cleaned, a gap that ends where a
     /// segment starts is a missing file.
-    bool isGapMissing(OffsetSpan gap, Offset segment) const
+    bool isGapMissing(OffsetSpan gap, Offset before, Offset after) const
     {
         return !isCompacted() || gap.from < files_.segments.front().base ||
-               (!state_.running && ((gap.from >= state_.cleanedTo && gap.to == segment) || isIndexed(gap)));
+               (!state_.running && ((gap.from >= state_.cleanedTo && gap.to == after) || isIndexed(gap) ||
+                                    isAnyCutOff(gap, before, after)));
+    }
+
+    /// The time index of a closed segment ends with its newest record, so it shows if the log has lost its end.
+    bool isAnyCutOff(OffsetSpan gap, Offset before, Offset after) const
+    {
+        for (auto segment = std::ranges::lower_bound(files_.segments, before, {}, &Segment::base);
+             segment != files_.segments.end() && segment->base < after; ++segment) {
+            const Result<FileContent> file = segment->timeIndex ? openFile(files_, segment->timeIndex->name) : Error{};
+            const TimeIndexView index = file ? TimeIndexView(file.value(), segment->base) : TimeIndexView();
+            const std::size_t entries = index.entries();
+            if (entries > 0 && index.at(entries - 1).offset >= gap.from && index.at(entries - 1).offset < gap.to) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// An offset index has entries in the gap, but its log is empty or gone.
@@ -269,9 +285,11 @@ private:
     /// Retention also removes the leader epochs of what it deletes, and tiered storage checkpoints the log start.
     Offset firstOffsetItShouldHave() const
     {
-        const bool removed = !state_.running && !state_.epochs.empty() && !files_.logStartCheckpoint &&
-                             files_.root->known && files_.dir != kClusterMetadataDir;
-        return removed ? std::min(state_.epochs.front().startOffset, state_.start) : state_.start;
+        const bool removed = !state_.running && !state_.epochs.empty() &&
+                             !(files_.logStartCheckpoint && options_.mayBeTiered) && files_.root->known &&
+                             files_.dir != kClusterMetadataDir;
+        const Offset logStart = files_.logStartCheckpoint.value_or(Offset{});
+        return removed ? std::min(std::max(state_.epochs.front().startOffset, logStart), state_.start) : state_.start;
     }
 
     void findHoles()
@@ -284,7 +302,7 @@ private:
         const auto reach = [&](const Place& next, Offset offset) {
             const OffsetSpan gap{end, std::max(end, offset)};
             if (const ReplicaHole hole = holeBetween(place, next, gap);
-                hole.bytes > 0 || (gap.size() > 0 && isGapMissing(gap, next.first))) {
+                hole.bytes > 0 || (gap.size() > 0 && isGapMissing(gap, place.first, next.first))) {
                 state_.holes.push_back(hole);
             }
             place = next;

@@ -37,16 +37,18 @@ struct ReplicaFiles {
     OffsetSet disputed = {};               // another replica has other batches there, and nothing decides
 };
 
+struct SurveyOptions {
+    bool compacted = false;
+    bool mayBeTiered = true; // then its first segment can begin after its log start
+    Offset cleanedTo = {};   // the furthest of all replicas: a follower copies the gaps of its leader
+    OffsetSpan digested = {};
+};
+
 struct SurveyedPartition {
     PartitionReplicas partition = {};
     std::vector<ReplicaFiles> files = {}; // by replica
     ReplicaComparison comparison = {};
-};
-
-struct SurveyOptions {
-    bool compacted = false;
-    Offset cleanedTo = {}; // the furthest of all replicas: a follower copies the gaps of its leader
-    OffsetSpan digested = {};
+    SurveyOptions options = {};
 };
 
 /// The partition dir `dir` of a log dir that does not have it.

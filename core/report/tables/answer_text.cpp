@@ -199,15 +199,9 @@ private:
         if (layout_.findingsListed || notes_.size() + normal == 0) {
             return {};
         }
-        const TextArg notes = counted(notes_.size(), CORE_TEXT("core", "%1 note"), CORE_TEXT("core", "%1 notes"));
-        const TextArg states =
-            counted(normal, CORE_TEXT("core", "%1 normal state"), CORE_TEXT("core", "%1 normal states"));
-        const TextArg both = arg::text(sentence(CORE_TEXT("core", "%1, %2"), {notes, states}));
-        return say(notes_.size() + normal == 1 ? CORE_TEXT("core", "%1: --verbose lists it.")
-                                               : CORE_TEXT("core", "%1: --verbose lists them."),
-                   {normal == 0      ? notes
-                    : notes_.empty() ? states
-                                     : both});
+        return say({{CORE_TEXT_N("core", "Add --verbose for %n minor details."), "Add --verbose for %n minor detail."},
+                    {},
+                    static_cast<std::int64_t>(notes_.size() + normal)});
     }
 
     const Finding& causeOf(const CaseIncident& incident) const { return assessment_.findings[incident.first.cause]; }
@@ -280,7 +274,7 @@ private:
     {
         std::string text = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
         if (shownNotes > 0) { // a reader would stop at the all-clear
-            text = spacedAfter(text, say(CORE_TEXT("core", "The following may still explain what you see.")));
+            text = spacedAfter(text, say(CORE_TEXT("core", "But the following may explain what you see.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
         }
         if (verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty()) {
@@ -516,8 +510,8 @@ private:
         }
         out.push_back(
             {say(problems_.size() - first == 1
-                     ? CORE_TEXT("core", "%1 problem is not described here: --limit %2 lists all.")
-                     : CORE_TEXT("core", "%1 problems are not described here: --limit %2 lists all."),
+                     ? CORE_TEXT("core", "Add --limit %2 to see the details of %1 more problem.")
+                     : CORE_TEXT("core", "Add --limit %2 to see the details of %1 more problems."),
                  {arg::count(static_cast<std::int64_t>(problems_.size() - first)), arg::number(std::ssize(problems_))}),
              Tone::Dim});
         return out;

@@ -81,7 +81,7 @@ void TestHealthLeaderEpochs::epochsFallBack()
     QCOMPARE(finding.count, std::uint64_t{1});
     QCOMPARE(finding.segment->value, std::int64_t{20});
     QCOMPARE(text(english(finding.sentence)),
-             text("The leader epoch decreases in segment 20 at offset 20: epoch 3 follows epoch 5 (offset 15)."));
+             text("The leader epoch decreases in segment 20 at offset 20: from 5 at offset 15 to 3."));
     // A single odd epoch between two neighbours is a damaged header.
     Epochs flipped({2, 2, 2, 2, 2, 2});
     patch32(flipped.files.at(flipped.partition.path(0, ".log")), 12 + 0, 2);

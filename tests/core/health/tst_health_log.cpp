@@ -494,7 +494,7 @@ void TestHealthLog::wrongName()
     QCOMPARE(text(result.serious()), text("log-wrong-segment-name:fatal"));
     QCOMPARE(result.findings[0].effect, BrokerEffect::WillNotStart);
     QCOMPARE(text(evidence(result.findings[0], "firstOffset")), text("40"));
-    QVERIFY(english(result.findings[0].broker).ends_with("but its records start at offset 40."));
+    QVERIFY(english(result.findings[0].sentence).ends_with("but its records start at offset 40."));
     core::CheckOptions clean;
     clean.cleanStart = true;
     QCOMPARE(text(run(logs, clean).serious()), text("log-wrong-segment-name:loss"));

@@ -155,7 +155,7 @@ void TestHealthOffsets::wrapperOverlapsTheBatchBefore()
     QCOMPARE(text(checked(partition.files(), kDir).serious()), text(""));
     const Checked result = checked(partition.files(), kDir, decoding());
     QCOMPARE(text(result.serious()), text("batch-offset-backwards:loss"));
-    QVERIFY(english(result.findings[0].sentence).ends_with("base offset 7 follows offset 9."));
+    QVERIFY(english(result.findings[0].sentence).ends_with("at offset 7, after offset 9 was already written."));
 }
 
 void TestHealthOffsets::batchBelowTheBase()

@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(at(commit(61)).only(beyond).severity, Severity::Info); // this may be a lagging follower
         QCOMPARE(at(commit(61, kStart - kDay)).only(beyond).severity, Severity::Degraded);
         QVERIFY(!at(commit(20)).has("group-offset-below-start"));
-        QVERIFY(says(at(commit(5)), "group-offset-below-start", "offsets 5 to 19"));
+        QVERIFY(says(at(commit(5)), "group-offset-below-start", "Offsets 5 to 19"));
         const auto behind = at(commit(5));
         QCOMPARE(behind.verdict().action.advice, core::Advice::Review);
         QVERIFY(behind.verdict().action.explanation == behind.only("group-offset-below-start").repair.how);

@@ -122,7 +122,7 @@ void TestHealthVerdict::unreadDataIsNotHealthy()
     const auto healthy = core::memoryDirectory(files);
     QCOMPARE(verdictOn(healthy).problem.rating, core::Rating::Healthy);
     QCOMPARE(verdictOn(healthy).startup.rating, core::Rating::Healthy);
-    QVERIFY(english(verdictOn(healthy).notChecked.at(0)).starts_with("Records were not decoded"));
+    QVERIFY(english(verdictOn(healthy).notChecked.at(0)).ends_with("Records were not decoded."));
     const auto gaps = verdictOn(healthy, {.depth = core::Depth::Decode}).notChecked;
     QVERIFY(gaps.size() == 1 && english(gaps[0]).starts_with("The metadata log was not read"));
 

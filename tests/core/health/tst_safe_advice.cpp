@@ -97,10 +97,10 @@ void TestSafeAdvice::coordinatorDecides_data()
     QTest::newRow("PrepareAbort") << coordinatorLog(7, 4, 60'000, 3, 0) << false << "ABORT marker";
     QTest::newRow("CompleteAbort") << coordinatorLog(7, 4, 60'000, 5, 0) << true << "will not end it";
     QTest::newRow("other partition") << coordinatorLog(7, 3, 60'000, 1, 1) << true << "will not end it";
-    QTest::newRow("stale replica") << coordinatorLog(7, 2, 60'000, 4, 0) << true << "not known";
+    QTest::newRow("stale replica") << coordinatorLog(7, 2, 60'000, 4, 0) << true << "may or may not";
     FileMap corrupt = coordinatorLog(7, 3, 60'000, 4, 0);
     test::flipBit(corrupt.at("__transaction_state-0/00000000000000000000.log"), 30);
-    QTest::newRow("corrupt") << corrupt << true << "not known";
+    QTest::newRow("corrupt") << corrupt << true << "may or may not";
 }
 
 void TestSafeAdvice::coordinatorDecides()
@@ -129,7 +129,7 @@ void TestSafeAdvice::missingProducerCountsOnlyInACompleteTopic()
     };
     QVERIFY(mentions(broker(), QStringLiteral("will not end it")));
     cluster->topics["id"].partitions[1] = {};
-    QVERIFY(mentions(broker(), QStringLiteral("not known")));
+    QVERIFY(mentions(broker(), QStringLiteral("may or may not")));
 }
 
 // Kafka 4.4.0 rolled this transaction back ten seconds after it started on these files.

@@ -156,7 +156,7 @@ void TestCompare::oneBeginsLater()
     firstLog(shorter).resize(batchAt(whole, 8));
     result = compared(later, shorter);
     QCOMPARE(*result.keep, CopySide::A);
-    QVERIFY(wordsOf(result).find("The records of B before offset 20") != std::string::npos);
+    QVERIFY(wordsOf(result).find("Only B has those before offset 20") != std::string::npos);
 }
 
 PartitionBuilder parted(std::int32_t epoch, std::size_t valueBytes, int batches)

@@ -63,7 +63,7 @@ private Q_SLOTS:
     void tableForPeople();
     void columnsThatNobodyUsesAreLeftOut();
     void rowsAsJson();
-    void wideCharactersCountOnce();
+    void widthsAreInTerminalCells();
     void documents();
     void aReaderThatHasGone();
     void textInOrder();
@@ -261,10 +261,11 @@ void TestReportText::rowsAsJson()
     QCOMPARE(out, std::string("{\"name\":\"a\\\"\",\"size\":-1,\"inside\":true}\n"));
 }
 
-void TestReportText::wideCharactersCountOnce()
+void TestReportText::widthsAreInTerminalCells()
 {
     QCOMPARE(shownWidth("größe"), std::size_t{5});
-    QCOMPARE(shownWidth("📦"), std::size_t{1});
+    QCOMPARE(shownWidth("📦"), std::size_t{2});
+    QCOMPARE(shownWidth("偏移量 7"), std::size_t{8});
 }
 
 void TestReportText::documents()

@@ -232,7 +232,7 @@ void TestSegmentLookup::stepsTellTheWay()
     const std::vector<LookupStep>& steps = result.value().steps;
     QCOMPARE(steps.size(), std::size_t{4});
     QCOMPARE(steps[0].kind, LookupStep::Kind::Segment);
-    QCOMPARE(english(steps[0].text), std::string("Segment 900 has the largest base offset at or below offset 1000."));
+    QCOMPARE(english(steps[0].text), std::string("Offset 1000 belongs to segment 900."));
     QCOMPARE(steps[1].kind, LookupStep::Kind::OffsetIndex);
     const LookupStep::Slot& last = steps[1].slots.back();
     QVERIFY(steps[1].taken && !steps[1].slots.empty());
@@ -384,7 +384,7 @@ void TestSegmentLookup::aMissingTimeIndexMakesTheFileTimeCount()
     partition.segments[0].log.mtimeMs = 1'800'000'000'000;
     const Result<LookupResult> again = findTimestamp(partition, {1'700'000'000'500}, test::withThreads(1));
     QCOMPARE(again.value().broker->offset.value, 50);
-    QVERIFY(english(again.value().steps.front().text).starts_with("The time index of segment 0 has no timestamp"));
+    QVERIFY(english(again.value().steps.front().text).find("Its time index has no timestamp") != std::string::npos);
 }
 
 void TestSegmentLookup::theBrokersWayAloneReadsNoMore()

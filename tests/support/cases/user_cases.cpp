@@ -169,7 +169,7 @@ UserCase offsetsGoBack()
             at(kStart),
             "batch-offset-backwards",
             "loss",
-            "base offset 5 follows offset 14",
+            "starts at offset 5, after offset 14 was already written",
             log(0)};
 }
 
