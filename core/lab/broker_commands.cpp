@@ -283,9 +283,45 @@ void doRetain(LabCall& call)
     }
 }
 
+/// The cleaner has written its first new segment under this suffix when the broker is killed.
+void interruptCleaning(LabCall& call, const LabLog& log, bool force, const std::string& suffix)
+{
+    LabFiles finished = call.files;
+    std::vector<Text> said;
+    LabLog(log).clean({finished, said, call.run}, force);
+    const std::vector<Offset> bases = log.bases(call.files);
+    const auto pathOf = [&](const char* kind) { return joinPath(log.dir(), segmentFileName(bases.front(), kind)); };
+    if (bases.empty() || !finished.exists(pathOf(".log")) ||
+        finished.all().at(pathOf(".log")).head == call.files.all().at(pathOf(".log")).head) {
+        call.lines.insert(call.lines.end(), said.begin(), said.end());
+        return;
+    }
+    for (const char* const kind : kSegmentSuffixes) {
+        if (finished.exists(pathOf(kind))) {
+            call.files.replace(pathOf(kind) + suffix, finished.read(pathOf(kind)).bytes());
+        }
+    }
+    call.say(CORE_TEXT("core", "The cleaner wrote %1 and its indexes."), {arg::path(pathOf(".log") + suffix)});
+}
+
+void doKill(LabCall& call)
+{
+    call.say(CORE_TEXT("core", "The broker was killed and left no clean shutdown file."));
+    if (const std::optional<std::string> bytes = call.words.option("--torn")) {
+        call.broker.tearLastBatch(call, *bytes);
+    }
+    call.broker.kill();
+}
+
 void doClean(LabCall& call)
 {
     const bool force = call.words.flag("--force");
+    if (const std::optional<std::string> stage = call.words.option("--kill")) {
+        labChoice(*stage, "cleaned|swap");
+        interruptCleaning(call, call.log(), force, "." + *stage);
+        doKill(call);
+        return;
+    }
     const std::vector<LabLog*> logs = call.logs();
     for (LabLog* const log : logs) {
         if (logs.size() > 1) {
@@ -352,15 +388,6 @@ void doStop(LabCall& call)
         "core", "Clean shutdown: the broker flushed its logs, trimmed the indexes and wrote .kafka_cleanshutdown."));
 }
 
-void doKill(LabCall& call)
-{
-    call.say(CORE_TEXT("core", "The broker was killed and left no clean shutdown file."));
-    if (const std::optional<std::string> bytes = call.words.option("--torn")) {
-        call.broker.tearLastBatch(call, *bytes);
-    }
-    call.broker.kill();
-}
-
 Text startupStep(const StartAction& action)
 {
     const ActionText text = actionText(action);
@@ -372,16 +399,22 @@ Text startupStep(const StartAction& action)
 
 std::vector<Text> startupSteps(const StartPrediction& startup)
 {
-    std::vector<Text> steps = {
-        sentence(startup.clean ? CORE_TEXT("core", "Kafka %1 finds the clean shutdown file and skips log recovery.")
-                               : CORE_TEXT("core", "Kafka %1 finds no clean shutdown file and verifies every batch "
-                                                   "from the segment with the recovery point on."),
-                 {arg::name(releaseText(startup.release))})};
+    std::vector<Text> steps;
+    bool recovers = false;
     for (const PartitionStart& partition : startup.partitions) {
         for (const StartAction& action : partition.actions) {
             steps.push_back(startupStep(action));
+            recovers = recovers || action.op == StartOp::RebuildIndexes;
         }
     }
+    steps.insert(steps.begin(),
+                 sentence(!startup.clean ? CORE_TEXT("core", "Kafka %1 finds no clean shutdown file and verifies every "
+                                                             "batch from the segment with the recovery point on.")
+                          : recovers
+                              ? CORE_TEXT("core", "Kafka %1 finds the clean shutdown file, but still runs log "
+                                                  "recovery on each segment that has no usable index.")
+                              : CORE_TEXT("core", "Kafka %1 finds the clean shutdown file and skips log recovery."),
+                          {arg::name(releaseText(startup.release))}));
     return steps;
 }
 
@@ -454,7 +487,7 @@ std::span<const LabCommand> labBrokerCommands()
         {"commit PRODUCER", Kind::Online, doEnd<ControlType::Commit>},
         {"abort PRODUCER", Kind::Online, doEnd<ControlType::Abort>},
         {"retain [TOPIC]", Kind::Online, doRetain},
-        {"clean [TOPIC] [--force]", Kind::Online, doClean},
+        {"clean [TOPIC] [--force] [--kill cleaned|swap]", Kind::Online, doClean},
         {"flush [TOPIC]", Kind::Online, doCheckpoint<true>},
         {"checkpoint", Kind::Online, doCheckpoint<false>},
         {"delete-records TOPIC OFFSET", Kind::Online, doDeleteRecords},

@@ -1,5 +1,6 @@
 #include "core/lab/exercise.h"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 
@@ -11,75 +12,242 @@ namespace core {
 
 namespace {
 
-struct ExerciseFault {
-    const char* choice;
-    const char* damage; // {0} is a closed segment, {1} a position in it, {2} the start of that batch
-    const char* answer; // %1 is that segment, %2 the offset of that batch
+enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
+constexpr std::array kFaultKinds = {
+    CORE_TEXT("core", "A bit has flipped in a record"),
+    CORE_TEXT("core", "A part of a log is overwritten with zeros"),
+    CORE_TEXT("core", "All files of a segment are gone"),
+    CORE_TEXT("core", "The last batch is incomplete"),
+    CORE_TEXT("core", "An offset index is corrupt"),
+    CORE_TEXT("core", "A time index is incomplete"),
+    CORE_TEXT("core", "A transaction has no marker"),
+    CORE_TEXT("core", "A file has an invalid name"),
+    CORE_TEXT("core", "A log has lost whole batches at its end"),
 };
 
-constexpr std::array<ExerciseFault, 6> kExerciseFaults = {{
-    {CORE_TEXT("core", "A bit has flipped in a record"), "stop\nflip orders/{0}.log {1}.2",
-     CORE_TEXT("core", "One bit has flipped in the record at offset %2, in segment %1. The CRC of its batch no longer "
-                       "matches, so consumers stop there. Restore the batch from another replica.")},
-    {CORE_TEXT("core", "A part of a log is overwritten with zeros"), "stop\nzero orders/{0}.log {2} 100",
+enum class FaultEffect : std::uint8_t { Stops, Skips, Waits, NoStart, IfLeader, Recovered };
+constexpr std::array kFaultEffects = {
+    CORE_TEXT("core", "Consumers stop there with an error"),
+    CORE_TEXT("core", "Consumers can miss records without any error"),
+    CORE_TEXT("core", "Only read_committed consumers wait there"),
+    CORE_TEXT("core", "The broker does not start"),
+    CORE_TEXT("core", "No harm, unless another broker becomes the leader"),
+    CORE_TEXT("core", "No harm: no acknowledged record is affected"),
+};
+
+/// Which places the second question offers.
+enum class FaultPlaces : std::uint8_t { Batch, Segment, Entry, Tail, Transaction, Replica };
+
+struct ExerciseFault {
+    FaultKind kind;
+    FaultPlaces places;
+    FaultEffect effect;
+    const char* damage;   // lab commands with the named arguments of ExerciseMaker::script()
+    const char* solution; // %1 is the segment, %2 the offset, %3 the broker
+};
+
+constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
+    {FaultKind::Flip, FaultPlaces::Batch, FaultEffect::Stops, "flip orders/{segment}.log {key}.2",
+     CORE_TEXT("core", "One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so "
+                       "consumers stop there. Restore the batch from another replica.")},
+    {FaultKind::Zeros, FaultPlaces::Batch, FaultEffect::Stops, "zero orders/{segment}.log {batch} 100",
      CORE_TEXT("core",
                "Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, but "
                "the broker cannot read past the zeros. Restore the batch from another replica.")},
-    {CORE_TEXT("core", "A segment is missing"), "stop\nremove orders/*0{0}.*",
+    {FaultKind::Segment, FaultPlaces::Segment, FaultEffect::Skips, "remove orders/*0{segment}.*",
      CORE_TEXT("core", "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip "
                        "its records. Restore the segment from another replica.")},
-    {CORE_TEXT("core", "The last batch is incomplete"), "checkpoint\nkill --torn 70",
+    {FaultKind::Torn, FaultPlaces::Tail, FaultEffect::Recovered, "kill --torn 70",
      CORE_TEXT("core", "The broker was killed during its last write. That batch was never acknowledged, and log "
                        "recovery removes it at the next startup.")},
-    {CORE_TEXT("core", "An offset index is corrupt"), "stop\nflip orders/{0}.index 14.2",
-     CORE_TEXT("core", "The second entry of the offset index of segment %1 points beyond the end of the log, so "
-                       "consumers can skip records. Rebuilding the index loses nothing.")},
-    {CORE_TEXT("core", "A time index is incomplete"), "stop\ncut orders/{0}.timeindex -5",
-     CORE_TEXT("core", "The time index of segment %1 ends in the middle of an entry. Rebuilding it loses nothing.")},
+    {FaultKind::Index, FaultPlaces::Entry, FaultEffect::Skips, "flip orders/{segment}.index {entry}.2",
+     CORE_TEXT("core", "The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for "
+                       "this offset gets the next segment instead. Rebuilding the index loses nothing.")},
+    {FaultKind::TimeIndex, FaultPlaces::Segment, FaultEffect::Skips, "cut orders/{segment}.timeindex -5",
+     CORE_TEXT("core", "The time index of segment %1 ends in the middle of its last entry. The segment looks older "
+                       "than it is, so a lookup by time can skip its last records. Rebuilding the index loses "
+                       "nothing.")},
+    {FaultKind::Open, FaultPlaces::Transaction, FaultEffect::Waits, "",
+     CORE_TEXT("core", "The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last "
+                       "stable offset stays at %2, and read_committed consumers wait there. Abort it with "
+                       "kafka-transactions.sh.")},
+    {FaultKind::Name, FaultPlaces::Segment, FaultEffect::NoStart, "rename orders/{segment}.log {segment:020}-old.log",
+     CORE_TEXT("core", "Someone renamed the .log file of segment %1. The broker reads the name of every .log file as "
+                       "a number, fails on this one and does not start. Give the file its name back.")},
+    {FaultKind::Flip, FaultPlaces::Replica, FaultEffect::IfLeader, "flip orders/0.log {key}.2 --broker {broker}",
+     CORE_TEXT("core", "On broker %3, one bit has flipped in the key at offset %2. Replication never compares old "
+                       "batches, so consumers stop there only once this broker is the leader. Restore the batch "
+                       "from another replica.")},
+    {FaultKind::Short, FaultPlaces::Replica, FaultEffect::IfLeader, "cut orders/0.log {batch} --broker {broker}",
+     CORE_TEXT("core", "Broker %3 has lost the committed records from offset %2 on. As a follower it fetches them "
+                       "again. If it became the leader first, the others would truncate them too. Start broker 1 "
+                       "first.")},
 }};
+
+struct FaultPlace {
+    std::int64_t offset = 0;
+    int broker = 1;
+
+    std::int64_t segment() const { return offset / 10 * 10; }
+};
+
+class ExerciseMaker {
+public:
+    ExerciseMaker(std::uint64_t seed, std::string_view language)
+        : seed_(seed)
+        , state_(seed)
+        , language_(reportLanguage(language))
+        // Each run of ten numbers has every fault once.
+        , fault_(kExerciseFaults.at((seed % kExerciseFaults.size() * 3 + mixed(seed / kExerciseFaults.size()) % 97) %
+                                    kExerciseFaults.size()))
+        , records_(33 + static_cast<std::int64_t>(draw(3)))
+    {
+    }
+
+    Lesson make()
+    {
+        LessonStep where{.title = say(CORE_TEXT("core", "The place")),
+                         .question = say(CORE_TEXT("core", "Where is it?"))};
+        const std::vector<FaultPlace> all = places();
+        where.answer = fault_.places == FaultPlaces::Tail      ? all.size() - 1
+                       : fault_.places == FaultPlaces::Segment ? 1 + draw(2)
+                                                               : draw(all.size());
+        place_ = all.at(*where.answer);
+        for (const FaultPlace& each : all) {
+            where.choices.push_back(say(fault_.places == FaultPlaces::Segment ? CORE_TEXT("core", "In segment %1")
+                                        : fault_.places == FaultPlaces::Replica
+                                            ? CORE_TEXT("core", "On broker %3, at offset %2")
+                                            : CORE_TEXT("core", "At offset %2"),
+                                        argsOf(each)));
+        }
+
+        LessonStep what = question(CORE_TEXT("core", "The fault"), CORE_TEXT("core", "What is wrong?"), kFaultKinds,
+                                   static_cast<std::size_t>(fault_.kind));
+        what.introduction = say(
+            isReplicated() ? CORE_TEXT("core", "The three replicas of orders-0 have exactly one fault. Broker 1 "
+                                               "was the leader, and all records were committed.")
+                           : CORE_TEXT("core", "The partition orders-0 has exactly one fault. Each record was "
+                                               "written in its own batch of 100 bytes, with its offset in the key."));
+        what.commands = script(scene() + fault_.damage);
+        what.prepared = what.commands.size();
+
+        LessonStep effect = question(CORE_TEXT("core", "The effect"),
+                                     CORE_TEXT("core", "What happens if Kafka is started on these files?"),
+                                     kFaultEffects, static_cast<std::size_t>(fault_.effect));
+        // Doing the damage again makes the diagram mark it.
+        const std::string damage = fault_.damage;
+        LessonStep solution{.title = say(CORE_TEXT("core", "Solution")),
+                            .commands = script((damage.empty() ? "start" : "undo\n" + damage) + "\ncheck"),
+                            .explanation = say(fault_.solution, argsOf(place_))};
+        return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
+                .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
+                .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution)},
+                .next = fmt::format("{}{}", kExercisePrefix, seed_ < INT64_MAX ? seed_ + 1 : 0),
+                .isExercise = true};
+    }
+
+private:
+    std::size_t draw(std::size_t count) { return (state_ = mixed(state_ + 0x9e3779b97f4a7c15)) % count; }
+    bool isReplicated() const { return fault_.places == FaultPlaces::Replica; }
+    std::string say(const char* english, TextArgs args = {}) const
+    {
+        return language_.text(sentence(english, std::move(args)));
+    }
+
+    static TextArgs argsOf(const FaultPlace& place)
+    {
+        return {arg::offset(place.segment()), arg::offset(place.offset), arg::number(place.broker)};
+    }
+
+    std::vector<FaultPlace> places()
+    {
+        const auto some = static_cast<std::int64_t>(draw(3));
+        switch (fault_.places) {
+        case FaultPlaces::Batch:
+            return {{11 + some}, {15 + some}, {22 + some}, {26 + some}};
+        case FaultPlaces::Segment:
+            return {{0}, {10}, {20}, {30}};
+        case FaultPlaces::Entry:
+            return {{13}, {16}, {23}, {26}};
+        case FaultPlaces::Tail:
+            return {{29}, {records_ - 3}, {records_ - 2}, {records_ - 1}};
+        case FaultPlaces::Transaction:
+            return {{1}, {4}, {7}};
+        case FaultPlaces::Replica:
+            break;
+        }
+        return {{2 + some, 2}, {5 + some, 2}, {2 + some, 3}, {5 + some, 3}};
+    }
+
+    /// Offers the right answer and three others, in the order of the table.
+    LessonStep question(const char* title, const char* text, std::span<const char* const> all, std::size_t right)
+    {
+        constexpr std::size_t kChoices = 4;
+        std::set<std::size_t> offered = {right};
+        while (offered.size() < kChoices) {
+            offered.insert(draw(all.size()));
+        }
+        LessonStep step{.title = say(title), .question = say(text)};
+        for (const std::size_t each : offered) {
+            step.answer = each == right ? step.choices.size() : step.answer;
+            step.choices.push_back(say(all[each]));
+        }
+        return step;
+    }
+
+    /// Every scene on one broker has three transactions, so that their presence gives nothing away.
+    std::string scene()
+    {
+        if (isReplicated()) { // without index entries, because one beyond a shortened log would be a second fault
+            return "brokers 3\ntopic orders segment.bytes=1024 index.interval.bytes=4096 segment.index.bytes=1024\n"
+                   "fill orders 9\nfetch\nstop --broker 3\nstop --broker 2\nstop --broker 1\n";
+        }
+        std::string lines = "topic orders segment.bytes=1024 index.interval.bytes=250 segment.index.bytes=1024\n";
+        lines += "fill orders 1 --producer shop\n";
+        const std::size_t aborted = draw(3);
+        for (std::size_t i = 0; i < 3; ++i) {
+            const char name = static_cast<char>('A' + i);
+            lines += fmt::format("begin {0}\nfill orders 2 --txn {0}\n", name);
+            lines += fault_.kind == FaultKind::Open && std::cmp_equal(place_.offset, 1 + 3 * i)
+                         ? "fill orders 1 --producer shop\n"
+                         : fmt::format("{} {}\n", i == aborted ? "abort" : "commit", name);
+        }
+        return lines + fmt::format("fill orders {} --producer shop\n{}\n", records_ - 10,
+                                   fault_.kind == FaultKind::Torn ? "checkpoint" : "stop");
+    }
+
+    std::vector<LessonCommand> script(const std::string& pattern) const
+    {
+        constexpr std::int64_t kBatchBytes = 100;
+        constexpr std::int64_t kKeyPos = 66;
+        const std::int64_t batch = place_.offset - place_.segment();
+        // Every third batch has an index entry of eight bytes; the seventh holds 256s of the position.
+        const std::string text =
+            fmt::format(fmt::runtime(pattern), fmt::arg("segment", place_.segment()), fmt::arg("broker", place_.broker),
+                        fmt::arg("batch", batch * kBatchBytes), fmt::arg("key", batch * kBatchBytes + kKeyPos),
+                        fmt::arg("entry", (batch / 3 - 1) * 8 + 6));
+        std::vector<LessonCommand> commands;
+        for (const std::string_view line : piecesOf(text, "\n")) {
+            if (!line.empty()) {
+                commands.push_back({static_cast<int>(commands.size()) + 1, std::string(line)});
+            }
+        }
+        return commands;
+    }
+
+    std::uint64_t seed_;
+    std::uint64_t state_;
+    ReportLanguage language_;
+    ExerciseFault fault_;
+    std::int64_t records_;
+    FaultPlace place_;
+};
 
 } // namespace
 
 Lesson exerciseLesson(std::uint64_t seed, std::string_view language)
 {
-    constexpr std::uint64_t kBatchBytes = 100;
-    std::uint64_t state = seed;
-    const auto draw = [&](std::uint64_t count) { return (state = mixed(state + 0x9e3779b97f4a7c15)) % count; };
-    // Each run of six numbers has every fault once.
-    const std::size_t fault =
-        (seed % kExerciseFaults.size() + mixed(seed / kExerciseFaults.size()) % kExerciseFaults.size()) %
-        kExerciseFaults.size();
-    const std::uint64_t segment = 10 + 10 * draw(2);
-    const std::uint64_t batch = 1 + draw(8);
-    const std::uint64_t position = batch * kBatchBytes + 72 + draw(20);
-    const std::uint64_t records = 32 + 3 * draw(2);
-    const auto say = [text = reportLanguage(language).text](const char* english, TextArgs args = {}) {
-        return text(sentence(english, std::move(args)));
-    };
-
-    LessonStep step{
-        .title = say(CORE_TEXT("core", "Find the fault")),
-        .introduction = say(CORE_TEXT("core", "This stopped broker has one partition, orders-0, with exactly one "
-                                              "fault. Examine its files, batches and indexes.")),
-        .question = say(CORE_TEXT("core", "What is wrong, where is it, and what does it mean for consumers?")),
-        .answer = fault,
-        .explanation = say(kExerciseFaults[fault].answer, {arg::offset(static_cast<std::int64_t>(segment)),
-                                                           arg::offset(static_cast<std::int64_t>(segment + batch))})};
-    for (const ExerciseFault& each : kExerciseFaults) {
-        step.choices.push_back(say(each.choice));
-    }
-    const std::string script = fmt::format(
-        "topic orders segment.bytes=1024 index.interval.bytes=250 segment.index.bytes=1024\nfill orders {} --producer "
-        "shop\n{}\ncheck",
-        records, fmt::format(fmt::runtime(kExerciseFaults[fault].damage), segment, position, batch * kBatchBytes));
-    for (const std::string_view line : piecesOf(script, "\n")) {
-        step.commands.push_back({static_cast<int>(step.commands.size()) + 1, std::string(line)});
-    }
-    step.prepared = step.commands.size() - 1;
-    return {.file = fmt::format("{}{}", kExercisePrefix, seed),
-            .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed))}),
-            .steps = {std::move(step)},
-            .isExercise = true};
+    return ExerciseMaker(seed, language).make();
 }
 
 } // namespace core

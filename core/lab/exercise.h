@@ -1,5 +1,5 @@
 #pragma once
-// An exercise: a partition with one fault, which a number selects, as a lesson of one question.
+// An exercise: a partition with one fault, which a number selects, as a lesson of three questions and a solution.
 
 #include "core/lab/lesson.h"
 
@@ -7,7 +7,7 @@ namespace core {
 
 inline constexpr std::string_view kExercisePrefix = "exercise:";
 
-/// The same seed gives the same files everywhere. The step's prepared commands make them.
+/// The same seed gives the same files everywhere. The first step's commands make them.
 Lesson exerciseLesson(std::uint64_t seed, std::string_view language);
 
 } // namespace core

@@ -4,9 +4,12 @@
 #include <fmt/format.h>
 
 #include "core/base/pieces.h"
+#include "core/lab/lab_excerpt.h"
 #include "core/lab/lab_frame.h"
 #include "core/lab/lab_words.h"
+#include "core/report/text/field_colours.h"
 #include "core/report/ticket/markup.h"
+#include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_language.h"
 
 namespace core {
@@ -24,6 +27,8 @@ figure{margin:1rem 0;font-size:12px;break-inside:avoid}figure p{margin:.3rem 0}
 .flags span{color:#0b5cad;font-weight:600;border-left:2px solid;padding:0 4px}
 .flags .end{transform:translateX(-100%);border-left:0;border-right:2px solid}
 .cell{border:1px solid #8c9bab;border-radius:4px;background:#e6edf5;text-align:center;overflow:hidden}
+.cell b{display:block}.group{color:#fff}p .group{border-radius:4px;padding:0 6px;margin-right:4px}
+.bytes{font:13px/1.4 monospace;border-collapse:collapse;white-space:pre}.bytes td{padding:0 6px}
 p .cell{padding:0 4px;margin-left:2px}.special{border-style:dashed}
 .changed{border-color:#0a7565;background:#dcf5ef}.corrupt{border-color:#7a3fb8;background:#f0e4fb}
 .removed,.missed{border:1px dashed #b4480b;background:#fdeee2}.removed b,.aborted b{text-decoration:line-through}
@@ -94,21 +99,26 @@ public:
                             language_.code, htmlEscaped(lesson.title), kHandoutStyle, proseHtml(lesson.summary));
     }
 
-    void add(const LessonStep& step, std::size_t number, const PlayedStep& played)
+    void add(const LessonStep& step, std::size_t number, const PlayedStep& played, HandoutAnswers answers)
     {
         html_ += fmt::format("<h2>{}. {}</h2>\n{}", number, htmlEscaped(step.title), proseHtml(step.introduction));
         if (played.asked) {
             addTranscript(*played.asked);
+            if (step.prepared > 0 && (answers == HandoutAnswers::Without || step.prepared == step.commands.size())) {
+                addPictures(*played.asked);
+            }
             html_ += proseHtml(step.question) + "<ol type=\"A\">";
             for (const std::string& choice : step.choices) {
                 html_ += "<li>" + htmlEscaped(choice) + "</li>";
             }
             html_ += "</ol>\n";
+            if (answers == HandoutAnswers::Without) {
+                return;
+            }
         }
         addTranscript(played.done);
-        if (!step.isOnlyText()) {
-            addDiagram(played.done.diagram);
-            addBytes(played.done);
+        if (step.commands.size() > step.prepared) {
+            addPictures(played.done);
         }
         if (step.answer) {
             html_ += "<p><b>" +
@@ -139,22 +149,48 @@ private:
         html_ += lines.empty() ? "" : "<pre>" + lines + "</pre>\n";
     }
 
-    /// The bytes that a `show bytes` points at.
-    void addBytes(const LabFrame& frame)
+    void addDensityChart(const LabLog& log, const LabFiles& files)
     {
-        constexpr std::uint64_t kMostBytes = 128;
-        if (frame.focus.view != "bytes" || frame.focus.length == 0) {
+        const PartitionDir partition = log.partition(files);
+        std::vector<SegmentGlance> glances;
+        glances.reserve(partition.segments.size());
+        for (const Segment& segment : partition.segments) {
+            glances.push_back(glanceSegment(partition, segment));
+        }
+        ReportIndexes indexes{.health = indexHealth(partition, glances, glanceLogEnd(partition), {}),
+                              .interval = log.settings.indexIntervalBytes};
+        if (const auto& rows = indexes.health.segments; !rows.empty() && rows.back().end > rows.front().base) {
+            readIndexPicture(indexes, partition, kMaxLabFileBytes, {});
+            html_ += "<figure>" + indexChartSvg(indexes, language_) + "</figure>\n";
+        }
+    }
+
+    void addPictures(const LabFrame& frame)
+    {
+        addDiagram(frame.diagram);
+        const bool holdsFiles = !frame.diagram.replicas.empty() && !frame.diagram.replicas.front().segments.empty();
+        if (frame.focus.view == "indexes" && !frame.focus.lookup && holdsFiles) {
+            addDensityChart(*frame.lab.focusedLog(), frame.lab.broker().files);
+        }
+        if (frame.focus.view != "bytes") {
             return;
         }
-        const FileContent file = frame.lab.broker().files.read(frame.focus.file);
-        html_ += "<pre>" +
-                 shown(sentence(CORE_TEXT("core", "%1, position %2"),
-                                {arg::path(frame.focus.file), arg::byte(static_cast<std::int64_t>(frame.focus.pos))}));
-        for (std::size_t i = 0;
-             const std::byte each : file.bytes(frame.focus.pos, std::min(frame.focus.length, kMostBytes))) {
-            html_ += fmt::format("{}{:02x}", i++ % 16 == 0 ? '\n' : ' ', static_cast<int>(each));
+        for (const LabExcerpt& excerpt : labExcerpts(frame.lab.broker().files, frame.focus)) {
+            html_ += "<figure><p><b>" + shown(excerpt.title) + "</b></p><table class=\"bytes\">";
+            for (const ExcerptRow& row : excerpt.rows) {
+                html_ += fmt::format("<tr><td>{}</td><td style=\"background:#{:06X}\">{}</td><td>{}</td></tr>", row.pos,
+                                     kFieldColours.at(static_cast<std::size_t>(row.kind)).light, row.hex,
+                                     htmlEscaped(row.meaning));
+            }
+            html_ += "</table></figure>\n";
         }
-        html_ += "</pre>\n";
+    }
+
+    static std::string inGroup(std::optional<std::size_t> group)
+    {
+        return group
+                   ? fmt::format(R"( class="group" style="background:#{:06X}")", kDiagramGroupColours.at(*group).light)
+                   : "";
     }
 
     static std::string classesOf(const DiagramCell& cell)
@@ -176,10 +212,10 @@ private:
         html_ += "<div class=\"strip\">";
         for (const auto part : parts) {
             for (const DiagramCell& cell : part) {
-                html_ +=
-                    fmt::format("<span class=\"{}\" style=\"left:{:.2f}%;width:{:.2f}%\"><b>{}</b><br>{}<br>{}</span>",
-                                classesOf(cell), percent(cell.pos), percent(cell.length), htmlEscaped(cell.label),
-                                shown(cell.detail), cell.note.empty() ? cell.time : shown(cell.note));
+                html_ += fmt::format(
+                    "<span class=\"{}\" style=\"left:{:.2f}%;width:{:.2f}%\"><b{}>{}</b>{}<br>{}</span>",
+                    classesOf(cell), percent(cell.pos), percent(cell.length), inGroup(cell.group),
+                    htmlEscaped(cell.label), shown(cell.detail), cell.note.empty() ? cell.time : shown(cell.note));
             }
         }
         html_ += "</div>\n";
@@ -223,12 +259,8 @@ private:
         if (segment.removedOverlap()) {
             addStrip({segment.removed});
             addStrip({segment.log.cells});
-        } else if (segment.live || !segment.removed.empty()) {
+        } else if (segment.live || !segment.log.cells.empty() || !segment.removed.empty()) {
             addStrip({segment.log.cells, segment.removed});
-        }
-        if (segment.jump) {
-            addFlag(*segment.jump, "↑ " + shown(sentence(CORE_TEXT("core", "reading starts at position %1"),
-                                                         {arg::byte(static_cast<std::int64_t>(*segment.jump))})));
         }
         addFiles(segment.companions, true);
     }
@@ -239,9 +271,15 @@ private:
         for (const DiagramReplica& replica : diagram.replicas) {
             html_ += fmt::format("<figure><p><b>{} {}/</b></p>", shown(replica.role), htmlEscaped(replica.dir));
             std::ranges::for_each(replica.segments, [this](const DiagramSegment& each) { addSegment(each); });
-            addFiles(replica.role.empty() ? std::span<const DiagramFile>() : replica.otherFiles, false);
+            addFiles(replica.otherFiles, false);
+            addFiles(replica.rootFiles, false);
             html_ += "</figure>\n";
         }
+        html_ += "<p>";
+        for (std::size_t group = 0; group < diagram.groups.size(); ++group) {
+            html_ += fmt::format("<small{}>{}</small>", inGroup(group), shown(diagram.groups[group]));
+        }
+        html_ += "</p>\n";
     }
 
     ReportLanguage language_;
@@ -252,17 +290,19 @@ private:
 } // namespace
 
 Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::string_view language,
-                                  const RunContext& context)
+                                  HandoutAnswers answers, const RunContext& context)
 {
     HandoutWriter writer(language);
     writer.begin(lesson);
     Lab lab = start;
-    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+    const bool omitsLast = answers == HandoutAnswers::Without && lesson.steps.size() > 1 &&
+                           (lesson.isExercise || lesson.steps.back().isOnlyText());
+    for (std::size_t i = 0; i < lesson.steps.size() - (omitsLast ? 1 : 0); ++i) {
         const Result<PlayedStep> played = playLessonStep(lab, lesson, i, context);
         if (!played) {
             return played.error();
         }
-        writer.add(lesson.steps[i], i + 1, played.value());
+        writer.add(lesson.steps[i], i + 1, played.value(), answers);
         lab = played.value().done.lab;
     }
     return std::move(writer).end();

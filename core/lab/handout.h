@@ -6,8 +6,11 @@
 
 namespace core {
 
+/// Without answers, a question shows the files as they are when it is asked, and the summary or solution is left out.
+enum class HandoutAnswers : std::uint8_t { With, Without };
+
 /// Plays the lesson from `start`. `language`: "en" or "zh_CN". The page has no script and refers to no other file.
 Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::string_view language,
-                                  const RunContext& context);
+                                  HandoutAnswers answers, const RunContext& context);
 
 } // namespace core

@@ -1,14 +1,11 @@
 #include "core/lab/lab.h"
 
 #include <algorithm>
-#include <fcntl.h>
-#include <filesystem>
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "core/base/kafka_names.h"
 #include "core/io/copy_tree.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 #include "core/lab/lab_cluster.h"
 #include "core/lab/lab_commands.h"
 #include "core/start/start_model.h"
@@ -62,17 +59,16 @@ Status saveLabBroker(const LabBroker& broker, const std::string& dir)
     } catch (const Error& limit) {
         return limit;
     }
-    std::error_code error;
-    std::filesystem::create_directories(dir, error);
-    if (Status written = error ? ioError("create", dir, error.value()) : files.directory()->writeOut(dir); !written) {
-        return error ? written
-                     : makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"),
-                                 {arg::error(written.error())});
+    if (!sys::makeDirectories(dir)) {
+        return ioError("create", dir, errno);
+    }
+    if (const Status written = files.directory()->writeOut(dir); !written) {
+        return makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"), {arg::error(written.error())});
     }
     for (const auto& [path, file] : files.all()) {
         const std::int64_t ms = std::max<std::int64_t>(file.modified.value, 0);
-        const timespec times[] = {{0, UTIME_OMIT}, {ms / 1000, ms % 1000 * 1'000'000}};
-        if (const std::string target = joinPath(dir, path); ::utimensat(AT_FDCWD, target.c_str(), times, 0) != 0) {
+        if (const std::string target = joinPath(dir, path);
+            !sys::setModified(target, ms / 1000, ms % 1000 * 1'000'000)) {
             return ioError("write", target, errno);
         }
     }
@@ -219,6 +215,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         done_.push_back(std::make_shared<const std::string>(line));
         undone_.clear();
         state_.focus.file.clear();
+        state_.focus.unpacks = false;
         state_.results["refused"] = "none";
         state_.lookup = {};
     }
@@ -269,7 +266,8 @@ LabReply Lab::travel(bool back, const RunContext& context)
         reply = step(*each, context);
     }
     undone_ = std::move(later);
-    return back ? LabReply{.lines = {sentence(CORE_TEXT("core", "Undid '%1'."), {labQuote(*line)})}} : reply;
+    return back ? LabReply{.lines = {sentence(CORE_TEXT("core", "Back to the state before '%1'."), {labQuote(*line)})}}
+                : reply;
 }
 
 Status Lab::save(const std::string& dir) const

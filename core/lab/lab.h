@@ -23,6 +23,7 @@ struct LabFocus {
     std::string file = {}; // a path; empty: what changed
     std::uint64_t pos = 0;
     std::uint64_t length = 0;
+    bool unpacks = false;                    // the batch at `pos` is shown stored and decompressed
     std::optional<std::int64_t> lookup = {}; // the target of the last lookup
     bool lookupByTime = false;
 };

@@ -145,6 +145,12 @@ LabBroker::Client& LabBroker::transactionOf(const std::string& name)
     return producer;
 }
 
+std::string LabBroker::producerName(std::int64_t id) const
+{
+    const auto found = std::ranges::find(clients_, id, [](const auto& each) { return each.second.id; });
+    return found == clients_.end() ? "" : found->first.first;
+}
+
 std::int64_t LabBroker::begin(const std::string& name)
 {
     Client& producer = client({name, true});

@@ -37,6 +37,8 @@ public:
 
     BatchHeader send(const LabWork& work, LabLog& log, const LabSender& sender, CodecId codec,
                      std::vector<Record> records);
+    /// Empty for a producer that is not one of the lab's.
+    std::string producerName(std::int64_t id) const;
     /// Returns the producer ID.
     std::int64_t begin(const std::string& name);
     void endTransaction(const LabWork& work, const std::string& name, ControlType type);

@@ -5,6 +5,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/lab/lab_words.h"
+#include "core/segment/cleanup_policy.h"
 
 namespace core {
 
@@ -52,7 +53,7 @@ std::string clockLabel(TimestampMs time)
     return fmt::format("{:02}:{:02}", minutes / 60 % 24, minutes % 60);
 }
 
-DiagramCell batchCell(Bytes log, const BatchHeader& header)
+DiagramCell batchCell(Bytes log, const BatchHeader& header, bool judges)
 {
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     DiagramCell cell{pos, header.size, std::to_string(header.baseOffset.value),
@@ -62,7 +63,7 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header)
     }
     cell.batch = header;
     cell.time = clockLabel(header.maxTimestamp);
-    if (computeBatchCrc(log.subspan(pos, header.size), header.magic) != header.crc) {
+    if (judges && computeBatchCrc(log.subspan(pos, header.size), header.magic) != header.crc) {
         cell.detail = sentence(CORE_TEXT("core", "bad CRC"));
         cell.kind = DiagramCell::Kind::Corrupt;
     } else if (header.codec() != CodecId::None) {
@@ -74,6 +75,7 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header)
             const std::string_view text = header.isControl()
                                               ? controlTypeName(controlType(key).value_or(-1))
                                               : std::string_view(reinterpret_cast<const char*>(key.data()), key.size());
+            cell.key = text;
             cell.detail = sentence(record.value ? "%1" : "%1 ∅", {labQuote(text)});
             cell.kind = header.isControl() || !record.value ? DiagramCell::Kind::Special : cell.kind;
             return false;
@@ -82,7 +84,7 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header)
     return cell;
 }
 
-std::vector<DiagramCell> batchCells(Bytes log)
+std::vector<DiagramCell> batchCells(Bytes log, bool judges)
 {
     const std::vector<BatchHeader> batches = framedBatches(log);
     const auto shown = std::span(batches).last(std::min(batches.size(), kDiagramBatches));
@@ -92,11 +94,11 @@ std::vector<DiagramCell> batchCells(Bytes log)
         cells.push_back({0, size, fmt::format("{} …", batches[0].baseOffset.value), {}, DiagramCell::Kind::Special});
     }
     for (const BatchHeader& header : shown) {
-        cells.push_back(batchCell(log, header));
+        cells.push_back(batchCell(log, header, judges));
     }
     if (const std::uint64_t end = batches.empty() ? 0 : batches.back().end(); end < log.size()) {
         cells.push_back({end, log.size() - end, "?", sentence("%1", {arg::fileSize(log.size() - end)}),
-                         DiagramCell::Kind::Corrupt});
+                         judges ? DiagramCell::Kind::Corrupt : DiagramCell::Kind::Plain});
     }
     return cells;
 }
@@ -116,14 +118,14 @@ std::vector<DiagramCell> entryCells(const IndexView<Entry>& index, std::size_t e
     return cells;
 }
 
-std::vector<DiagramCell> cellsOf(const LabFiles& files, const std::string& path, const FileName& name)
+std::vector<DiagramCell> cellsOf(const LabFiles& files, const std::string& path, const FileName& name, bool judges)
 {
     const FileContent file = files.read(path);
     const Bytes bytes = file.bytes(0, usedBytes(files.all().at(path), name.kind));
     const Offset base = name.base.value_or(Offset{});
     switch (name.kind) {
     case FileKind::Log:
-        return batchCells(bytes);
+        return batchCells(bytes, judges);
     case FileKind::OffsetIndex:
         return entryCells(OffsetIndexView(bytes, base), kOffsetEntryBytes, [](const OffsetEntry& entry) {
             return fmt::format("{}→{}", entry.offset.value, entry.position);
@@ -185,10 +187,11 @@ class ReplicaDrawing {
 public:
     using Mark = DiagramCell::Mark;
 
-    ReplicaDrawing(const LabFiles& before, const LabBroker& broker, const LabLog& log)
+    ReplicaDrawing(const LabFiles& before, const LabBroker& broker, const LabLog& log, bool judges)
         : before_(before)
         , after_(broker.files)
         , running_(broker.isRunning())
+        , judges_(judges)
         , log_(log)
         , replica_{broker.node(), log.dir()}
     {
@@ -198,7 +201,9 @@ public:
     {
         addSegments();
         addRemoved();
-        markBatches();
+        if (judges_) {
+            markBatches();
+        }
         markLookup(lookup);
         addFlags();
         return std::move(replica_);
@@ -211,7 +216,10 @@ private:
         all.insert(before_.all().begin(), before_.all().end());
         std::vector<DiagramFile> files;
         for (const auto& [path, content] : all) {
-            const bool renamed = !after_.exists(path) && after_.exists(path + ".deleted");
+            const std::string swapped = path.ends_with(".swap") ? path.substr(0, path.rfind('.')) : "";
+            const bool renamed =
+                !after_.exists(path) &&
+                (after_.exists(path + ".deleted") || (after_.exists(swapped) && after_.size(swapped) == content.size));
             if (renamed || (parentPath(path) != log_.dir() && parentPath(path) != ".")) {
                 continue;
             }
@@ -266,6 +274,11 @@ private:
                 const auto roll = std::ranges::find(rolls, *key.first, &SegmentRoll::segment);
                 segment.state = roll != rolls.end() ? closedText(*roll) : sentence(CORE_TEXT("core", "active segment"));
                 addCells(segment);
+            } else if (segment.log.size && (key.second == FileState::Cleaned || key.second == FileState::Swap)) {
+                segment.state = sentence(key.second == FileState::Cleaned
+                                             ? CORE_TEXT("core", "output of the cleaner, not marked as complete")
+                                             : CORE_TEXT("core", "complete output of the cleaner, not yet in place"));
+                addCells(segment);
             }
             replica_.segments.push_back(std::move(segment));
         }
@@ -273,7 +286,7 @@ private:
 
     void addCells(DiagramFile& file) const
     {
-        file.cells = file.size ? cellsOf(after_, file.path, parseFileName(file.name)) : file.cells;
+        file.cells = file.size ? cellsOf(after_, file.path, parseFileName(file.name), judges_) : file.cells;
         for (DiagramCell& cell : file.cells) {
             cell.changed = replica_.changes.touches(file.name, cell.pos, cell.pos + cell.length);
         }
@@ -300,7 +313,7 @@ private:
             const auto target = static_cast<std::uint64_t>(entries.at(cell.pos / kOffsetEntryBytes).position);
             const auto batch = std::ranges::find_if(
                 log.cells, [&](const DiagramCell& each) { return target - each.pos < each.length; });
-            if (cell.kind == DiagramCell::Kind::Plain &&
+            if (judges_ && cell.kind == DiagramCell::Kind::Plain &&
                 (batch == log.cells.end() || (batch->batch && batch->pos != target))) {
                 cell.kind = DiagramCell::Kind::Corrupt;
             }
@@ -327,7 +340,7 @@ private:
             if (!before_.exists(path) || (!segment.live && after_.exists(path))) {
                 continue;
             }
-            for (DiagramCell& cell : cellsOf(before_, path, parseFileName(lastName(path)))) {
+            for (DiagramCell& cell : cellsOf(before_, path, parseFileName(lastName(path)), judges_)) {
                 // Bytes that can no longer be read as a batch are corrupt, not gone.
                 const bool unreadable = !segment.log.cells.empty() && !segment.log.cells.back().batch &&
                                         cell.pos - segment.log.cells.back().pos < segment.log.cells.back().length;
@@ -346,7 +359,7 @@ private:
         std::vector<DiagramCell*> all;
         for (DiagramSegment& segment : replica_.segments) {
             for (DiagramCell& cell : segment.log.cells) {
-                if (cell.batch) {
+                if (segment.live && cell.batch) {
                     all.push_back(&cell);
                 }
             }
@@ -365,8 +378,7 @@ private:
             DiagramCell& cell = **each;
             const BatchHeader& header = *cell.batch;
             if (header.isControl()) {
-                const bool commits =
-                    english(cell.detail) == controlTypeName(static_cast<std::int16_t>(ControlType::Commit));
+                const bool commits = cell.key == controlTypeName(static_cast<std::int16_t>(ControlType::Commit));
                 outcomes[header.producerId] = commits ? Mark::Committed : Mark::Aborted;
             } else if (header.isTransactional()) {
                 markCell(cell, outcomes.try_emplace(header.producerId, Mark::Open).first->second);
@@ -410,7 +422,9 @@ private:
     {
         const bool byTime = step.kind == LookupStep::Kind::TimeIndex;
         if (step.kind == LookupStep::Kind::OffsetIndex) {
-            segment.jump = step.pos;
+            const std::uint64_t pos = step.pos.value_or(0);
+            segment.flags.push_back({pos, sentence(CORE_TEXT("core", "reading starts at position %1"),
+                                                   {arg::byte(static_cast<std::int64_t>(pos))})});
         }
         for (DiagramFile& file : segment.companions) {
             const bool used = (byTime || step.kind == LookupStep::Kind::OffsetIndex) && step.taken &&
@@ -453,7 +467,7 @@ private:
         } else if (const Offset point = log_.partition(after_).recoveryPoint.value_or(Offset{}); point > log_.start) {
             addFlag(CORE_TEXT("core", "recovery point %1"), point);
         }
-        if (running_ && log_.lastStable() < log_.highWatermark()) {
+        if (judges_ && running_ && log_.lastStable() < log_.highWatermark()) {
             addFlag(CORE_TEXT("core", "last stable offset %1: read_committed consumers wait here"), log_.lastStable());
         }
         if (log_.start > Offset{}) {
@@ -464,6 +478,7 @@ private:
     const LabFiles& before_;
     const LabFiles& after_;
     bool running_;
+    bool judges_;
     const LabLog& log_;
     DiagramReplica replica_;
 };
@@ -477,9 +492,71 @@ Text replicaRole(const LabBroker& broker, const LabCluster& cluster)
                     {arg::number(broker.node()), arg::number(cluster.leaderEpoch)});
 }
 
+std::vector<DiagramCell*> drawnBatches(LabDiagram& diagram)
+{
+    std::vector<DiagramCell*> all;
+    for (DiagramReplica& replica : diagram.replicas) {
+        for (DiagramSegment& segment : replica.segments) {
+            for (auto* const cells : {&segment.log.cells, &segment.removed}) {
+                for (DiagramCell& cell : *cells) {
+                    if (cell.batch) {
+                        all.push_back(&cell);
+                    }
+                }
+            }
+        }
+    }
+    return all;
+}
+
+/// By producer if there are transactions, else by leader epoch if replicas have several, else by the keys that a
+/// compacted log has more than once.
+void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& log)
+{
+    std::map<std::int64_t, std::vector<DiagramCell*>> producers;
+    std::map<std::int32_t, std::vector<DiagramCell*>> epochs;
+    std::map<std::string, std::vector<DiagramCell*>> keys;
+    for (DiagramCell* const cell : drawnBatches(diagram)) {
+        if (cell->batch->isTransactional()) {
+            producers[cell->batch->producerId].push_back(cell);
+        } else if (log.replicated) {
+            epochs[cell->batch->partitionLeaderEpoch].push_back(cell);
+        } else if (!cell->key.empty() && configuresCompaction(log.settings)) {
+            keys[cell->key].push_back(cell);
+        }
+    }
+    const auto add = [&](const std::vector<DiagramCell*>& cells, Text name) {
+        if (diagram.groups.size() < kDiagramGroupColours.size()) {
+            std::ranges::for_each(cells, [&](DiagramCell* cell) { cell->group = diagram.groups.size(); });
+            diagram.groups.push_back(std::move(name));
+        }
+    };
+    for (const auto& [id, cells] : producers) {
+        const std::string known = broker.producerName(id);
+        const std::string name = known.empty() ? fmt::format("#{}", id) : english(labQuote(known));
+        for (DiagramCell* const cell : cells) {
+            cell->label += " · " + name;
+        }
+        add(cells, sentence(CORE_TEXT("core", "producer %1"), {arg::name(name)}));
+    }
+    for (const auto& [epoch, cells] : epochs) {
+        if (producers.empty() && epochs.size() > 1) {
+            add(cells, sentence(CORE_TEXT("core", "epoch %1"), {arg::number(epoch)}));
+        }
+    }
+    for (const auto& [key, cells] : keys) {
+        // The cleaner's output repeats records under their own offsets.
+        const Offset first = cells.front()->batch->baseOffset;
+        if (producers.empty() &&
+            std::ranges::any_of(cells, [&](const DiagramCell* cell) { return cell->batch->baseOffset != first; })) {
+            add(cells, sentence(CORE_TEXT("core", "key %1"), {labQuote(key)}));
+        }
+    }
+}
+
 } // namespace
 
-LabDiagram labDiagram(const Lab& before, const Lab& after, bool withLookup)
+LabDiagram labDiagram(const Lab& before, const Lab& after, DiagramMarks marks)
 {
     LabDiagram diagram;
     const LabLog* const focused = after.focusedLog();
@@ -490,17 +567,20 @@ LabDiagram labDiagram(const Lab& before, const Lab& after, bool withLookup)
     const LabFiles none;
     for (const LabBroker* const broker : after.brokers()) {
         const auto same = std::ranges::find(earlier, broker->node(), &LabBroker::node);
-        DiagramReplica replica =
-            ReplicaDrawing(same == earlier.end() ? none : (*same)->files, *broker, broker->logs.at(after.focus().topic))
-                .draw(withLookup && broker == &after.broker() ? after.state().lookup : LookupResult{});
+        const bool searched = marks == DiagramMarks::WithLookup && broker == &after.broker();
+        DiagramReplica replica = ReplicaDrawing(same == earlier.end() ? none : (*same)->files, *broker,
+                                                broker->logs.at(after.focus().topic), marks != DiagramMarks::None)
+                                     .draw(searched ? after.state().lookup : LookupResult{});
         replica.role = focused->replicated ? replicaRole(*broker, after.state().cluster) : Text{};
         for (const DiagramSegment& segment : replica.segments) {
             const DiagramCell last = segment.removed.empty() ? DiagramCell{} : segment.removed.back();
             diagram.fullBytes =
-                std::max({diagram.fullBytes, segment.live ? *segment.log.size : 0, last.pos + last.length});
+                std::max({diagram.fullBytes, segment.log.cells.empty() ? 0 : segment.log.size.value_or(0),
+                          last.pos + last.length});
         }
         diagram.replicas.push_back(std::move(replica));
     }
+    groupBatches(diagram, after.broker(), *focused);
     // The free room of a large segment would leave none for its batches.
     if (const auto limit = static_cast<std::uint64_t>(focused->settings.segmentBytes);
         limit <= std::max<std::uint64_t>(2'048, 2 * diagram.fullBytes)) {

@@ -2,10 +2,21 @@
 // The files of the lab's focused partition as a diagram, with what a step changed, removed, searched or blocked. The
 // window and the handout draw the same one.
 
+#include <array>
+
 #include "core/lab/file_changes.h"
 #include "core/lab/lab.h"
+#include "core/report/text/severity_colours.h"
 
 namespace core {
+
+/// Of the batches that belong together: those of one key, producer or leader epoch.
+inline constexpr std::array<ThemedColour, 6> kDiagramGroupColours = {{{0xA8327D, 0xF0A0D0},
+                                                                      {0x0F6E8C, 0x7CCBE6},
+                                                                      {0x666B00, 0xCFD46A},
+                                                                      {0x4B47B8, 0xABA8F5},
+                                                                      {0x8A4B1F, 0xE0AA80},
+                                                                      {0x4A5667, 0xB8C2D0}}};
 
 /// A batch, an index entry, or bytes that are neither.
 struct DiagramCell {
@@ -33,6 +44,8 @@ struct DiagramCell {
     std::string time = {}; // "12:04"; may be left out
     bool changed = false;
     std::optional<BatchHeader> batch = {};
+    std::string key = {};                  // of a batch with one record
+    std::optional<std::size_t> group = {}; // in LabDiagram::groups
 };
 
 struct DiagramFile {
@@ -57,7 +70,6 @@ struct DiagramSegment {
     Text state = {};
     std::vector<DiagramCell> removed = {}; // by this step, where they were
     std::vector<DiagramFlag> flags = {};
-    std::optional<std::uint64_t> jump = {}; // where a lookup starts to read; it can be beyond the end
 
     /// Other batches are now where the removed ones were.
     bool removedOverlap() const { return live && !removed.empty() && removed.front().pos < log.size.value_or(0); }
@@ -77,9 +89,16 @@ struct DiagramReplica {
 struct LabDiagram {
     std::vector<DiagramReplica> replicas = {}; // by node ID; empty without a topic
     std::uint64_t fullBytes = 1;               // of a .log that fills the diagram's width
+    std::vector<Text> groups = {};             // what the first of kDiagramGroupColours stand for
+};
+
+enum class DiagramMarks : std::uint8_t {
+    None, // only what the files hold, for an exercise
+    Usual,
+    WithLookup
 };
 
 /// Throws Error.
-LabDiagram labDiagram(const Lab& before, const Lab& after, bool withLookup);
+LabDiagram labDiagram(const Lab& before, const Lab& after, DiagramMarks marks);
 
 } // namespace core

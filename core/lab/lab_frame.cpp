@@ -28,27 +28,38 @@ void focusOnChange(LabFocus& focus, const DiagramReplica& replica)
     }
 }
 
-Result<LabFrame> runLabCommands(const Lab& before, std::span<const LessonCommand> commands, const std::string& file,
-                                const RunContext& context)
+Result<LabFrame> runLabCommands(const Lab& start, std::span<const LessonCommand> commands, const std::string& file,
+                                bool isPuzzle, const RunContext& context)
 {
     constexpr std::size_t kMaxExchanges = 100;
-    LabFrame frame{before};
+    LabFrame frame{.lab = start, .isPuzzle = isPuzzle};
+    Lab before = start;
     bool looked = false;
     for (const LessonCommand& command : commands) {
         Result<LabReply> reply = frame.lab.run(command.text, context);
         if (!reply) {
             return file.empty() ? reply.error() : errorAtLine(file, command.line, reply.error());
         }
-        looked = looked || command.text.starts_with("lookup");
-        const bool silent = command.text.starts_with("expect") || command.text.starts_with("show");
+        if (command.is("undo")) { // going back in time changes no file
+            before = frame.lab;
+            if (!frame.transcript.empty() && frame.transcript.back().command.is("undo")) {
+                frame.transcript.pop_back();
+            }
+        }
+        looked = looked || command.is("lookup");
         if (reply.value().outcome == LabReply::Outcome::Unexpected ||
-            (!silent && frame.transcript.size() < kMaxExchanges)) {
+            (!command.isSilent() && !isPuzzle && frame.transcript.size() < kMaxExchanges)) {
             frame.transcript.push_back({command, std::move(reply).value()});
         }
     }
     frame.focus = frame.lab.focus();
+    if (!looked && frame.focus.view != "lookup") {
+        frame.focus.lookup.reset();
+    }
     try {
-        frame.diagram = labDiagram(before, frame.lab, looked);
+        frame.diagram = isPuzzle
+                            ? labDiagram(frame.lab, frame.lab, DiagramMarks::None)
+                            : labDiagram(before, frame.lab, looked ? DiagramMarks::WithLookup : DiagramMarks::Usual);
     } catch (const Error& error) {
         return error;
     }
@@ -63,28 +74,6 @@ Result<LabFrame> runLabCommands(const Lab& before, std::span<const LessonCommand
     return frame;
 }
 
-/// Shows the state, but neither how it came about nor what is corrupt.
-Result<LabFrame> puzzleFrame(const Lab& lab, const RunContext& context)
-{
-    Result<LabFrame> frame = runLabCommands(lab, {}, {}, context);
-    if (!frame) {
-        return frame;
-    }
-    const auto disguise = [](DiagramFile& file) {
-        for (DiagramCell& cell : file.cells) {
-            cell.kind = cell.kind == DiagramCell::Kind::Corrupt ? DiagramCell::Kind::Plain : cell.kind;
-            cell.detail = {};
-        }
-    };
-    for (DiagramReplica& replica : frame.value().diagram.replicas) {
-        for (DiagramSegment& segment : replica.segments) {
-            disguise(segment.log);
-            std::ranges::for_each(segment.companions, disguise);
-        }
-    }
-    return frame;
-}
-
 } // namespace
 
 Result<PlayedStep> playLessonStep(const Lab& before, const Lesson& lesson, std::size_t index, const RunContext& context)
@@ -93,17 +82,16 @@ Result<PlayedStep> playLessonStep(const Lab& before, const Lesson& lesson, std::
     std::span<const LessonCommand> commands = step.commands;
     PlayedStep played;
     if (!step.choices.empty()) {
-        Result<LabFrame> asked = runLabCommands(before, commands.first(step.prepared), lesson.file, context);
-        if (asked && lesson.isExercise) {
-            asked = puzzleFrame(Lab(asked.value().lab), context);
-        }
+        Result<LabFrame> asked =
+            runLabCommands(before, commands.first(step.prepared), lesson.file, lesson.isPuzzle(index), context);
         if (!asked) {
             return asked.error();
         }
         played.asked = std::move(asked).value();
         commands = commands.subspan(step.prepared);
     }
-    Result<LabFrame> done = runLabCommands(played.asked ? played.asked->lab : before, commands, lesson.file, context);
+    Result<LabFrame> done = runLabCommands(played.asked ? played.asked->lab : before, commands, lesson.file,
+                                           lesson.isPuzzle(index), context);
     if (!done) {
         return done.error();
     }

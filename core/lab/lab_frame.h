@@ -16,6 +16,7 @@ struct LabFrame {
     FileChanges changes = {};              // in the focused partition and the root
     LabFocus focus = {};                   // with the most telling change if the step named no file
     LabDiagram diagram = {};
+    bool isPuzzle = false; // see Lesson::isPuzzle()
 };
 
 struct PlayedStep {

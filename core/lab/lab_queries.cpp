@@ -53,10 +53,13 @@ void doLookup(LabCall& call)
     const LookupResult result =
         orThrow(time ? findTimestamp(partition, {target}, call.run) : findOffset(partition, {target}, call.run));
     std::uint64_t skipped = 0;
+    std::int64_t compared = 0;
     for (const LookupStep& step : result.steps) {
         call.lines.push_back(step.text);
         skipped += step.passedCount;
+        compared += step.kind == LookupStep::Kind::Segment ? 0 : std::ssize(step.slots);
     }
+    call.setResult("compared", compared);
     call.state.lookup = result;
     call.setResult("skipped", static_cast<std::int64_t>(skipped));
     if (result.broker) {
@@ -259,7 +262,7 @@ std::string fileFact(const LabCall& call, const std::string& path, const std::st
 std::string factOf(LabCall& call, const std::string& subject, const std::string& name)
 {
     if (subject.empty()) {
-        labChoice(name, "lookup|skipped|read|batch|refused|problems|finding");
+        labChoice(name, "lookup|skipped|compared|read|batch|refused|problems|finding");
         return call.state.results.contains(name) ? call.state.results.at(name) : "none";
     }
     const LabLog* const log = call.findLog(subject);
@@ -304,6 +307,7 @@ void doExpect(LabCall& call)
 void doShow(LabCall& call)
 {
     LabFocus& focus = call.state.focus;
+    focus.unpacks = call.words.flag("--unpack");
     focus.view = call.words.next("VIEW").text;
     labChoice(focus.view, kLabViews);
     if (call.words.empty()) {
@@ -343,7 +347,7 @@ std::span<const LabCommand> labQueries()
         {"lookup TOPIC --offset N | --timestamp TIME", kQuery, doLookup},
         {"read TOPIC [--committed]", kQuery, doRead},
         {"expect [TOPIC|FILE] NAME=VALUE...", kQuery, doExpect},
-        {"show VIEW [TOPIC | FILE [POSITION BYTES]]", kQuery, doShow},
+        {"show VIEW [TOPIC | FILE [POSITION BYTES]] [--unpack]", kQuery, doShow},
         {"files", kQuery, doFiles},
         {"help", kQuery, doHelp},
     };

@@ -1,7 +1,6 @@
 #include "core/lab/lesson.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <fmt/format.h>
 
 #include "core/base/pieces.h"
@@ -9,6 +8,7 @@
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/io/disk_file.h"
+#include "core/io/path_status.h"
 #include "core/lab/exercise.h"
 #include "core/lab/lab.h"
 #include "core/lab/lab_words.h"
@@ -256,6 +256,8 @@ std::vector<Lesson> builtInLessons(std::string_view language)
     for (const ManualPage& page : lessonPages()) {
         if (const std::string name = page.name; name.ends_with(".zh_CN") == (language == "zh_CN")) {
             lessons.push_back(parseLesson(name + ".md", page.markdown).value());
+            lessons.back().next = std::ssize(lessons) < kBuiltInLessons ? std::to_string(lessons.size() + 1)
+                                                                        : fmt::format("{}1", kExercisePrefix);
         }
     }
     return lessons;
@@ -263,13 +265,12 @@ std::vector<Lesson> builtInLessons(std::string_view language)
 
 Result<Lesson> loadLesson(const std::string& name, std::string_view language)
 {
-    std::error_code ignored;
-    if (name.starts_with(kExercisePrefix) && !std::filesystem::is_regular_file(name, ignored)) {
+    if (name.starts_with(kExercisePrefix) && !isOfKind(name, PathKind::File)) {
         if (const auto seed = parseTypedNumber(name.substr(kExercisePrefix.size())); seed && *seed >= 0) {
             return exerciseLesson(static_cast<std::uint64_t>(*seed), language);
         }
     }
-    if (const auto number = parseTypedNumber(name); number && !std::filesystem::is_regular_file(name, ignored)) {
+    if (const auto number = parseTypedNumber(name); number && !isOfKind(name, PathKind::File)) {
         std::vector<Lesson> lessons = builtInLessons(language);
         if (*number < 1 || *number > std::ssize(lessons)) {
             return makeError(Errc::Malformed, CORE_TEXT("core", "the built-in lessons are numbered 1 to %1"),

@@ -15,6 +15,10 @@ inline constexpr std::size_t kMaxLessonSteps = 500;
 struct LessonCommand {
     int line = 0;
     std::string text = {};
+
+    bool is(std::string_view name) const { return std::string_view(text).substr(0, text.find_first_of(" \t")) == name; }
+    /// It directs the lesson, and tells the class nothing.
+    bool isSilent() const { return is("expect") || is("show"); }
 };
 
 struct LessonStep {
@@ -38,7 +42,11 @@ struct Lesson {
     std::string summary = {}; // Markdown, for the title screen
     std::vector<LessonStep> steps = {};
     std::string notes = {};  // for the title screen
-    bool isExercise = false; // what prepares a question stays hidden
+    std::string next = {};   // the name of the lesson or exercise that follows
+    bool isExercise = false; // its last step is the solution
+
+    /// The step shows the files, but neither how they came about nor what is wrong with them.
+    bool isPuzzle(std::size_t step) const { return isExercise && step + 1 < steps.size(); }
 };
 
 /// Text with a code fence, or from a file named *.md, is Markdown. Errors name the file and the line.

@@ -79,6 +79,38 @@ private Q_SLOTS:
         QVERIFY(test::asText(test::readFile(path("six.html"))).find("cell found") != std::string::npos);
     }
 
+    void aLessonReadsAsText()
+    {
+        const QString text = QString::fromStdString(test::runCli({"lab", "1"}).out);
+        for (const char* raw : {"**", "`", "> expect", "> show"}) {
+            QVERIFY2(!text.contains(QLatin1String(raw)), raw);
+        }
+        for (const char* shown :
+             {"  A) 32 bytes\n", "Answer: C) 100 bytes", "66  6b 30 30 30", "Next: seglens lab 2\n"}) {
+            QVERIFY2(text.contains(QLatin1String(shown)), shown);
+        }
+        QVERIFY(test::runCli({"lab", script("topic t\nexpect t end=0")}).out.find("> expect") != std::string::npos);
+    }
+
+    void listsTheLessons()
+    {
+        QVERIFY(test::runCli({"lab", "list"}).out.find("13  Replication\n") != std::string::npos);
+        QVERIFY(test::runCli({"lab", "list", "--json"}).json()["lessons"][0]["title"] == "One record");
+    }
+
+    void anExerciseAsksThreeQuestionsAndLeadsOn()
+    {
+        const std::string task =
+            test::runCli({"lab", "--exercise", "4", "-o", path("four"), "--handout", path("four.html"), "--no-answers"})
+                .out;
+        QVERIFY2(task.find("Where is it?") != std::string::npos && task.find("Answer") == std::string::npos,
+                 task.c_str());
+        QVERIFY(test::asText(test::readFile(path("four.html"))).find("Answer") == std::string::npos);
+        QVERIFY(test::runCli({"lab", "--exercise", "4", "--answer"})
+                    .out.ends_with("Next: seglens lab --exercise 5 --output exercise-5\n"));
+        QCOMPARE(test::runCli({"lab", "1", "--no-answers"}).exitCode, 2);
+    }
+
     void theOutputKeepsTheSettings()
     {
         test::runCli(

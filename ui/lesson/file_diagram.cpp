@@ -18,10 +18,10 @@ namespace {
 
 constexpr int kDiagramMargin = 14;
 constexpr int kDiagramLine = 22;
-constexpr int kNarrowestDiagram = 660;
+constexpr int kNarrowestDiagram = 460;
 constexpr int kStripHeight = 38;
 constexpr int kFlagHeight = 17;
-constexpr int kJumpRoom = 16;
+constexpr int kMostGrowth = 56;
 
 QString sizeText(const core::DiagramFile& file)
 {
@@ -98,14 +98,10 @@ CellColours cellColours(const core::DiagramCell& cell, bool batch, bool pointed)
                                       tints.color(Tint::SegmentOutline), text, false};
 }
 
-void paintArrow(QPainter& painter, const QPolygon& path)
+QColor groupColour(std::size_t group)
 {
-    const QColor colour = Tints::current().color(Tint::Accent);
-    painter.setPen(QPen(colour, scaled(2), Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
-    painter.drawPolyline(path);
-    const QPoint tip = path.back();
-    painter.setBrush(colour);
-    painter.drawPolygon(QPolygon({tip, tip + QPoint(-scaled(3), scaled(5)), tip + QPoint(scaled(3), scaled(5))}));
+    const core::ThemedColour& colour = core::kDiagramGroupColours.at(group);
+    return QColor::fromRgb(Tints::current().isDark() ? colour.dark : colour.light);
 }
 
 } // namespace
@@ -128,7 +124,7 @@ void FileDiagram::setFrame(SharedFrame frame)
 
 QFont FileDiagram::fontOf(const Item& item)
 {
-    if (item.shape == Item::Shape::Flag) {
+    if (item.shape == Item::Shape::Flag || item.shape == Item::Shape::Group) {
         return bold(smallFont());
     }
     return item.shape == Item::Shape::Title || item.shape == Item::Shape::Batch ? bold(bodyFont()) : smallFont();
@@ -199,8 +195,8 @@ void FileDiagram::addFlags(const core::DiagramSegment& segment)
     }
 }
 
-QRect FileDiagram::addStrip(const core::DiagramFile& log,
-                            std::initializer_list<std::span<const core::DiagramCell>> parts)
+void FileDiagram::addStrip(const core::DiagramFile& log,
+                           std::initializer_list<std::span<const core::DiagramCell>> parts)
 {
     const auto widthOf = [&](const core::DiagramCell& cell) {
         return std::max(2, xOf(cell.pos + cell.length) - xOf(cell.pos) - 2);
@@ -211,9 +207,9 @@ QRect FileDiagram::addStrip(const core::DiagramFile& log,
             lines = std::max(lines, detailLines(cell, widthOf(cell)).size());
         }
     }
-    const QRect room(cursor_,
-                     QSize(lineWidth() - 2 * cursor_.x(),
-                           scaled(kStripHeight) + static_cast<int>(lines - 1) * QFontMetrics(smallFont()).height()));
+    const QRect room(cursor_, QSize(lineWidth() - 2 * cursor_.x(),
+                                    scaled(kStripHeight) + growth_ +
+                                        static_cast<int>(lines - 1) * QFontMetrics(smallFont()).height()));
     items_.push_back({.shape = Item::Shape::Room, .rect = room});
     for (const auto part : parts) {
         for (const core::DiagramCell& cell : part) {
@@ -222,25 +218,19 @@ QRect FileDiagram::addStrip(const core::DiagramFile& log,
         }
     }
     cursor_.ry() += room.height() + scaled(4);
-    return room;
 }
 
-/// From the index entry that was taken, or from the index if it had none, to where the reading starts.
-void FileDiagram::addJump(const core::DiagramSegment& segment, const QRect& strip, std::size_t firstItem)
+void FileDiagram::addHeading(const QString& dir)
 {
-    QRect from;
-    for (const Item& item : std::span(items_).subspan(firstItem)) {
-        if (item.file != nullptr && item.file->name.ends_with(".index") &&
-            (item.cell == nullptr || item.cell->mark == core::DiagramCell::Mark::Passed)) {
-            from = item.rect;
-        }
+    flow({{Item::Shape::Title, dir}});
+    std::vector<Item> legend;
+    for (const core::Text& name : frame_->diagram.groups) {
+        legend.push_back({.shape = Item::Shape::Group, .text = localized(name), .group = legend.size()});
     }
-    if (!from.isNull()) {
-        const int x = xOf(*segment.jump) + scaled(4);
-        const int turn = strip.bottom() + scaled(kJumpRoom - 3);
-        arrows_.push_back(
-            QPolygon({{from.center().x(), from.top()}, {from.center().x(), turn}, {x, turn}, {x, strip.bottom() + 2}}));
-    }
+    flow(std::move(legend));
+    flow({{Item::Shape::Note, frame_->isPuzzle ? tr("Click a batch, an index entry or a file to see its bytes.")
+                                               : tr("Each large box is a batch. Green: changed by this step.")}});
+    newLine(4);
 }
 
 void FileDiagram::addSegment(const core::DiagramSegment& segment)
@@ -249,20 +239,14 @@ void FileDiagram::addSegment(const core::DiagramSegment& segment)
           {Item::Shape::Note, localized(segment.state)}});
     newLine(0);
     addFlags(segment);
-    QRect strip;
     if (segment.removedOverlap()) {
         addStrip(segment.log, {segment.removed});
-        strip = addStrip(segment.log, {segment.log.cells});
-    } else if (segment.live || !segment.removed.empty()) {
-        strip = addStrip(segment.log, {segment.log.cells, segment.removed});
+        addStrip(segment.log, {segment.log.cells});
+    } else if (segment.live || !segment.log.cells.empty() || !segment.removed.empty()) {
+        addStrip(segment.log, {segment.log.cells, segment.removed});
     }
-    cursor_.ry() += segment.jump ? scaled(kJumpRoom) : 0;
-    const std::size_t firstItem = items_.size();
     for (const core::DiagramFile& file : segment.companions) {
         addFile(file, true);
-    }
-    if (segment.jump) {
-        addJump(segment, strip, firstItem);
     }
     if (!segment.companions.empty()) {
         newLine(6);
@@ -278,14 +262,12 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
             flow({{Item::Shape::Note, heading}});
             std::ranges::for_each(files, [this](const core::DiagramFile& file) { addFile(file, false); });
         }
-        newLine(0);
+        if (cursor_.x() > scaled(kDiagramMargin)) {
+            newLine(0);
+        }
     };
     if (replica.role.empty()) {
-        flow({{Item::Shape::Title, dir}});
-        flow(
-            {{Item::Shape::Note,
-              tr("Each large box is a batch with its offsets. Green: changed by this step. Click to see the bytes.")}});
-        newLine(4);
+        addHeading(dir);
     } else {
         flow({{Item::Shape::Title, localized(replica.role)}});
         addFiles(dir, replica.otherFiles);
@@ -298,8 +280,8 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
     for (const core::DiagramSegment& segment : replica.segments) {
         const QPoint top = cursor_;
         addSegment(segment);
-        // What a step removed or searched is its point, wherever the change ends.
-        const bool telling = !segment.removed.empty() || segment.jump;
+        // What a step removed is its point, wherever the change ends.
+        const bool telling = !segment.removed.empty();
         if (focused.isNull() &&
             (telling || frame_->focus.file.starts_with(segment.log.path.substr(0, segment.log.path.rfind('.'))))) {
             focused = QRect(top, cursor_);
@@ -311,26 +293,46 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
     }
     cursor_.ry() += scaled(10);
     for (Item& item : std::span(items_).subspan(firstItem)) {
-        item.opens = replica.node == frame_->lab.broker().node() && item.file != nullptr && item.file->size &&
-                     (item.cell == nullptr || item.cell->mark != core::DiagramCell::Mark::Removed);
+        const bool opens = (frame_->isPuzzle || replica.node == frame_->lab.broker().node()) && item.file != nullptr &&
+                           item.file->size &&
+                           (item.cell == nullptr || item.cell->mark != core::DiagramCell::Mark::Removed);
+        item.opensOn = opens ? replica.node : 0;
     }
     return focused;
 }
 
+bool FileDiagram::isClipped(const Item& item) const
+{
+    if (item.shape != Item::Shape::Batch) {
+        return item.shape != Item::Shape::Flag && item.rect.right() > lineWidth();
+    }
+    const auto exceeds = [&](const QString& text, const QFont& type) {
+        return QFontMetrics(type).horizontalAdvance(text) > item.rect.width() - 4;
+    };
+    return exceeds(item.text, fontOf(item)) ||
+           std::ranges::any_of(detailLines(*item.cell, item.rect.width()),
+                               [&](const QString& line) { return exceeds(line, smallFont()); });
+}
+
 void FileDiagram::arrange()
 {
-    QRect focused;
-    const auto clipsNote = [](const Item& item) {
-        return item.shape == Item::Shape::Batch &&
-               QFontMetrics(smallFont()).horizontalAdvance(localized(item.cell->note)) > item.rect.width() - 4;
-    };
-    for (const double zoom : {1.2, 1.0}) {
-        zoom_ = zoom;
+    const int room = parentWidget()->height();
+    zoom_ = 1;
+    growth_ = 0;
+    QRect focused = placeItems();
+    for (int tenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)}); tenths >= 10;
+         --tenths) {
+        zoom_ = tenths / 10.0;
         focused = placeItems();
-        if (lineWidth() >= scaled(kNarrowestDiagram) && cursor_.y() * zoom <= parentWidget()->height() &&
-            std::ranges::none_of(items_, clipsNote)) {
+        if (cursor_.y() * zoom_ <= room &&
+            std::ranges::none_of(items_, [this](const Item& item) { return isClipped(item); })) {
             break;
         }
+    }
+    const auto strips = static_cast<int>(std::ranges::count(items_, Item::Shape::Room, &Item::shape));
+    if (const int spare = static_cast<int>(room / zoom_) - cursor_.y(); strips > 0 && spare >= strips) {
+        growth_ = std::min(spare / strips, scaled(kMostGrowth));
+        focused = placeItems();
     }
     setMinimumHeight(static_cast<int>(cursor_.y() * zoom_));
     update();
@@ -342,7 +344,6 @@ QRect FileDiagram::placeItems()
     items_.clear();
     cursor_ = {scaled(kDiagramMargin), scaled(8)};
     setAccessibleName(tr("Diagram of the files"));
-    arrows_.clear();
     QRect focused;
     for (std::size_t i = 0; frame_ != nullptr && i < frame_->diagram.replicas.size(); ++i) {
         const core::DiagramReplica& replica = frame_->diagram.replicas[i];
@@ -359,31 +360,36 @@ void FileDiagram::paintCell(QPainter& painter, const Item& item) const
     const bool batch = item.shape == Item::Shape::Batch;
     const core::LabFocus& focus = frame_->focus;
     const CellColours colours = cellColours(cell, batch,
-                                            item.opens && focus.view == "bytes" && focus.length > 0 &&
+                                            item.opensOn != 0 && focus.view == "bytes" && focus.length > 0 &&
                                                 focus.file == item.file->path && focus.pos - cell.pos < cell.length);
     const bool solid =
         cell.kind == core::DiagramCell::Kind::Plain && cell.mark != Mark::Removed && cell.mark != Mark::Blocked;
     painter.setPen(QPen(colours.outline, colours.strong ? scaled(2) : 1, solid ? Qt::SolidLine : Qt::DashLine));
     painter.setBrush(colours.fill);
     painter.drawRoundedRect(QRectF(item.rect).adjusted(1, 1, -1, -1), kCornerRadius, kCornerRadius);
+    QRect title = item.rect;
+    title.setHeight(batch ? scaled(kStripHeight / 2 + 1) + growth_ / 2 : title.height());
+    if (cell.group) {
+        drawRounded(&painter, QRectF(title).adjusted(2, 2, -2, 0), Qt::NoPen, groupColour(*cell.group),
+                    kCornerRadius - 1);
+    }
     if (cell.mark == Mark::Removed || cell.mark == Mark::Aborted) {
         painter.setPen(QPen(colours.outline, 1));
         painter.setOpacity(0.5);
         painter.drawLine(item.rect.bottomLeft() + QPoint(3, -2), item.rect.topRight() + QPoint(-2, 3));
         painter.setOpacity(1);
     }
-    painter.setPen(colours.text);
-    const int titleHeight = batch ? scaled(kStripHeight / 2 + 2) : item.rect.height();
-    painter.drawText(item.rect.adjusted(0, 0, 0, titleHeight - item.rect.height()), Qt::AlignCenter,
+    painter.setPen(cell.group ? Tints::current().color(Tint::OnAccent) : colours.text);
+    painter.drawText(title.adjusted(0, batch ? 2 : 0, 0, 0), Qt::AlignCenter,
                      painter.fontMetrics().elidedText(item.text, Qt::ElideLeft, item.rect.width() - 4));
     if (batch) {
+        painter.setPen(colours.text);
         painter.setFont(smallFont());
         QStringList lines = detailLines(cell, item.rect.width());
         for (QString& line : lines) {
             line = painter.fontMetrics().elidedText(line, Qt::ElideRight, item.rect.width() - 2);
         }
-        painter.drawText(item.rect.adjusted(0, titleHeight - scaled(2), 0, 0), Qt::AlignHCenter | Qt::AlignTop,
-                         lines.join(u'\n'));
+        painter.drawText(item.rect.adjusted(0, title.height() - 1, 0, -2), Qt::AlignCenter, lines.join(u'\n'));
     }
 }
 
@@ -421,6 +427,10 @@ void FileDiagram::paintEvent(QPaintEvent* event)
         painter.setFont(type);
         if (item.file != nullptr && item.cell != nullptr) {
             paintCell(painter, item);
+        } else if (item.shape == Item::Shape::Group) {
+            drawRounded(&painter, item.rect, Qt::NoPen, groupColour(item.group), kCornerRadius);
+            painter.setPen(tints.color(Tint::OnAccent));
+            painter.drawText(item.rect, Qt::AlignCenter, item.text);
         } else if (item.shape == Item::Shape::Room) {
             drawPanel(&painter, item.rect, tints.color(Tint::Alternate), tints.color(Tint::Line), kCornerRadius);
         } else {
@@ -436,7 +446,6 @@ void FileDiagram::paintEvent(QPaintEvent* event)
             paintFlag(painter, item);
         }
     }
-    std::ranges::for_each(arrows_, [&](const QPolygon& arrow) { paintArrow(painter, arrow); });
     painter.resetTransform();
     if (hasFocus()) {
         drawFocus(&painter, current_ < 0 ? rect() : zoomed(items_[static_cast<std::size_t>(current_)].rect), false);
@@ -445,15 +454,15 @@ void FileDiagram::paintEvent(QPaintEvent* event)
 
 const FileDiagram::Item* FileDiagram::itemAt(const QPoint& point) const
 {
-    const auto found =
-        std::ranges::find_if(items_, [&](const Item& item) { return item.opens && zoomed(item.rect).contains(point); });
+    const auto found = std::ranges::find_if(
+        items_, [&](const Item& item) { return item.opensOn != 0 && zoomed(item.rect).contains(point); });
     return found == items_.end() ? nullptr : &*found;
 }
 
 void FileDiagram::openItem(const Item& item)
 {
     const core::DiagramCell cell = item.cell != nullptr ? *item.cell : core::DiagramCell{};
-    emit bytesRequested({.file = item.file->path, .pos = cell.pos, .length = cell.length});
+    emit bytesRequested({.file = item.file->path, .pos = cell.pos, .length = cell.length}, item.opensOn);
 }
 
 void FileDiagram::mouseReleaseEvent(QMouseEvent* event)
@@ -467,7 +476,7 @@ void FileDiagram::keyPressEvent(QKeyEvent* event)
 {
     const int step = event->key() == Qt::Key_Down ? 1 : event->key() == Qt::Key_Up ? -1 : 0;
     for (int next = current_ + step; step != 0 && next >= 0 && next < std::ssize(items_); next += step) {
-        if (const Item& item = items_[static_cast<std::size_t>(next)]; item.opens) {
+        if (const Item& item = items_[static_cast<std::size_t>(next)]; item.opensOn != 0) {
             current_ = next;
             setAccessibleName(describe(item));
             emit revealRequested(zoomed(item.rect));

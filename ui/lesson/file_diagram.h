@@ -16,9 +16,11 @@ class FileDiagram : public QWidget {
 public:
     explicit FileDiagram(QWidget* parent);
     void setFrame(SharedFrame frame);
+    /// Fills the parent with the largest zoom at which everything is visible.
+    void arrange();
 
 signals:
-    void bytesRequested(const core::LabFocus& place);
+    void bytesRequested(const core::LabFocus& place, int node);
     void revealRequested(const QRect& area);
 
 protected:
@@ -28,17 +30,16 @@ protected:
 
 private:
     struct Item {
-        enum class Shape { Title, Note, Room, Batch, Entry, Flag };
+        enum class Shape { Title, Note, Room, Batch, Entry, Flag, Group };
         Shape shape = Shape::Note;
         QString text = {};
         const core::DiagramFile* file = nullptr;
         const core::DiagramCell* cell = nullptr;
         QRect rect = {};
-        bool opens = false; // its bytes are on the broker that the other views show
+        std::size_t group = 0; // of Shape::Group
+        int opensOn = 0;       // the broker that has its bytes, if they can be shown
     };
 
-    /// Chooses the largest zoom at which everything is visible.
-    void arrange();
     /// Returns the area of the focused segment.
     QRect placeItems();
     QRect zoomed(const QRect& area) const { return {area.topLeft() * zoom_, area.size() * zoom_}; }
@@ -47,9 +48,9 @@ private:
     QRect addReplica(const core::DiagramReplica& replica);
     void addSegment(const core::DiagramSegment& segment);
     void addFlags(const core::DiagramSegment& segment);
-    /// Returns its area.
-    QRect addStrip(const core::DiagramFile& log, std::initializer_list<std::span<const core::DiagramCell>> parts);
-    void addJump(const core::DiagramSegment& segment, const QRect& strip, std::size_t firstItem);
+    void addStrip(const core::DiagramFile& log, std::initializer_list<std::span<const core::DiagramCell>> parts);
+    void addHeading(const QString& dir);
+    bool isClipped(const Item& item) const;
     int xOf(std::uint64_t pos) const;
     void addFile(const core::DiagramFile& file, bool shortName);
     /// Keeps the items on one line if they fit.
@@ -64,8 +65,8 @@ private:
 
     SharedFrame frame_;
     std::vector<Item> items_;
-    std::vector<QPolygon> arrows_;
     double zoom_ = 1;
+    int growth_ = 0;   // of each strip, into room that the zoom leaves
     QPoint cursor_;    // while arranging
     int current_ = -1; // for the keyboard
 };

@@ -67,7 +67,8 @@ void LessonList::rebuild()
     }
     addCard(u"wrench"_s, tr("Free lab"), tr("Append, crash and repair as you like, or paste a batch in hex."),
             kFreeLab);
-    addCard(u"find"_s, tr("Exercise"), tr("Find the fault in a broken partition, then see the answer."), kAnyExercise);
+    addCard(u"find"_s, tr("Exercise"), tr("Find the fault in a broken partition, its place and its effect."),
+            kAnyExercise);
     addCard(u"open"_s, tr("Open a lesson…"), tr("Your own Markdown file. F1 explains the format."), {});
     grid->setRowStretch(grid->rowCount(), 1);
     setWidget(content);

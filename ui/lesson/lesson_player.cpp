@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include "core/lab/handout.h"
 #include "core/report/ticket/report_file.h"
 #include "ui/look/language.h"
 #include "ui/look/words.h"
@@ -146,9 +145,13 @@ void LessonPlayer::reload()
 
 void LessonPlayer::retranslate()
 {
+    core::Lesson& shown = (free_ ? paused_ : run_).lesson;
+    const std::string language = currentLanguage().toStdString();
     if (number_ > 0) {
-        (free_ ? paused_ : run_).lesson =
-            core::builtInLessons(currentLanguage().toStdString()).at(static_cast<std::size_t>(number_ - 1));
+        shown = core::builtInLessons(language).at(static_cast<std::size_t>(number_ - 1));
+    } else if (const auto exercise = shown.isExercise ? core::loadLesson(shown.file, language) : core::Lesson{};
+               exercise && exercise.value().isExercise) {
+        shown = exercise.value();
     }
 }
 
@@ -176,8 +179,8 @@ void LessonPlayer::forward()
 {
     if (onTitle_) {
         goTo(0);
-    } else if (isAtEnd() && !free_ && number_ > 0 && number_ < core::kBuiltInLessons) {
-        open({QString::number(number_ + 1)});
+    } else if (leadsOn()) {
+        open({QString::fromStdString(lesson().next)});
     } else {
         goTo(position_ + (revealed_ ? 1 : 0), !revealed_);
     }
@@ -212,7 +215,7 @@ LessonPlayer::Run LessonPlayer::untilHere() const
 
 void LessonPlayer::setFree(bool free)
 {
-    if (free == free_ || busy_ || (!free && !canReturn())) {
+    if (free == free_ || busy_ || (free ? frame()->isPuzzle : !canReturn())) {
         return;
     }
     free_ = free;
@@ -235,6 +238,24 @@ void LessonPlayer::enter(const QString& commands)
         start([next](const core::RunContext& context) { return next.completed(context); },
               [this](const Run& run) { adopt(run, static_cast<int>(run.lesson.steps.size()), true); }, commands);
     }
+}
+
+void LessonPlayer::rebuild()
+{
+    if (const int next = position_ + (revealed_ ? 1 : 0); !free_ && next < stepCount()) {
+        const core::LessonStep& coming = lesson().steps[static_cast<std::size_t>(next)];
+        if (coming.prepared < coming.commands.size() && coming.commands[coming.prepared].is("rebuild")) {
+            goTo(next, true);
+            return;
+        }
+    }
+    const core::LabBroker& broker = frame()->lab.broker();
+    const QString target =
+        frame()->lab.brokers().size() > 1 ? QStringLiteral(" --broker %1").arg(broker.node()) : QString();
+    const QString commands =
+        (broker.isRunning() ? QStringLiteral("stop%1\nrebuild%1") : QStringLiteral("rebuild%1")).arg(target);
+    setFree(true);
+    enter(commands);
 }
 
 void LessonPlayer::save(const QString& path, const std::function<core::Status()>& write)
@@ -260,10 +281,10 @@ void LessonPlayer::saveLesson(const QString& file)
     });
 }
 
-void LessonPlayer::saveHandout(const QString& file)
+void LessonPlayer::saveHandout(const QString& file, core::HandoutAnswers answers)
 {
-    save(file, [file, text = lesson(), first = frames().front(), language = currentLanguage().toStdString()] {
-        const auto page = core::lessonHandout(text, first->lab, language, {});
+    save(file, [file, answers, text = lesson(), first = frames().front(), language = currentLanguage().toStdString()] {
+        const auto page = core::lessonHandout(text, first->lab, language, answers, {});
         return page ? core::writeUserFile(QFile::encodeName(file).toStdString(), page.value()) : page.error();
     });
 }

@@ -4,6 +4,7 @@
 #include <QObject>
 #include <QStringList>
 
+#include "core/lab/handout.h"
 #include "ui/jobs/job.h"
 #include "ui/lesson/file_diagram.h"
 #include "ui/lesson/lesson_request.h"
@@ -19,7 +20,7 @@ public:
     explicit LessonPlayer(QObject* parent = nullptr);
 
     void open(const LessonRequest& request);
-    /// Takes the texts of a built-in lesson in the window's language.
+    /// Takes the texts of a built-in lesson or an exercise in the window's language.
     void retranslate();
 
     bool isOpen() const { return !run_.frames.empty(); }
@@ -45,6 +46,8 @@ public:
     bool isRevealed() const { return revealed_; }
     bool isAtStart() const { return onTitle_ || (!hasTitle() && position_ == 0 && !(revealed_ && asks())); }
     bool isAtEnd() const { return !onTitle_ && revealed_ && position_ + 1 == stepCount(); }
+    /// Going forward opens Lesson::next.
+    bool leadsOn() const { return isAtEnd() && !free_ && !lesson().next.empty(); }
 
     void goTo(int index, bool revealed = false);
     void forward();
@@ -54,9 +57,11 @@ public:
     bool canReturn() const { return !paused_.frames.empty(); }
     /// Runs the lines as a new step after the current one, in place of any later steps.
     void enter(const QString& commands);
+    /// Runs the next step if it begins with `rebuild`, and otherwise rebuilds in the free lab.
+    void rebuild();
     void saveLesson(const QString& file);
     void saveFiles(const QString& dir);
-    void saveHandout(const QString& file);
+    void saveHandout(const QString& file, core::HandoutAnswers answers);
     void cancel();
 
 signals:

@@ -3,17 +3,22 @@
 #include <QCoreApplication>
 #include <QEvent>
 #include <QFile>
+#include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QTabBar>
 
 #include <algorithm>
 
+#include "core/lab/lab_excerpt.h"
+#include "ui/bytes/bytes_panel.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/view.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/plan/quick_rebuild.h"
 
 using namespace Qt::StringLiterals;
 
@@ -23,6 +28,7 @@ namespace {
 
 constexpr int kFullTimeline = 196;
 constexpr int kSlimTimeline = 64;
+constexpr int kBatchTimeline = 124;
 
 QStringList labViewIds()
 {
@@ -52,6 +58,7 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
     , views_(new QScrollArea(this))
     , diagramArea_(new QScrollArea(this))
     , diagram_(new FileDiagram(this))
+    , excerpt_(new QPlainTextEdit(this))
 {
     auto* column = layColumn(this, {tabs_});
     for (QScrollArea* area : {views_, diagramArea_}) {
@@ -61,6 +68,12 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
         column->addWidget(area, area == views_ ? 100 : 1);
     }
     diagramArea_->setWidget(diagram_);
+    onEvent(diagramArea_->viewport(), {QEvent::Resize}, [this] { diagram_->arrange(); });
+    column->addWidget(excerpt_);
+    excerpt_->setReadOnly(true);
+    excerpt_->setLineWrapMode(QPlainTextEdit::NoWrap);
+    excerpt_->setFocusPolicy(Qt::TabFocus);
+    excerpt_->hide();
     tabs_->setExpanding(false);
     connect(
         this, &LessonStage::restyled, this, [this] { showView(view_); }, Qt::QueuedConnection);
@@ -75,7 +88,11 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
     connect(
         tabs_, &QTabBar::currentChanged, this, [this](int tab) { showView(tabs_->tabData(tab).toString()); },
         Qt::QueuedConnection);
-    connect(diagram_, &FileDiagram::bytesRequested, this, [this](const core::LabFocus& place) {
+    connect(diagram_, &FileDiagram::bytesRequested, this, [this](const core::LabFocus& place, int node) {
+        if (frame_->isPuzzle) {
+            showExcerpt(place, node);
+            return;
+        }
         focus_ = place;
         select();
         showView(u"bytes"_s);
@@ -108,6 +125,7 @@ void LessonStage::refreshTabs()
     while (tabs_->count() > 0) {
         tabs_->removeTab(0);
     }
+    tabs_->setVisible(frame_ == nullptr || !frame_->isPuzzle);
     tabs_->setAccessibleName(tr("Views of the lab"));
     for (const QString& id : labViewIds()) {
         if (const ViewSpec* spec = findView(id); (offered_.contains(id) && id != u"lookup") || id == view_) {
@@ -126,6 +144,7 @@ void LessonStage::setFrame(const SharedFrame& frame, const QString& id)
         opened_.reset();
         frame_ = frame;
         focus_ = frame->focus;
+        excerpt_->hide();
         diagram_->setFrame(frame);
         showView(id);
     }
@@ -136,9 +155,8 @@ void LessonStage::showView(const QString& id)
     if (frame_ == nullptr || !labViewIds().contains(id)) {
         return;
     }
-    view_ = frame_->diagram.replicas.empty() || frame_->diagram.replicas.front().segments.empty() ? u"diagram"_s
-            : id == u"lookup"                                                                     ? u"indexes"_s
-                                                                                                  : id;
+    const bool empty = frame_->diagram.replicas.empty() || frame_->diagram.replicas.front().segments.empty();
+    view_ = empty || frame_->isPuzzle ? u"diagram"_s : id == u"lookup" ? u"indexes"_s : id;
     refreshTabs();
     delete views_->takeWidget();
     views_->setVisible(view_ != u"diagram");
@@ -148,6 +166,39 @@ void LessonStage::showView(const QString& id)
         openFiles();
     }
     buildViews();
+}
+
+void LessonStage::showExcerpt(core::LabFocus place, int node)
+{
+    const core::LabFiles& files = frame_->lab.brokers().at(static_cast<std::size_t>(node - 1))->files;
+    place.length = place.length > 0 ? place.length : files.size(place.file);
+    QStringList lines;
+    for (const core::LabExcerpt& excerpt : core::labExcerpts(files, place)) {
+        lines << localized(excerpt.title);
+        for (const std::string& line : core::excerptLines(excerpt)) {
+            lines << QString::fromStdString(line);
+        }
+    }
+    excerpt_->setAccessibleName(lines.value(0));
+    excerpt_->setFont(fixedFont());
+    excerpt_->setPlainText(lines.join(u'\n'));
+    excerpt_->setFixedHeight(height() / 3);
+    excerpt_->setVisible(!lines.isEmpty());
+}
+
+const core::DiagramCell* LessonStage::focusedBatch() const
+{
+    for (const core::DiagramReplica& replica : frame_->diagram.replicas) {
+        for (const core::DiagramSegment& segment : replica.segments) {
+            for (const core::DiagramCell& cell : segment.log.cells) {
+                if (replica.node == frame_->lab.broker().node() && segment.live && segment.log.path == focus_.file &&
+                    cell.batch && focus_.pos - cell.pos < cell.length) {
+                    return &cell;
+                }
+            }
+        }
+    }
+    return nullptr;
 }
 
 void LessonStage::openFiles()
@@ -187,6 +238,9 @@ void LessonStage::select()
                     .pos = focus_.pos,
                     .length = focus_.length};
     place.segment = core::parseFileName(place.file.toStdString()).base;
+    if (const core::DiagramCell* const cell = focusedBatch(); cell != nullptr && focus_.unpacks) {
+        place = {.dir = place.dir, .file = place.file, .segment = place.segment, .batch = cell->pos, .record = 0};
+    }
     opened_->selection.replace(place, this);
 }
 
@@ -206,20 +260,37 @@ void LessonStage::buildViews()
         column->addWidget(made, 1);
         return made;
     };
-    // Views without bytes of their own show the changed segments on the timeline.
-    if (view_ == u"indexes" ||
-        (labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline") && !frame_->changes.files.empty())) {
+    // The timeline opens the batch whose bytes are shown. Above other views it marks the changed segments.
+    const core::DiagramCell* const batch = view_ == u"bytes" ? focusedBatch() : nullptr;
+    if (batch != nullptr) {
+        add(u"timeline"_s)->setFixedHeight(scaled(kBatchTimeline));
+    } else if (view_ == u"indexes" ||
+               (labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline") && !frame_->changes.files.empty())) {
         add(u"timeline"_s)->setFixedHeight(scaled(kSlimTimeline));
     }
-    add(view_);
-    if (view_ == u"bytes") {
+    View* const main = add(view_);
+    if (batch != nullptr && focus_.unpacks) {
+        qobject_cast<BytesPanel*>(main)->setPrefersDecompressed(false);
+        add(u"bytes"_s);
+    } else if (view_ == u"bytes") {
         add(u"fields"_s);
+    }
+    for (QuickRebuild* const rebuild : holder->findChildren<QuickRebuild*>()) {
+        rebuild->redirect([this] { emit rebuildRequested(); });
     }
     views_->setWidget(holder);
     holder->show();
+    if (batch != nullptr) {
+        const std::int64_t last = std::min(batch->batch->lastOffset.value, INT64_MAX - 1);
+        emit opened_->selection.sightRequested(batch->batch->baseOffset.value, last + 1);
+    }
     if (const core::LabFocus& asked = frame_->focus; view_ == u"indexes" && asked.lookup) {
+        QWidget* const focused = window()->focusWidget(); // the lookup's field would swallow the presenter's keys
         emit opened_->pages.lookupRequested(
             {asked.lookupByTime ? GoTarget::Kind::Time : GoTarget::Kind::Offset, *asked.lookup});
+        if (focused != nullptr) {
+            focused->setFocus();
+        }
     }
 }
 

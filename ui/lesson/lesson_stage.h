@@ -6,6 +6,7 @@
 #include "ui/document/starts.h"
 #include "ui/lesson/file_diagram.h"
 
+class QPlainTextEdit;
 class QScrollArea;
 class QTabBar;
 
@@ -29,6 +30,7 @@ public:
 
 signals:
     void restyled();
+    void rebuildRequested(); // by the button of a view
     // As those of Pages.
     void afterRequested(const ui::LogDirAfter& after, const QString& title);
     void fileWritten(const QString& file, const core::Status& written);
@@ -38,6 +40,8 @@ private:
     void openFiles();
     void buildViews();
     void select();
+    void showExcerpt(core::LabFocus place, int node);
+    const core::DiagramCell* focusedBatch() const;
     void refreshTabs();
 
     Preferences& preferences_;
@@ -46,6 +50,7 @@ private:
     QScrollArea* views_;
     QScrollArea* diagramArea_;
     FileDiagram* diagram_;
+    QPlainTextEdit* excerpt_; // in place of the views, which would solve an exercise
     SharedFrame frame_;
     core::LabFocus focus_;
     QStringList offered_;

@@ -1,11 +1,13 @@
 #include "ui/lesson/lesson_view.h"
 
 #include <QFileDialog>
+#include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollBar>
 #include <QShortcut>
 #include <QStackedWidget>
@@ -164,6 +166,14 @@ void LessonView::connectControls()
     // The last reply is the result of the step, and a remote can't scroll to it.
     connect(transcript_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
             [this](int, int end) { transcript_->verticalScrollBar()->setValue(end); });
+    // Queued, because the view with the button is replaced.
+    connect(
+        stage_, &LessonStage::rebuildRequested, this,
+        [this] {
+            setFocus();
+            player_.rebuild();
+        },
+        Qt::QueuedConnection);
     connect(console_, &LabConsole::commandEntered, &player_, &LessonPlayer::enter);
     connect(console_, &LabConsole::saveLessonRequested, this, [this] {
         if (const QString file = QFileDialog::getSaveFileName(this, {}, u"lesson.md"_s, u"*.md"_s); !file.isEmpty()) {
@@ -219,12 +229,16 @@ void LessonView::addTrainerMenu()
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();
         menu->addAction(tr("Speaker Notes") + u"\tN"_s, this, &LessonView::toggleNotes);
-        menu->addAction(tr("Save Handout…"), this, [this] {
-            if (const QString file = QFileDialog::getSaveFileName(this, {}, u"handout.html"_s, u"*.html"_s);
-                !file.isEmpty()) {
-                player_.saveHandout(file);
-            }
-        });
+        const auto addHandout = [&](const QString& text, core::HandoutAnswers answers) {
+            menu->addAction(text, this, [this, answers] {
+                if (const QString file = QFileDialog::getSaveFileName(this, {}, u"handout.html"_s, u"*.html"_s);
+                    !file.isEmpty()) {
+                    player_.saveHandout(file, answers);
+                }
+            });
+        };
+        addHandout(tr("Save Handout…"), core::HandoutAnswers::With);
+        addHandout(tr("Save Handout Without Answers…"), core::HandoutAnswers::Without);
     });
 }
 
@@ -233,9 +247,14 @@ void LessonView::toggleNotes()
     if (notes_ == nullptr) {
         notes_ = new LessonSlide(this);
         notes_->setObjectName(u"speakerNotes"_s);
-        notes_->setWindowFlag(Qt::Window);
+        notes_->setWindowFlags(Qt::Tool | Qt::WindowStaysOnTopHint); // also above a window that fills the screen
         notes_->setAttribute(Qt::WA_ShowWithoutActivating);
         notes_->resize(scaled(640), scaled(480));
+        for (const QScreen* const other : QGuiApplication::screens()) {
+            if (other != screen()) { // which the class does not see
+                notes_->move(other->availableGeometry().center() - notes_->rect().center());
+            }
+        }
         // The remote keeps working after this window was dragged to the other screen.
         for (const auto& [keys, direction] : {std::pair(u"PgDown; Right; Space"_s, 1), {u"PgUp; Left"_s, -1}}) {
             auto* shortcut = new QShortcut(notes_);
@@ -262,6 +281,7 @@ void LessonView::showNotes()
     if (const int next = title ? 0 : player_.position() + 1; next < player_.stepCount()) {
         parts << tr("Next: %1").arg(QString::fromStdString(lesson.steps[static_cast<std::size_t>(next)].title));
     }
+    notes_->raise();
     notes_->setWindowTitle(tr("Speaker Notes"));
     notes_->setTexts(title_->text(), QString::fromStdString(title ? lesson.title : step.title), parts.join(u"\n\n"));
 }
@@ -429,19 +449,21 @@ void LessonView::showControls()
                         .arg(QString::fromStdString(core::englishTime(broker.files.now().value)).left(19)));
     all_->setText(tr("All lessons"));
     free_->setText(free ? tr("Return to the lesson") : tr("Try it yourself"));
-    free_->setVisible(!free || player_.canReturn());
+    free_->setVisible(free ? player_.canReturn() : !player_.frame()->isPuzzle);
     trainer_->setText(tr("Trainer"));
     trainer_->setVisible(!presenting_ && !free);
     present_->setText(presenting_ ? tr("Stop presenting") : tr("Presenter mode"));
     present_->setToolTip(presenting_ ? u"Esc"_s : u"F5"_s);
     back_->setText(free ? tr("Undo step") : tr("Previous step"));
     back_->setEnabled(!player_.isAtStart());
-    const bool continues =
-        player_.isAtEnd() && !free && player_.number() > 0 && player_.number() < core::kBuiltInLessons;
-    next_->setText(free                                          ? tr("Redo step")
-                   : continues                                   ? tr("Next lesson")
-                   : player_.isRevealed() || player_.isOnTitle() ? tr("Next step")
-                                                                 : tr("Run the step"));
+    const bool continues = player_.leadsOn();
+    next_->setText(free                                                     ? tr("Redo step")
+                   : continues && player_.lesson().isExercise               ? tr("Next exercise")
+                   : player_.number() == core::kBuiltInLessons && continues ? tr("First exercise")
+                   : continues                                              ? tr("Next lesson")
+                   : player_.isRevealed() || player_.isOnTitle()            ? tr("Next step")
+                   : player_.frame()->isPuzzle                              ? tr("Check the answer")
+                                                                            : tr("Run the step"));
     next_->setEnabled(continues || !player_.isAtEnd());
     steps_->setAccessibleName(tr("Steps of the lesson"));
     transcript_->setAccessibleName(tr("Commands and the broker's replies"));

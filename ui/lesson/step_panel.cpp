@@ -122,8 +122,9 @@ void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
         column->addWidget(button);
     }
     column->addSpacing(step.choices.empty() ? 0 : scaled(8));
-    addText(revealed ? step.explanation : tr("Choose an answer, then run the step.").toStdString(),
-            revealed ? type : secondaryFont(), Qt::MarkdownText);
+    const QString hint =
+        step.prepared == step.commands.size() ? tr("Choose an answer.") : tr("Choose an answer, then run the step.");
+    addText(revealed ? step.explanation : hint.toStdString(), revealed ? type : secondaryFont(), Qt::MarkdownText);
     column->addStretch(1);
     followsEnd_ = revealed && !step.choices.empty();
     setAccessibleName(QString::fromStdString(step.title));

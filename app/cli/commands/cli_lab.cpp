@@ -1,6 +1,5 @@
 #include <array>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
@@ -9,12 +8,16 @@
 #include "core/base/pieces.h"
 #include "core/case/case.h"
 #include "core/io/copy_tree.h"
-#include "core/io/syscalls.h"
+#include "core/io/path_status.h"
+#include "core/io/system.h"
 #include "core/lab/exercise.h"
 #include "core/lab/handout.h"
-#include "core/lab/lab.h"
+#include "core/lab/lab_diagram.h"
+#include "core/lab/lab_excerpt.h"
 #include "core/lab/lab_words.h"
 #include "core/lab/lesson.h"
+#include "core/manual/manual.h"
+#include "core/report/tables/answer_text.h"
 #include "core/report/ticket/report_file.h"
 
 namespace app {
@@ -44,6 +47,10 @@ public:
             session_.failUsage(mistake);
             return;
         }
+        if (arguments_.paths == std::vector<std::string>{"list"} && !core::isOfKind("list", core::PathKind::File)) {
+            listLessons();
+            return;
+        }
         if ((!arguments_.copyOf.empty() && !copyPartition()) ||
             (!output.empty() && !succeeded(core::mayWriteDirectory(output)))) {
             return;
@@ -51,7 +58,11 @@ public:
         document_.beginRows("commands");
         if (arguments_.exercise) {
             const core::Lesson exercise = core::exerciseLesson(*arguments_.exercise, arguments_.reportLanguage);
-            arguments_.answer || !arguments_.handout.empty() ? play(exercise) : handOut(exercise);
+            if (arguments_.answer) {
+                play(exercise);
+            } else if (arguments_.handout.empty() || (writeHandout(exercise) && !output.empty())) {
+                handOut(exercise);
+            }
         } else if (!arguments_.paths.empty() && arguments_.paths.front() != "-") {
             play(core::loadLesson(arguments_.paths.front(), arguments_.reportLanguage));
         } else if (session_.streams().inIsTerminal && arguments_.handout.empty()) {
@@ -68,6 +79,8 @@ public:
     }
 
 private:
+    enum class Echo : std::uint8_t { Nothing, Replies, All };
+
     std::string say(const char* english, core::TextArgs args = {}) const
     {
         return session_.say(core::sentence(english, std::move(args)));
@@ -81,6 +94,9 @@ private:
         if (!arguments_.handout.empty() && !arguments_.handout.ends_with(".html")) {
             return "--handout expects a name that ends in .html";
         }
+        if (arguments_.noAnswers && arguments_.handout.empty()) {
+            return "--no-answers requires --handout HTML";
+        }
         if (!arguments_.exercise) {
             return arguments_.answer ? "--answer requires --exercise N" : nullptr;
         }
@@ -92,23 +108,51 @@ private:
                    : nullptr;
     }
 
+    /// Of a lesson or an exercise, in the language of this run.
+    core::TextArgs commandFor(const std::string& name, const char* options = "") const
+    {
+        const std::string number = name.substr(name.find(':') + 1);
+        return {core::arg::name(fmt::format("seglens lab {}{}{}{}", number == name ? "" : "--exercise ", number,
+                                            number == name || *options != 0 ? options : " --output exercise-" + number,
+                                            session_.speaksChinese() ? " --lang zh_CN" : ""))};
+    }
+
+    void listLessons()
+    {
+        document_.beginRows("lessons");
+        for (int number = 0; const core::Lesson& lesson : core::builtInLessons(arguments_.reportLanguage)) {
+            const std::string summary = lesson.summary.substr(0, lesson.summary.find('\n'));
+            document_.line(fmt::format("{:>2}  {}", ++number, lesson.title), core::Tone::Strong);
+            document_.line("    " + summary);
+            document_.object([&](core::JsonWriter& json) {
+                json.member("number", number);
+                json.member("title", lesson.title);
+                json.member("summary", summary);
+            });
+        }
+        document_.endRows();
+        document_.line();
+        document_.line(say(CORE_TEXT("core", "To read a lesson: %1"), commandFor("1")));
+        document_.line(say(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1")));
+    }
+
     /// Makes the files without telling how.
     void handOut(const core::Lesson& exercise)
     {
-        const core::LessonStep& step = exercise.steps.front();
-        for (const core::LessonCommand& command : std::span(step.commands).first(step.prepared)) {
+        for (const core::LessonCommand& command : exercise.steps.front().commands) {
             succeeded(lab_.run(command.text, session_.context()));
         }
         print(exercise.title, core::Tone::Strong);
-        print(step.introduction);
-        print(step.question);
-        document_.line(say(CORE_TEXT("core", "To see the answer: %1"),
-                           {core::arg::name(fmt::format("seglens lab --exercise {} --answer", *arguments_.exercise))}));
+        print(exercise.steps.front().introduction);
+        std::ranges::for_each(exercise.steps, [this](const core::LessonStep& step) { ask(step); });
+        document_.line(say(CORE_TEXT("core", "To see the answer: %1"), commandFor(exercise.file, " --answer")));
     }
 
     bool writeHandout(const core::Lesson& lesson)
     {
-        const auto page = core::lessonHandout(lesson, lab_, arguments_.reportLanguage, session_.context());
+        const auto page = core::lessonHandout(
+            lesson, lab_, arguments_.reportLanguage,
+            arguments_.noAnswers ? core::HandoutAnswers::Without : core::HandoutAnswers::With, session_.context());
         if (!succeeded(page) || !succeeded(core::writeUserFile(arguments_.handout, page.value()))) {
             return false;
         }
@@ -157,12 +201,12 @@ private:
     {
         std::string text;
         std::array<char, 4096> block = {};
-        for (ssize_t got = -1; got != 0 && text.size() <= core::kMaxLabTextBytes;) {
-            got = ::read(session_.streams().in, block.data(), block.size());
-            if (got < 0 && errno != EINTR) {
+        for (std::int64_t got = -1; got != 0 && text.size() <= core::kMaxLabTextBytes;) {
+            got = core::sys::read(session_.streams().in, std::as_writable_bytes(std::span(block)));
+            if (got < 0) {
                 return core::ioError("read", "standard input", errno);
             }
-            text.append(block.data(), static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
+            text.append(block.data(), static_cast<std::size_t>(got));
         }
         return core::parseLesson("stdin", text);
     }
@@ -177,7 +221,7 @@ private:
                 return;
             }
             const core::Lab before = lab_;
-            if (const core::Status status = execute("stdin", {number, *line}); !status) {
+            if (const core::Status status = execute("stdin", {number, *line}, Echo::Replies); !status) {
                 session_.note(session_.say(status.error().message()));
                 lab_ = before;
             }
@@ -185,11 +229,110 @@ private:
         }
     }
 
-    void print(const std::string& text, core::Tone tone = core::Tone::Plain)
+    void printWrapped(std::string_view text, const std::string& lead, core::Tone tone = core::Tone::Plain)
     {
-        const std::string paragraph = text.empty() ? text : text + "\n\n";
-        for (const std::string_view line : core::piecesOf(paragraph, "\n")) {
-            document_.line(core::escapeName(line), tone);
+        constexpr std::size_t kWidest = 100;
+        const std::size_t terminal = session_.streams().columns;
+        for (const std::string& line :
+             core::wrapped(text, terminal == 0 ? kWidest : std::min(terminal, kWidest), lead, lead.size())) {
+            document_.line(line, tone);
+        }
+    }
+
+    /// A paragraph of Markdown. Indented lines are commands, and are not broken.
+    void print(const std::string& markdown, core::Tone tone = core::Tone::Plain)
+    {
+        if (markdown.empty()) {
+            return;
+        }
+        const std::string text = core::terminalText(markdown);
+        for (const std::string_view raw : core::piecesOf(text, "\n")) {
+            const bool code = raw.starts_with("    ");
+            std::string line = core::escapeName(raw);
+            std::erase_if(line, [code](char each) { return each == '`' && !code; });
+            if (code || line.empty()) {
+                document_.line(line);
+            } else {
+                const std::size_t bullet = line.starts_with("- ") ? 2 : 0;
+                printWrapped(line.substr(bullet), line.substr(0, bullet), tone);
+            }
+        }
+        document_.line();
+    }
+
+    static std::string lettered(const core::LessonStep& step, std::size_t choice)
+    {
+        return fmt::format("{}) {}", static_cast<char>('A' + choice), step.choices[choice]);
+    }
+
+    void ask(const core::LessonStep& step)
+    {
+        print(step.question);
+        for (std::size_t i = 0; i < step.choices.size(); ++i) {
+            document_.line("  " + core::escapeName(lettered(step, i)));
+        }
+        if (!step.choices.empty()) {
+            document_.line();
+        }
+    }
+
+    void printFile(const core::DiagramFile& file, const std::string& title, const std::string& lead,
+                   const core::Text& state = {})
+    {
+        document_.line(
+            fmt::format("{}{}  {}{}{}", lead, core::escapeName(title),
+                        file.size ? say("%1", {core::arg::fileSize(*file.size)}) : say(CORE_TEXT("core", "removed")),
+                        state.empty() ? "" : "  ", session_.say(state)));
+    }
+
+    void printCells(std::span<const core::DiagramCell> cells)
+    {
+        std::string text;
+        for (const core::DiagramCell& cell : cells) {
+            std::string box = cell.label;
+            for (const core::Text& part : {cell.detail, cell.note}) {
+                box += part.empty() ? "" : " " + session_.say(part);
+            }
+            std::ranges::replace(box, ' ', '\1'); // keeps a box on one line
+            text += "[" + box + "] ";
+        }
+        for (std::string& line : text.empty() ? std::vector<std::string>() : core::wrapped(text, 100, "      ", 6)) {
+            std::ranges::replace(line, '\1', ' ');
+            document_.line(line);
+        }
+    }
+
+    /// The bytes that the step points at, or else the diagram of the window as text.
+    void printPicture(const core::Lab& before, bool withLookup)
+    {
+        const auto excerpts = lab_.focus().view == "bytes" ? core::labExcerpts(lab_.broker().files, lab_.focus())
+                                                           : std::vector<core::LabExcerpt>();
+        for (const core::LabExcerpt& excerpt : excerpts) {
+            document_.line("  " + session_.say(excerpt.title));
+            std::ranges::for_each(core::excerptLines(excerpt),
+                                  [this](const std::string& line) { document_.line("  " + line); });
+            document_.line();
+        }
+        if (!excerpts.empty()) {
+            return;
+        }
+        const auto marks = withLookup ? core::DiagramMarks::WithLookup : core::DiagramMarks::Usual;
+        for (const core::DiagramReplica& replica : core::labDiagram(before, lab_, marks).replicas) {
+            document_.line("  " + core::escapeName(replica.dir) + "/" +
+                           (replica.role.empty() ? "" : "  " + session_.say(replica.role)));
+            for (const core::DiagramSegment& segment : replica.segments) {
+                printFile(segment.log, segment.log.name, "    ", segment.state);
+                printCells(segment.log.cells);
+                printCells(segment.removed);
+                for (const core::DiagramFlag& flag : segment.flags) {
+                    document_.line("      ^ " + session_.say(flag.label));
+                }
+                for (const core::DiagramFile& file : segment.companions) {
+                    printFile(file, file.name, "    ");
+                    printCells(file.cells);
+                }
+            }
+            document_.line();
         }
     }
 
@@ -204,41 +347,66 @@ private:
         }
         print(lesson.title, core::Tone::Strong);
         print(lesson.summary);
-        for (const core::LessonStep& step : lesson.steps) {
+        for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+            const core::LessonStep& step = lesson.steps[i];
             const std::span<const core::LessonCommand> commands = step.commands;
-            print(step.title, core::Tone::Strong);
+            print(step.title.empty() ? "" : fmt::format("{}. {}", i + 1, step.title), core::Tone::Strong);
             print(step.introduction);
-            if (!executeAll(lesson.file, commands.first(step.prepared))) {
+            if (!executeAll(lesson, i, commands.first(step.prepared))) {
                 return;
             }
-            print(step.question);
-            if (!executeAll(lesson.file, commands.subspan(step.prepared))) {
+            ask(step);
+            if (!executeAll(lesson, i, commands.subspan(step.prepared))) {
                 return;
             }
-            print(step.answer ? say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(step.choices[*step.answer])})
+            print(step.answer ? say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))})
                               : "");
             print(step.explanation);
-            print(step.kafka.empty() ? "" : say(CORE_TEXT("core", "With real Kafka:")) + "\n" + step.kafka);
+            print(step.kafka.empty() ? ""
+                                     : say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
+        }
+        if (!lesson.next.empty()) {
+            document_.line(say(CORE_TEXT("core", "Next: %1"), commandFor(lesson.next)));
         }
     }
 
-    bool executeAll(const std::string& file, std::span<const core::LessonCommand> commands)
+    /// A script shows each of its commands. A lesson shows those that the class should see, and their result.
+    bool executeAll(const core::Lesson& lesson, std::size_t step, std::span<const core::LessonCommand> commands)
     {
+        const bool script = lesson.steps[step].title.empty();
+        core::Lab before = lab_;
+        bool looked = false;
+        bool echoed = false;
         for (const core::LessonCommand& command : commands) {
-            document_.line("> " + core::english(core::labQuote(command.text)));
-            if (!succeeded(execute(file, command))) {
+            const bool shown = script || !(command.isSilent() || lesson.isPuzzle(step));
+            if (!succeeded(execute(lesson.file, command, shown ? Echo::All : Echo::Nothing))) {
                 return false;
             }
+            echoed = echoed || shown;
+            looked = looked || command.is("lookup");
+            if (command.is("undo")) {
+                before = lab_;
+            }
         }
-        if (!commands.empty()) {
+        if (echoed) {
             document_.line();
+        }
+        if (!script && !commands.empty() && !lesson.isPuzzle(step) && document_.isText()) {
+            try {
+                printPicture(before, looked);
+            } catch (const core::Error& error) {
+                session_.note(session_.say(error.message()));
+            }
         }
         return true;
     }
 
-    core::Status execute(const std::string& file, const core::LessonCommand& command)
+    core::Status execute(const std::string& file, const core::LessonCommand& command, Echo echo)
     {
         using Outcome = core::LabReply::Outcome;
+        if (echo == Echo::All) {
+            document_.line("> " + core::english(core::labQuote(command.text)));
+        }
         const core::Result<core::LabReply> result = lab_.run(command.text, session_.context());
         if (!result) {
             return core::errorAtLine(file, command.line, result.error());
@@ -248,7 +416,7 @@ private:
             if (reply.outcome == Outcome::Unexpected) {
                 session_.note(fmt::format("{}:{}: {}", core::escapeName(file), command.line, session_.say(line)));
                 session_.setResult(kExitFindings);
-            } else {
+            } else if (echo != Echo::Nothing) {
                 document_.line("  " + session_.say(line));
             }
         }

@@ -122,7 +122,6 @@ std::string diagramMarks(int lesson, std::size_t step)
         for (const core::DiagramFlag& flag : segment.flags) {
             marks += "|" + std::to_string(flag.pos) + " ";
         }
-        marks += segment.jump ? ">" + std::to_string(*segment.jump) + " " : "";
         for (const auto* const cells : {&segment.log.cells, &segment.removed}) {
             for (const core::DiagramCell& cell : *cells) {
                 marks += cell.mark == core::DiagramCell::Mark::None ? "" : cell.label + ":" + english(cell.note) + " ";
@@ -130,6 +129,76 @@ std::string diagramMarks(int lesson, std::size_t step)
         }
     }
     return marks;
+}
+
+/// The colour of each batch as a digit, and then what the colours stand for.
+std::string diagramGroups(int lesson, std::size_t step)
+{
+    const core::LabDiagram diagram = playedStep(core::loadLesson(std::to_string(lesson)).value(), step).done.diagram;
+    std::string groups;
+    for (const core::DiagramReplica& replica : diagram.replicas) {
+        for (const core::DiagramSegment& segment : replica.segments) {
+            for (const core::DiagramCell& cell : segment.log.cells) {
+                groups += cell.group ? std::to_string(*cell.group) : ".";
+            }
+            groups += ' ';
+        }
+    }
+    for (const core::Text& name : diagram.groups) {
+        groups += english(name) + ";";
+    }
+    return groups;
+}
+
+std::string transcriptOf(const core::LabFrame& frame)
+{
+    std::string text;
+    for (const core::LabFrame::Exchange& exchange : frame.transcript) {
+        for (const core::Text& line : exchange.reply.lines) {
+            text += english(line) + "\n";
+        }
+    }
+    return text;
+}
+
+QString handoutOf(const std::string& name, core::HandoutAnswers answers)
+{
+    return QString::fromStdString(core::lessonHandout(core::loadLesson(name).value(), {}, "en", answers, {}).value());
+}
+
+/// Lab commands that hold only if the exercise has the fault, the place and the effect that its answers name.
+std::string proofOf(const core::Lesson& exercise)
+{
+    const auto answer = [&](std::size_t step) {
+        return QString::fromStdString(exercise.steps.at(step).choices.at(exercise.steps.at(step).answer.value()));
+    };
+    const QString what = answer(0);
+    const QString effect = answer(2);
+    const qlonglong at = answer(1).section(u' ', -1).toLongLong(); // an offset or a segment
+    QString proof = QStringLiteral("unknown answers");
+    if (effect.contains(u"another broker")) {
+        const int broker = answer(1).at(10).digitValue();
+        proof = QStringLiteral("start --broker 1;read orders;expect read=9;start --broker %1;stop --broker 1;"
+                               "read orders --broker %1;expect read=%2")
+                    .arg(broker)
+                    .arg(at);
+    } else if (effect.contains(u"stop there") && (what.contains(u"bit") || what.contains(u"zeros"))) {
+        proof = QStringLiteral("start;read orders;expect read=%1").arg(at - 3); // three offsets are markers
+    } else if (effect.contains(u"miss") && what.contains(u"time index")) {
+        // Each record takes a minute, and a marker none.
+        proof = QStringLiteral("start;lookup orders --timestamp 2025-01-01T12:%1:00Z;expect lookup=%2")
+                    .arg(at + 6)
+                    .arg(at + 10);
+    } else if (effect.contains(u"miss") && (what.contains(u"offset index") || what.contains(u"gone"))) {
+        proof = QStringLiteral("start;lookup orders --offset %1;expect lookup=%2").arg(at).arg(at / 10 * 10 + 10);
+    } else if (effect.contains(u"read_committed") && what.contains(u"no marker")) {
+        proof = QStringLiteral("start;expect orders stable=%1").arg(at);
+    } else if (effect.contains(u"does not start") && what.contains(u"name")) {
+        proof = QStringLiteral("expect orders/%1.log exists=no;start;expect refused=startup").arg(at);
+    } else if (effect.contains(u"acknowledged") && what.contains(u"last batch")) {
+        proof = QStringLiteral("expect orders watermark=%1;start;expect orders end=%1;check;expect problems=0").arg(at);
+    }
+    return proof.replace(u';', u'\n').toStdString();
 }
 
 } // namespace
@@ -143,6 +212,12 @@ private Q_SLOTS:
     void replicationEqualsARealCluster();
     void diagramsShowThePoint();
     void theRealWarningIsQuoted();
+    void aRewindChangesNothing();
+    void startupTellsWhetherItRecovers();
+    void relatedBatchesShareAColour();
+    void questionsHaveNoFavouriteAnswer();
+    void chineseUsesTheAgreedTerms();
+    void handoutsHaveBytesAndMayLackAnswers();
     void exercisesHaveTheirFault();
     void lessonParts();
     void aLessonSavedByTheFirstReleasePlays();
@@ -207,7 +282,11 @@ void TestLab::replicationEqualsARealCluster()
     const core::Lesson lesson = core::loadLesson("13").value();
     core::Lab lab;
     for (std::size_t step = 1; step <= 6; ++step) {
-        runLab(lab, scriptOf(lesson.steps.at(step - 1)));
+        // The cluster was recorded with numbered records, where the lesson has others of the same size.
+        const QRegularExpression renamed(QStringLiteral("append log new.*"));
+        runLab(lab, QString::fromStdString(scriptOf(lesson.steps.at(step - 1)))
+                        .replace(renamed, QStringLiteral("fill log 1"))
+                        .toStdString());
         QCOMPARE(lab.brokers().size(), 3U);
         for (const core::LabBroker* const broker : lab.brokers()) {
             const std::string dir = std::to_string(step) + "/broker-" + std::to_string(broker->node());
@@ -229,16 +308,19 @@ void TestLab::replicationEqualsARealCluster()
 
 void TestLab::diagramsShowThePoint()
 {
-    QCOMPARE(diagramMarks(6, 2), ">300 23:skipped 24:skipped 25:found ");
-    QCOMPARE(diagramMarks(7, 2), "4:13:04 ");
+    QCOMPARE(diagramMarks(6, 2), "|300 23:skipped 24:skipped 25:found ");
+    QCOMPARE(diagramMarks(7, 3), "4:13:04 ");
     QVERIFY(diagramMarks(8, 4).find("20:expired ") != std::string::npos);
     QVERIFY(diagramMarks(8, 7).find("3:expired 4:13:04 5:expired ") != std::string::npos);
     QVERIFY(diagramMarks(8, 7).ends_with(" 20:expired "));
     QCOMPARE(diagramMarks(9, 5), "16:removed ");
-    QCOMPARE(diagramMarks(10, 3), "|381 0:committed 1:committed 3:aborted 5:open 6:blocked ");
+    QCOMPARE(diagramMarks(10, 3), "|381 0 · A:committed 1 · A:committed 3 · B:aborted 5 · A:open 6:blocked ");
     QCOMPARE(diagramMarks(11, 3), "|0 ?:removed ");
-    QCOMPARE(diagramMarks(12, 4), ">1624 17:missed 18:missed 19:missed |0 >0 20:found ");
+    QCOMPARE(diagramMarks(12, 4), "|1624 17:missed 18:missed 19:missed |0 |0 20:found ");
     QCOMPARE(diagramMarks(13, 4), "|700 5:removed 6:removed 7:removed ");
+    const core::LabDiagram diverged = playedStep(core::loadLesson("13").value(), 3).done.diagram;
+    QCOMPARE(diverged.replicas.at(0).segments.at(0).log.cells.at(5).key, "k005");
+    QCOMPARE(diverged.replicas.at(1).segments.at(0).log.cells.at(5).key, "new1");
     // The question about the topic `slow` follows a step with another one.
     QCOMPARE(playedStep(core::loadLesson("5").value(), 5).asked->diagram.replicas.at(0).dir, "slow-0");
 }
@@ -257,19 +339,92 @@ void TestLab::theRealWarningIsQuoted()
     }
 }
 
+void TestLab::aRewindChangesNothing()
+{
+    const core::LabFrame rewound = playedStep(core::loadLesson("12").value(), 6).done;
+    QVERIFY(rewound.changes.files.empty());
+    QVERIFY(transcriptOf(rewound).starts_with("Back to the state before 'flip log/10.log 380.0'.\nProblems found: 1."));
+    const core::LabFrame flipped = playedStep(core::loadLesson("11").value(), 4).asked.value();
+    QCOMPARE(flipped.changes.files.size(), 1U);
+}
+
+void TestLab::startupTellsWhetherItRecovers()
+{
+    QVERIFY(transcriptOf(playedStep(core::loadLesson("11").value(), 5).done).find("skips log recovery") !=
+            std::string::npos);
+    const std::string told = transcriptOf(playedStep(core::loadLesson("12").value(), 5).done);
+    QVERIFY2(told.find("still runs log recovery") != std::string::npos && told.find("skips") == std::string::npos,
+             told.c_str());
+}
+
+void TestLab::relatedBatchesShareAColour()
+{
+    QCOMPARE(diagramGroups(9, 1), "0123012301 2301233... ......... key k000;key k001;key k002;key k003;");
+    QCOMPARE(diagramGroups(9, 2), " 0123... ......... key k000;key k001;key k002;key k003;");
+    QCOMPARE(diagramGroups(10, 3), "000110. producer A;producer B;");
+    QCOMPARE(diagramGroups(13, 3), "00000000 0000011 0000011 epoch 0;epoch 1;");
+    QCOMPARE(diagramGroups(4, 1), ".......... ");
+}
+
+void TestLab::questionsHaveNoFavouriteAnswer()
+{
+    std::map<std::string, int> right;
+    for (const core::Lesson& lesson : core::builtInLessons("en")) {
+        for (const core::LessonStep& step : lesson.steps) {
+            ++right[step.answer ? step.choices[*step.answer] : ""];
+        }
+    }
+    QVERIFY(std::abs(right["Yes"] - right["No"]) <= 1);
+}
+
+void TestLab::chineseUsesTheAgreedTerms()
+{
+    const QRegularExpression wrong(QStringLiteral("表项|磁盘用量|清理器|预留空间|预先分配|\\p{Han}[*`]*:"));
+    for (const core::Lesson& lesson : core::builtInLessons("zh_CN")) {
+        QCOMPARE(wrong.match(QString::fromStdString(core::lessonMarkdown(lesson))).captured(), QString());
+    }
+}
+
+void TestLab::handoutsHaveBytesAndMayLackAnswers()
+{
+    using core::HandoutAnswers;
+    const QString full = handoutOf("1", HandoutAnswers::With);
+    QVERIFY(
+        full.contains(QRegularExpression(QStringLiteral("<td>66</td><td style=\"background:#\\w+\">6b 30 30 30<"))));
+    QVERIFY(full.contains(u"Answer: 100 bytes") && full.contains(u"zigzag"));
+    const QString blank = handoutOf("1", HandoutAnswers::Without);
+    QVERIFY(blank.contains(u"<li>100 bytes</li>") && !blank.contains(u"Answer") && !blank.contains(u"zigzag"));
+    QVERIFY(handoutOf("2", HandoutAnswers::With).section(QStringLiteral("Decompressed: "), 1).contains(u"key00"));
+    QVERIFY(handoutOf("3", HandoutAnswers::With).contains(u"<svg"));
+    const QString task = handoutOf("exercise:3", HandoutAnswers::Without);
+    QVERIFY(task.contains(u"Where is it?") && task.contains(u"class=\"strip\"") && !task.contains(u"Solution"));
+}
+
 void TestLab::exercisesHaveTheirFault()
 {
-    const char* const kFindings[] = {"batch-crc-mismatch", "log-zero-hole",           "seg-gap",
-                                     "log-torn-tail",      "idx-position-beyond-log", "tidx-last-too-low"};
-    std::set<std::size_t> seen;
-    for (std::uint64_t seed = 0; seed < 12; ++seed) {
+    std::set<std::string> faults;
+    for (std::uint64_t seed = 0; seed < 40; ++seed) {
         const core::Lesson exercise = core::exerciseLesson(seed, "en");
-        const core::PlayedStep played = playedStep(exercise, 1);
-        QVERIFY(played.asked->transcript.empty() && played.asked->changes.files.empty());
-        QCOMPARE(played.done.lab.state().results.at("finding"), kFindings[*exercise.steps[0].answer]);
-        seen.insert(*exercise.steps[0].answer);
+        QCOMPARE(exercise.next, "exercise:" + std::to_string(seed + 1));
+        const core::LabFrame puzzle = playedStep(exercise, 3).done;
+        QVERIFY(puzzle.isPuzzle && puzzle.transcript.empty() && puzzle.changes.files.empty());
+        for (const core::DiagramReplica& replica : puzzle.diagram.replicas) {
+            for (const core::DiagramSegment& segment : replica.segments) {
+                QVERIFY(std::ranges::all_of(segment.log.cells, [](const core::DiagramCell& cell) {
+                    return cell.kind != core::DiagramCell::Kind::Corrupt && cell.mark == core::DiagramCell::Mark::None;
+                }));
+            }
+        }
+        core::Lab lab = puzzle.lab;
+        QVERIFY_THROWS_NO_EXCEPTION(runLab(lab, proofOf(exercise)));
+        const core::LabFrame solved = core::playLessonStep(puzzle.lab, exercise, 3, {}).value().done;
+        QVERIFY2(!solved.isPuzzle && solved.lab.state().results.at("finding") != "none", exercise.file.c_str());
+        if (seed < 10) {
+            faults.insert(exercise.steps.back().explanation.substr(0, 12));
+        }
+        QCOMPARE(scriptOf(core::exerciseLesson(seed, "zh_CN").steps.front()), scriptOf(exercise.steps.front()));
     }
-    QCOMPARE(seen.size(), std::size(kFindings));
+    QCOMPARE(faults.size(), 10U);
 }
 
 void TestLab::aLessonSavedByTheFirstReleasePlays()
@@ -295,7 +450,8 @@ void TestLab::lessonParts()
     QCOMPARE(lesson.notes + "|" + step.notes + "|" + step.kafka + "|" + step.question + "|" + step.explanation,
              "first|a\nsecret|ls|Why?|<!-- open");
     QCOMPARE(step.prepared, 1U);
-    const QString page = QString::fromStdString(core::lessonHandout(lesson, {}, "en", {}).value());
+    const QString page =
+        QString::fromStdString(core::lessonHandout(lesson, {}, "en", core::HandoutAnswers::With, {}).value());
     QVERIFY(page.contains(u"class=\"strip\"") && page.contains(u"&lt;i&gt;") && !page.contains(u"<i>") &&
             !page.contains(u"secret"));
 }
@@ -333,6 +489,11 @@ void TestLab::scripts_data()
     row("torn batch is not committed",
         "kill --torn 50; check; expect problems=1 finding=log-torn-tail; expect log watermark=24");
     row("JSON keeps its quotes", "topic j; append j k={\"id\":\"a b\"}; expect j/0.log varint@67=12 byte@69=34");
+    row("killed cleaner",
+        "set log cleanup.policy=compact; clean log --kill swap; expect log/0.log.swap size=1000; start;"
+        "expect log/0.log.swap exists=no; expect log records=25");
+    row("killed idle cleaner",
+        "clean log --kill cleaned; expect log/0.log.cleaned exists=no; start; expect refused=none");
     row("null key", "set log cleanup.policy=compact; append log =v; expect refused=InvalidRecordException");
 }
 

@@ -3,13 +3,17 @@
 #include <QClipboard>
 #include <QLabel>
 #include <QMenuBar>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSaveFile>
+#include <QTabBar>
 
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/window/clipped_text.h"
+#include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/indexes/index_diagram.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/lesson/lab_console.h"
 #include "ui/lesson/lesson_slide.h"
@@ -19,6 +23,7 @@
 #include "ui/log/record_list_model.h"
 #include "ui/look/fonts.h"
 #include "ui/startup/startup_view.h"
+#include "ui/timeline/timeline_canvas.h"
 
 using namespace Qt::StringLiterals;
 
@@ -226,7 +231,7 @@ private Q_SLOTS:
         room.press(Qt::Key_N);
         const auto* const notes = room.window.findChild<QWidget*>(u"speakerNotes"_s);
         QVERIFY(notes->isVisible() && notes->findChildren<QLabel*>().back()->text().contains(u"whisper"));
-        QVERIFY(!room.stepText().contains(u"whisper"));
+        QVERIFY(!room.stepText().contains(u"whisper") && notes->windowFlags().testFlag(Qt::WindowStaysOnTopHint));
         save("```\nfill t many\n```");
         QTRY_VERIFY_WITH_TIMEOUT(room.window.lesson()->failure().contains(u"own.md:7"), 60'000);
         save("```\nfill t 3\n```");
@@ -266,6 +271,73 @@ private Q_SLOTS:
             QVERIFY(!room.player().isRevealed() && !room.player().frame()->diagram.replicas.empty());
             QCOMPARE(room.logEnd(), 0);
         }
+    }
+
+    void theBatchIsOpenedAndUnpacked()
+    {
+        const Classroom room({u"2"_s, 5});
+        const auto panels = room.window.findChildren<ui::BytesPanel*>();
+        QCOMPARE(panels.size(), 2);
+        QTRY_VERIFY(!panels[0]->showsDecompressed() && panels[1]->showsDecompressed());
+        QTRY_VERIFY(room.child<ui::TimelineCanvas>()->level() == ui::TimelineLevel::Batch);
+    }
+
+    void aBinarySearchIsReplayedAndLeavesTheKeys()
+    {
+        const Classroom room({u"6"_s, 4});
+        room.press(Qt::Key_Right);
+        room.press(Qt::Key_Right);
+        QTRY_VERIFY(room.child<ui::IndexDiagram>()->arranged().comparisons.size() >= 7);
+        room.press(Qt::Key_Right);
+        QVERIFY(room.player().isOnSummary());
+    }
+
+    void oneClickRebuildsTheIndex()
+    {
+        const Classroom room({u"12"_s, 6});
+        const auto rebuild = [&] {
+            const auto button = [&] { return room.window.findChild<QPushButton*>(u"indexes.rebuild"_s); };
+            QTRY_VERIFY_WITH_TIMEOUT(button() != nullptr && button()->isVisible(), 60'000);
+            button()->click();
+            room.settle();
+        };
+        room.press(Qt::Key_Right);
+        rebuild();
+        QVERIFY(room.player().isRevealed() && room.player().position() == 6 && !room.player().isFree());
+        room.player().goTo(3);
+        room.showView(u"indexes"_s);
+        rebuild(); // the lesson has other plans here
+        QVERIFY(room.player().isFree() && room.player().frame()->changes.files.contains("00000000000000000010.index"));
+    }
+
+    void oneSegmentFillsTheProjector()
+    {
+        Classroom room({u"3"_s, 3});
+        room.window.resize(1280, 720);
+        room.settle();
+        const auto* const diagram = room.child<ui::FileDiagram>();
+        QTRY_VERIFY(diagram->minimumHeight() > diagram->parentWidget()->height() * 2 / 3 &&
+                    diagram->minimumHeight() <= diagram->parentWidget()->height());
+    }
+
+    void anExerciseHidesWhatWouldSolveIt()
+    {
+        const Classroom room({u"exercise:1"_s});
+        room.child<ui::FileDiagram>()->setFocus();
+        room.press(Qt::Key_Down);
+        room.press(Qt::Key_Return);
+        const auto* const bytes = room.child<ui::LessonStage>()->findChild<QPlainTextEdit*>();
+        QVERIFY(bytes->isVisible() && bytes->toPlainText().contains(u"baseOffset"));
+        for (int presses = 0; presses < 6; ++presses) {
+            room.showView(u"indexes"_s);
+            QVERIFY(room.child<ui::LessonStage>()->view() == u"diagram" && !room.child<QTabBar>()->isVisible());
+            QVERIFY(!buttonNamed(room.window, u"Try it yourself"_s)->isVisible());
+            room.press(Qt::Key_PageDown);
+        }
+        QVERIFY(room.player().isAtEnd() && room.child<QTabBar>()->isVisible());
+        buttonNamed(room.window, u"Next exercise"_s)->click();
+        room.settle();
+        QCOMPARE(room.player().lesson().title, "Exercise 2");
     }
 
     void compressedSizesAreWhole()
