@@ -1,0 +1,345 @@
+#include "tests/simulator/audit.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "tests/simulator/faults.h"
+#include "tests/simulator/log_files.h"
+#include "tests/simulator/start.h"
+
+namespace sim {
+namespace {
+
+using Fate = ReadRecord::Fate;
+
+struct Harm {
+    std::string_view kind;
+    std::int64_t offset = -1;
+    std::int64_t cause = -1; // the entry whose loss does it, if there is one
+    bool outcome = false;    // a transaction has the wrong one
+    int broker = 0;
+    int leader = 0;
+};
+
+/// What the producers of one partition can expect, and what the damaged files still hold of it.
+class Truth {
+public:
+    Truth(const Halted& healthy, const Halted& damaged, const Partition& partition)
+        : cluster_(damaged)
+        , partition_(partition)
+        , compacted_(partition.settings.at("cleanup.policy") == "compact")
+    {
+        const auto deleted = damaged.deletedBelow.find(partition.topicId);
+        start_ = deleted == damaged.deletedBelow.end() ? 0 : deleted->second;
+        findExpected();
+        for (const int broker : damaged.brokers) {
+            const std::string dir = logDirOf(broker) + partition.dir() + "/";
+            const std::vector<std::string> logs = pathsOf(damaged.files, dir, ".log");
+            for (const std::string& path : logs) {
+                findSurvivors(damaged.files.at(path).bytes);
+            }
+            if (!has(partition.replicas, broker) ||
+                !textAt(healthy.files, dir + "partition.metadata").ends_with(partition.topicId)) {
+                continue;
+            }
+            if (logs == pathsOf(healthy.files, dir, ".log") && std::ranges::all_of(logs, [&](const std::string& path) {
+                    return damaged.files.at(path) == healthy.files.at(path);
+                })) {
+                cleanedTo_ =
+                    std::max(cleanedTo_, checkpointOf(healthy.files, logDirOf(broker) + "cleaner-offset-checkpoint",
+                                                      partition.dir()));
+            }
+            if (textAt(damaged.files, dir + "partition.metadata").ends_with(partition.topicId)) {
+                highWatermark_ = std::max(
+                    highWatermark_,
+                    checkpointOf(damaged.files, logDirOf(broker) + "replication-offset-checkpoint", partition.dir()));
+            }
+        }
+    }
+
+    const Entry& entry(std::int64_t time) const { return cluster_.ledger.at(time); }
+    bool survived(std::int64_t time) const { return survivors_.contains(time); }
+
+    /// Whether the files tell that the entry has existed. Nobody can report the loss of any other.
+    bool isKnowable(std::int64_t time) const
+    {
+        const Entry& lost = entry(time);
+        if (survived(time) || compacted_ || !lost.current) {
+            return survived(time) || (lost.tombstone && lost.current && lost.offset < cleanedTo_);
+        }
+        const auto survivorLies = [&](int side) {
+            return std::ranges::any_of(survivors_, [&](std::int64_t other) {
+                return entry(other).current && entry(other).offset >= start_ &&
+                       (entry(other).offset - lost.offset) * side > 0;
+            });
+        };
+        return survivorLies(-1) && (survivorLies(1) || lost.offset < highWatermark_);
+    }
+
+    bool isRecoverable() const
+    {
+        return std::ranges::all_of(expected_,
+                                   [&](std::int64_t time) {
+                                       return survived(time) ||
+                                              (compacted_ && entry(time).tombstone && isKnowable(time));
+                                   }) &&
+               std::ranges::all_of(survivors_, [&](std::int64_t time) {
+                   return !isDecided(entry(time)) || survived(entry(time).decidedBy);
+               });
+    }
+
+    /// Over every leader that can be elected, and every replica that is then in sync.
+    std::vector<Harm> harmOfStart(const Files& files) const
+    {
+        std::vector<Harm> all;
+        for (const int leader : possibleLeaders(files, cluster_.metadata, partition_, cluster_.running)) {
+            for (const StartedReplica& replica : start(files, cluster_.metadata.mode, partition_, leader)) {
+                std::vector<Harm> own = !replica.failure.empty() ? std::vector<Harm>{{"a replica does not load"}}
+                                        : replica.inSync         ? harmOf(consume(replica.log))
+                                                         : std::vector<Harm>{{"a follower is stuck", replica.log.end}};
+                for (Harm& harm : own) {
+                    harm.broker = replica.broker;
+                    harm.leader = leader;
+                    all.push_back(harm);
+                }
+            }
+        }
+        return all;
+    }
+
+    /// An entry that consumers need between these offsets and that no start fails to give them.
+    std::optional<std::int64_t> servedWithin(const Announcement& range, const std::vector<Harm>& harms) const
+    {
+        for (const std::int64_t time : expected_) {
+            const Entry& each = entry(time);
+            if (each.offset >= range.from && each.offset < range.to && each.current &&
+                !(compacted_ && each.tombstone) && std::ranges::count(harms, time, &Harm::cause) == 0 &&
+                survived(time) && std::ranges::count(harms, -1, &Harm::cause) == 0) {
+                return each.offset;
+            }
+        }
+        return std::nullopt;
+    }
+
+private:
+    bool isDecided(const Entry& record) const
+    {
+        return record.decidedBy >= 0 && record.current && entry(record.decidedBy).acknowledged &&
+               entry(record.decidedBy).current;
+    }
+
+    void findExpected()
+    {
+        for (const auto& [time, each] : cluster_.ledger) {
+            const bool committed =
+                !each.transactional || (each.decidedBy >= 0 && entry(each.decidedBy).acknowledged &&
+                                        !entry(each.decidedBy).aborts && entry(each.decidedBy).current == each.current);
+            if (each.topicId != partition_.topicId || each.marker || !each.acknowledged || !committed ||
+                each.offset < start_) {
+                continue;
+            }
+            expected_.insert(time);
+            if (compacted_ && each.current) {
+                std::erase_if(expected_, [&, &each = each, time = time](std::int64_t older) {
+                    return older < time && entry(older).key == each.key;
+                });
+            }
+        }
+    }
+
+    void findSurvivors(const ByteVector& file)
+    {
+        for (std::size_t pos = 0; pos < file.size();) {
+            const std::optional<Batch> batch = batchAt(file, pos);
+            const bool intact = batch && batch->intact;
+            for (std::size_t i = 0; intact && i < batch->content.records.size(); ++i) {
+                const test::BuiltRecord& record = batch->content.records[i];
+                if (isOwn(record.timestamp, batch->offsetOf(record)) &&
+                    entry(record.timestamp).epoch == batch->content.leaderEpoch) {
+                    survivors_.insert(record.timestamp);
+                }
+            }
+            pos += intact ? batch->bytes.size() : 1;
+        }
+    }
+
+    bool isOwn(std::int64_t time, std::int64_t offset) const
+    {
+        return cluster_.ledger.contains(time) && entry(time).topicId == partition_.topicId &&
+               entry(time).offset == offset;
+    }
+
+    std::vector<Harm> harmOf(const Reading& reading) const
+    {
+        std::vector<Harm> harms;
+        if (reading.failsAt) {
+            harms.push_back({"a fetch fails", *reading.failsAt});
+        }
+        std::set<std::int64_t> present;
+        std::map<std::string, std::int64_t> newestOfKey;
+        for (const ReadRecord& record : reading.records) {
+            if (record.fate == Fate::Marker) { // one that was written again has another time; only its effect counts
+                continue;
+            }
+            if (!isOwn(record.time, record.offset)) {
+                harms.push_back({"a foreign record is served", record.offset});
+                continue;
+            }
+            present.insert(record.time);
+            const Entry& written = entry(record.time);
+            const bool aborted = isDecided(written) && entry(written.decidedBy).aborts;
+            if (record.fate == Fate::Delivered && !aborted) {
+                newestOfKey[written.key] = record.time;
+            }
+            if (isDecided(written) && record.offset >= start_ &&
+                record.fate != (aborted ? Fate::Aborted : Fate::Delivered)) {
+                harms.push_back({record.fate == Fate::Open ? "a transaction hangs"
+                                 : aborted                 ? "an aborted record is served"
+                                                           : "a committed record is skipped",
+                                 record.offset, written.decidedBy, true});
+            }
+        }
+        for (const std::int64_t time : expected_) {
+            const Entry& missing = entry(time);
+            const auto newest = newestOfKey.find(missing.key);
+            if (present.contains(time)) {
+                continue;
+            }
+            if (!compacted_ || (!missing.tombstone && (newest == newestOfKey.end() || newest->second < time))) {
+                harms.push_back({missing.current ? "a record is lost" : "a record of an earlier leader is lost",
+                                 missing.offset, time});
+            } else if (missing.current && newest != newestOfKey.end() && newest->second < time &&
+                       !entry(newest->second).tombstone) {
+                harms.push_back({"a deleted key returns", missing.offset, time});
+            }
+        }
+        return harms;
+    }
+
+    const Halted& cluster_;
+    const Partition& partition_;
+    bool compacted_;
+    std::int64_t start_ = 0;
+    std::int64_t cleanedTo_ = 0; // on a replica that no fault has hit
+    std::int64_t highWatermark_ = 0;
+    std::set<std::int64_t> expected_;
+    std::set<std::int64_t> survivors_;
+};
+
+/// The worst of the problems that concern a partition and say more than that it is degraded.
+const Problem* warningAbout(const std::vector<Problem>& problems, const Partition& partition)
+{
+    const auto found = std::ranges::find_if(problems, [&](const Problem& problem) {
+        return problem.severity != "degraded" && (problem.partition == partition.dir() || problem.partition.empty());
+    });
+    return found == problems.end() ? nullptr : &*found;
+}
+
+bool isAnnounced(const Harm& harm, const Truth& truth, const Partition& partition, const Session& session)
+{
+    return harm.cause >= 0 && std::ranges::any_of(session.announced, [&](const Announcement& range) {
+               const std::int64_t offset = harm.outcome ? harm.offset : truth.entry(harm.cause).offset;
+               return range.partition == partition.dir() && range.transaction == harm.outcome && range.from <= offset &&
+                      offset < range.to;
+           });
+}
+
+class Audit {
+public:
+    Audit(const Halted& healthy, const Halted& damaged, const Session& session)
+        : healthy_(healthy)
+        , damaged_(damaged)
+        , session_(session)
+    {
+    }
+
+    Verdict verdict()
+    {
+        const bool faulty = healthy_.files != damaged_.files;
+        if (!session_.failure.empty()) {
+            return {session_.failure.substr(0, session_.failure.find(':')), session_.failure};
+        }
+        verdict_.recoverable = faulty;
+        verdict_.recovered = true;
+        for (const Partition& partition : damaged_.metadata.partitions) {
+            audit(partition);
+        }
+        verdict_.recovered = verdict_.recovered && verdict_.recoverable;
+        verdict_.leftOpen = session_.after.empty() ? "" : session_.after[0].id;
+        if (!faulty && !damaged_.troubled && !atRisk_ && !session_.reported.empty()) {
+            violate("false alarm " + session_.reported[0].id, session_.reported[0].sentence);
+        }
+        return verdict_;
+    }
+
+private:
+    void violate(const std::string& kind, const std::string& detail)
+    {
+        if (verdict_.violation.empty()) {
+            verdict_.violation = kind;
+            verdict_.detail = detail;
+        }
+    }
+
+    void violate(std::string_view prefix, const Harm& harm, const Partition& partition)
+    {
+        violate(fmt::format("{}{}", prefix, harm.kind),
+                fmt::format("offset {} of {} on broker {}, with broker {} as the leader", harm.offset, partition.dir(),
+                            harm.broker, harm.leader));
+    }
+
+    void audit(const Partition& partition)
+    {
+        const Truth truth(healthy_, damaged_, partition);
+        const std::vector<Harm> untreated = truth.harmOfStart(damaged_.files);
+        const std::vector<Harm> harms =
+            session_.files == damaged_.files ? untreated : truth.harmOfStart(session_.files);
+        const bool warned = warningAbout(session_.reported, partition) != nullptr;
+        atRisk_ = atRisk_ || !untreated.empty();
+        verdict_.recoverable = verdict_.recoverable && truth.isRecoverable();
+        for (const Harm& harm : harms) {
+            if (!harm.outcome && session_.exported.contains(harm.cause)) {
+                continue;
+            }
+            verdict_.recovered = false;
+            // What nothing can bring back needs no plan, so the first check may be the only one to name it.
+            const bool named = harm.cause >= 0 && !harm.outcome && !truth.survived(harm.cause) && warned;
+            if ((harm.cause < 0 || truth.isKnowable(harm.cause)) && !named &&
+                !isAnnounced(harm, truth, partition, session_) && warningAbout(session_.after, partition) == nullptr) {
+                violate("", harm, partition);
+            }
+        }
+        for (const Harm& harm : untreated) {
+            if (harm.cause >= 0 && truth.survived(harm.cause) && !warned) {
+                violate("without the steps, and without a warning, ", harm, partition);
+            }
+        }
+        for (const Announcement& range : session_.announced) {
+            const auto served =
+                range.gap && range.partition == partition.dir() ? truth.servedWithin(range, harms) : std::nullopt;
+            if (served) {
+                violate("an announced loss does not happen", fmt::format("offset {} of {}", *served, partition.dir()));
+            }
+        }
+    }
+
+    const Halted& healthy_;
+    const Halted& damaged_;
+    const Session& session_;
+    bool atRisk_ = false; // a start without the steps does harm
+    Verdict verdict_;
+};
+
+} // namespace
+
+Verdict simulate(const Script& script, const Workplace& workplace)
+{
+    const Halted healthy = live(script);
+    Halted damaged = healthy;
+    const auto halt = std::ranges::find(script, "halt", &Event::verb);
+    std::for_each(halt + 1, script.end(), [&](const Event& fault) { applyFault(damaged, fault); });
+    const Session session = operate(damaged, halt->arguments.at("view"), workplace);
+    return Audit(healthy, damaged, session).verdict();
+}
+
+} // namespace sim

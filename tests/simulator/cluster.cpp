@@ -1,0 +1,660 @@
+#include "tests/simulator/cluster.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <utility>
+
+#include "tests/simulator/log_files.h"
+
+namespace sim {
+namespace {
+
+constexpr std::int64_t kBeginning = 1'767'225'600'000; // 2026-01-01
+constexpr std::int64_t kHourMs = 3'600'000;
+constexpr std::int64_t kRetentionMs = 2 * kHourMs;
+constexpr std::int64_t kDeleteRetentionMs = kHourMs;
+constexpr std::size_t kIndexInterval = 400;
+constexpr std::size_t kIndexBytes = 1200;
+
+struct Topic {
+    bool compacted;
+    bool transactional;
+    std::size_t segmentBytes;
+};
+
+using Checkpoint = std::map<std::string, std::int64_t>; // by partition
+
+struct Broker {
+    int id;
+    enum class State : std::uint8_t { Running, Stopped, Killed } state = State::Running;
+    bool lagging = false;
+    std::map<std::string, Log> logs = {}; // by partition
+    Checkpoint highWatermarks = {};
+    Checkpoint recoveryPoints = {};
+    Checkpoint logStarts = {};
+    Log metadataLog = {}; // as it was when the broker went down
+    std::int64_t downAt = 0;
+
+    bool runs() const { return state == State::Running; }
+
+    void saveHighWatermarks()
+    {
+        highWatermarks.clear();
+        for (const auto& [dir, log] : logs) {
+            highWatermarks[dir] = log.highWatermark;
+        }
+    }
+
+    void saveRecoveryPoints()
+    {
+        recoveryPoints.clear();
+        logStarts.clear();
+        for (const auto& [dir, log] : logs) {
+            recoveryPoints[dir] = log.flushed;
+            if (log.start > log.segments[0].base) {
+                logStarts[dir] = log.start;
+            }
+        }
+    }
+};
+
+ByteVector checkpointFile(const Checkpoint& checkpoint)
+{
+    std::string text = fmt::format("0\n{}\n", checkpoint.size());
+    for (const auto& [dir, offset] : checkpoint) {
+        text += fmt::format("{} 0 {}\n", dir.substr(0, dir.rfind('-')), offset);
+    }
+    return bytesOf(text);
+}
+
+class Cluster {
+public:
+    explicit Cluster(const Event& event)
+        : ids_(event.number("brokers") == 1 ? Brokers{1} : Brokers{1, 2, 3})
+        , controller_(event.is("mode", "elr")     ? Mode::Elr
+                      : event.is("mode", "kraft") ? Mode::Kraft
+                                                  : Mode::ZooKeeper,
+                      ids_, now_)
+    {
+        for (const int id : ids_) {
+            brokers_.push_back({id});
+        }
+    }
+
+    void happen(const Event& event)
+    {
+        using Handler = void (Cluster::*)(const Event&);
+        static const std::map<std::string, Handler> handlers{
+            {"topic", &Cluster::addTopic},    {"recreate", &Cluster::recreate},
+            {"reassign", &Cluster::reassign}, {"write", &Cluster::write},
+            {"delete", &Cluster::deleteKey},  {"end", &Cluster::endTransaction},
+            {"roll", &Cluster::roll},         {"clean", &Cluster::clean},
+            {"retain", &Cluster::retain},     {"wait", &Cluster::wait},
+            {"backup", &Cluster::backup},     {"delete-records", &Cluster::deleteRecords},
+            {"stop", &Cluster::takeDown},     {"kill", &Cluster::takeDown},
+            {"crash", &Cluster::crash},       {"start", &Cluster::start},
+            {"lag", &Cluster::lag},           {"catch-up", &Cluster::lag},
+            {"elect", &Cluster::elect},       {"elect-unclean", &Cluster::elect}};
+        if (!event.arguments.contains("topic") || event.number("topic") < std::ssize(topics_)) {
+            (this->*handlers.at(event.verb))(event);
+            replicate();
+            tick();
+        }
+    }
+
+    Halted halt(const Event& event)
+    {
+        const bool kill = event.is("how", "kill");
+        if (ids_.size() > 1 && event.is("brokers", "one")) {
+            start(event);
+            replicate();
+            goDown(broker(event.number("first")), kill);
+            replicate();
+            tick();
+        } else if (kill) {
+            if (event.number("unconfirmed") > 0 && !topics_.empty()) {
+                writeUnconfirmed(0, event.number("unconfirmed"));
+            }
+            for (Broker& each : brokers_) {
+                goDown(each, true, false);
+            }
+        } else {
+            if (metadata().mode == Mode::ZooKeeper) {
+                described_ = metadata();
+            }
+            for (int i = 0; i < std::ssize(ids_); ++i) {
+                goDown(broker(event.number("first") + i), false, runningCount() > 1);
+                replicate();
+            }
+        }
+        return result();
+    }
+
+private:
+    const Metadata& metadata() const { return controller_.metadata(); }
+    static std::size_t indexOf(const Event& event) { return static_cast<std::size_t>(event.number("topic")); }
+    Broker& broker(int id) { return brokers_[static_cast<std::size_t>(id - 1) % brokers_.size()]; }
+    std::ptrdiff_t runningCount() const { return std::ranges::count_if(brokers_, &Broker::runs); }
+
+    /// Null if the broker is down or no replica.
+    Log* logOf(std::size_t index, int id)
+    {
+        const Partition& partition = metadata().partitions[index];
+        return has(partition.replicas, id) && broker(id).runs() ? &broker(id).logs.at(partition.dir()) : nullptr;
+    }
+
+    /// Null if the partition takes no writes.
+    Log* writableLog(std::size_t index)
+    {
+        const Partition& partition = metadata().partitions[index];
+        return std::ssize(partition.isr) >= partition.effectiveMinIsr() ? logOf(index, partition.leader) : nullptr;
+    }
+
+    void tick()
+    {
+        const std::int64_t second = now_ / 1000 + 1;
+        now_ = second * 1000;
+        for (Broker& each : brokers_) {
+            if (each.runs() && (second + each.id) % 5 == 0) {
+                each.saveHighWatermarks();
+            }
+            if (each.runs() && (second + std::int64_t{17} * each.id) % 60 == 0) {
+                each.saveRecoveryPoints();
+            }
+        }
+    }
+
+    /// The running brokers create and delete replicas as the metadata says, and leaders begin their epochs.
+    void applyMetadata()
+    {
+        controller_.commit(now_);
+        for (std::size_t i = 0; i < topics_.size(); ++i) {
+            const Partition& partition = metadata().partitions[i];
+            for (Broker& each : brokers_) {
+                const auto log = each.logs.find(partition.dir());
+                const bool assigned = has(partition.replicas, each.id);
+                if (each.runs() && log != each.logs.end() && (!assigned || log->second.topicId != partition.topicId)) {
+                    each.logs.erase(log);
+                    each.saveRecoveryPoints();
+                }
+                if (each.runs() && assigned) {
+                    each.logs.try_emplace(partition.dir(), Log{partition.topicId, topics_[i].segmentBytes});
+                }
+            }
+            Log* leader = logOf(i, partition.leader);
+            if (leader != nullptr && !leader->epochs.contains(partition.leaderEpoch)) {
+                leader->beginEpoch(partition.leaderEpoch, leader->end);
+                for (auto& [time, entry] : ledger_) {
+                    if (entry.topicId == partition.topicId && entry.offset >= leader->start) {
+                        entry.current = leader->epochAt(entry.offset) == entry.epoch;
+                    }
+                }
+            }
+        }
+    }
+
+    void fetch(Broker& follower, Log& log, const Log& leader)
+    {
+        const std::int64_t flushed = log.flushed;
+        log.follow(leader);
+        if (log.flushed < flushed) {
+            follower.saveRecoveryPoints();
+        }
+    }
+
+    void replicate()
+    {
+        for (std::size_t i = 0; i < topics_.size(); ++i) {
+            const Partition partition = metadata().partitions[i];
+            Log* leader = logOf(i, partition.leader);
+            if (leader == nullptr) {
+                continue;
+            }
+            Brokers isr;
+            for (const int id : partition.replicas) {
+                if (id == partition.leader || (logOf(i, id) != nullptr && !broker(id).lagging)) {
+                    isr.push_back(id);
+                }
+            }
+            if (std::ssize(isr) >= partition.effectiveMinIsr()) {
+                acknowledge(*leader);
+            }
+            for (const int id : isr) {
+                if (id != partition.leader) {
+                    fetch(broker(id), *logOf(i, id), *leader);
+                }
+            }
+            if (!std::ranges::is_permutation(isr, partition.isr) && runningCount() > 1) {
+                controller_.changeIsr(i, isr);
+                applyMetadata();
+            }
+        }
+    }
+
+    void acknowledge(Log& leader)
+    {
+        for (auto& [time, entry] : ledger_) {
+            entry.acknowledged = entry.acknowledged || (entry.topicId == leader.topicId && entry.current);
+        }
+        leader.highWatermark = leader.end;
+    }
+
+    void append(std::size_t index, Log& log, test::BuiltBatch batch)
+    {
+        batch.baseOffset = log.end;
+        batch.leaderEpoch = metadata().partitions[index].leaderEpoch;
+        std::int64_t offset = log.end;
+        for (test::BuiltRecord& record : batch.records) {
+            record.timestamp = ++now_;
+            ledger_[now_] = {
+                log.topicId,         offset++,     batch.leaderEpoch, record.key.value_or(""), !record.value,
+                batch.transactional, batch.control};
+        }
+        log.append(makeBatch(std::move(batch)));
+    }
+
+    /// Producer 0 has no ID. The others are idempotent, and transactional in such a topic.
+    void produce(std::size_t index, int producer, std::vector<test::BuiltRecord> records)
+    {
+        Log* log = writableLog(index);
+        if (log == nullptr) {
+            return;
+        }
+        test::BuiltBatch batch{.records = std::move(records)};
+        if (producer > 0) {
+            batch.producerId = producerIdOf(index, producer);
+            batch.producerEpoch = 0;
+            const auto state = log->producers.find(batch.producerId);
+            batch.baseSequence = state == log->producers.end() ? 0 : state->second.lastSequence + 1;
+            batch.transactional = topics_[index].transactional;
+        }
+        append(index, *log, std::move(batch));
+    }
+
+    static std::int64_t producerIdOf(std::size_t index, int producer)
+    {
+        return static_cast<std::int64_t>(10 * index) + producer;
+    }
+
+    void write(const Event& event)
+    {
+        std::vector<test::BuiltRecord> records;
+        for (int i = 0; i < event.number("records"); ++i) {
+            std::string value = fmt::format("{}.{}", now_, i);
+            value.resize(value.size() + static_cast<std::size_t>(event.number("bytes")), 'x');
+            records.push_back({.key = fmt::format("k{}", event.number("key") + 5 * i), .value = value});
+        }
+        produce(indexOf(event), event.number("producer"), std::move(records));
+    }
+
+    void deleteKey(const Event& event)
+    {
+        produce(indexOf(event), 0, {{.key = fmt::format("k{}", event.number("key")), .value = std::nullopt}});
+    }
+
+    void endTransaction(const Event& event)
+    {
+        closeTransaction(indexOf(event), event.number("producer"), event.is("commit", "1"));
+    }
+
+    void closeTransaction(std::size_t index, int producer, bool commit)
+    {
+        Log* log = writableLog(index);
+        const std::int64_t id = producerIdOf(index, producer);
+        if (log == nullptr || !log->producers.contains(id) || log->producers[id].openSince < 0) {
+            return;
+        }
+        const std::int64_t first = log->producers[id].openSince;
+        append(index, *log, test::markerBatch(0, commit ? 1 : 0, id, 0, 0, 0));
+        ledger_[now_].aborts = !commit;
+        for (const BatchPtr& batch : log->batches()) {
+            if (batch->content.producerId == id && batch->last() >= first && !batch->content.control) {
+                for (const test::BuiltRecord& record : batch->content.records) {
+                    ledger_.at(record.timestamp).decidedBy = now_;
+                }
+            }
+        }
+    }
+
+    /// A batch that reaches only the leader and one follower at most.
+    void writeUnconfirmed(std::size_t index, int reaches)
+    {
+        produce(index, 0, {{.key = "k0", .value = "unconfirmed"}});
+        const Partition& partition = metadata().partitions[index];
+        const Log* leader = logOf(index, partition.leader);
+        if (leader != nullptr && reaches != partition.leader && has(partition.isr, reaches)) {
+            fetch(broker(reaches), *logOf(index, reaches), *leader);
+        }
+    }
+
+    void createTopic(std::size_t index, Partition partition)
+    {
+        const Topic& topic = topics_[index];
+        partition.settings = {{"cleanup.policy", topic.compacted ? "compact" : "delete"},
+                              {"delete.retention.ms", std::to_string(kDeleteRetentionMs)},
+                              {"retention.ms", std::to_string(kRetentionMs)},
+                              {"index.interval.bytes", std::to_string(kIndexInterval)},
+                              {"segment.index.bytes", std::to_string(kIndexBytes)},
+                              {"min.insync.replicas", std::to_string(partition.minIsr)},
+                              {"unclean.leader.election.enable", partition.unclean ? "true" : "false"}};
+        controller_.createTopic(std::move(partition));
+        applyMetadata();
+    }
+
+    void addTopic(const Event& event)
+    {
+        const bool both = event.is("kind", "both");
+        topics_.push_back({both || event.is("kind", "compacted"), both || event.is("kind", "transactional"),
+                           static_cast<std::size_t>(event.number("segment"))});
+        Partition partition{.topic = topics_.size() == 1 ? "orders" : "prices", .unclean = event.is("unclean", "1")};
+        for (int i = 0; i < event.number("replicas") && i < std::ssize(ids_); ++i) {
+            partition.replicas.push_back(broker(event.number("first") + i).id);
+        }
+        partition.minIsr =
+            std::min(event.number("min-isr"), std::max(1, static_cast<int>(partition.replicas.size()) - 1));
+        createTopic(topics_.size() - 1, partition);
+    }
+
+    void recreate(const Event& event)
+    {
+        const Partition& old = metadata().partitions[indexOf(event)];
+        // With ZooKeeper, a deletion waits for all brokers.
+        if (old.adding.empty() && (metadata().mode != Mode::ZooKeeper || runningCount() == std::ssize(ids_))) {
+            createTopic(indexOf(event),
+                        {.topic = old.topic, .minIsr = old.minIsr, .unclean = old.unclean, .replicas = old.replicas});
+        }
+    }
+
+    void reassign(const Event& event)
+    {
+        const Brokers& replicas = metadata().partitions[indexOf(event)].replicas;
+        if (replicas.size() == 2) {
+            controller_.reassign(indexOf(event), replicas[0], 6 - replicas[0] - replicas[1]);
+            applyMetadata();
+        }
+    }
+
+    void roll(const Event& event)
+    {
+        if (Log* log = logOf(indexOf(event), event.number("broker"))) {
+            log->roll(log->end);
+        }
+    }
+
+    void clean(const Event& event)
+    {
+        for (const int id : ids_) {
+            Log* log = logOf(indexOf(event), id);
+            if (log != nullptr && event.names("brokers", id) && topics_[indexOf(event)].compacted) {
+                log->compact(now_, kDeleteRetentionMs);
+            }
+        }
+    }
+
+    void retain(const Event& event)
+    {
+        for (std::size_t i = 0; i < topics_.size(); ++i) {
+            for (const int id : ids_) {
+                if (Log* log = logOf(i, id); log != nullptr && event.names("brokers", id) && !topics_[i].compacted) {
+                    log->retain(now_ - kRetentionMs);
+                    noteStart(*log);
+                }
+            }
+        }
+    }
+
+    void deleteRecords(const Event& event)
+    {
+        if (Log* log = writableLog(indexOf(event)); log != nullptr && !topics_[indexOf(event)].compacted) {
+            log->advanceStart(log->highWatermark * event.number("at") / 1000);
+            noteStart(*log);
+        }
+    }
+
+    void noteStart(const Log& log) { deletedBelow_[log.topicId] = std::max(deletedBelow_[log.topicId], log.start); }
+
+    void wait(const Event&)
+    {
+        for (std::size_t i = 0; i < topics_.size(); ++i) { // the coordinator aborts what has timed out
+            closeTransaction(i, 1, false);
+            closeTransaction(i, 2, false);
+            stalled_ = stalled_ || (topics_[i].transactional && writableLog(i) == nullptr);
+        }
+        replicate();
+        now_ += 2 * kHourMs / 3;
+        controller_.commit(now_);
+        for (Broker& each : brokers_) {
+            if (each.runs()) {
+                each.saveHighWatermarks();
+                each.saveRecoveryPoints();
+            }
+        }
+    }
+
+    void backup(const Event&)
+    {
+        controller_.commit(now_);
+        backups_.push_back({files(), metadata()});
+    }
+
+    void elect(const Event& event)
+    {
+        if (event.verb == "elect") {
+            controller_.electNext(indexOf(event));
+        } else {
+            controller_.electUncleanly(indexOf(event));
+        }
+        applyMetadata();
+    }
+
+    void lag(const Event& event)
+    {
+        for (Broker& each : brokers_) {
+            each.lagging = event.verb == "lag" && (each.lagging || event.names("brokers", each.id));
+        }
+    }
+
+    /// The quorum needs two nodes, so only one goes down at a time.
+    void takeDown(const Event& event)
+    {
+        if (runningCount() == std::ssize(ids_)) {
+            goDown(broker(event.number("broker")), event.verb == "kill");
+        }
+    }
+
+    void crash(const Event& event)
+    {
+        const int leader = metadata().partitions[indexOf(event)].leader;
+        if (leader >= 0 && runningCount() == std::ssize(ids_)) {
+            writeUnconfirmed(indexOf(event), event.number("reaches"));
+            goDown(broker(leader), true);
+        }
+    }
+
+    void goDown(Broker& leaving, bool killed, bool noticed = true)
+    {
+        if (!leaving.runs()) {
+            return;
+        }
+        controller_.commit(now_);
+        leaving.state = killed ? Broker::State::Killed : Broker::State::Stopped;
+        leaving.metadataLog = controller_.log();
+        leaving.downAt = ++now_;
+        crashed_ = crashed_ || killed;
+        if (!killed) {
+            for (auto& [dir, log] : leaving.logs) {
+                log.flushed = log.end;
+                log.snapshots[log.end] = log.producers;
+            }
+            leaving.saveHighWatermarks();
+            leaving.saveRecoveryPoints();
+        }
+        if (noticed && ids_.size() > 1) {
+            controller_.fence(leaving.id);
+            applyMetadata();
+            if (!killed) {
+                leaving.metadataLog = controller_.log();
+            }
+        }
+    }
+
+    void start(const Event&)
+    {
+        for (Broker& each : brokers_) {
+            if (each.runs()) {
+                continue;
+            }
+            Files own;
+            writeBroker(own, each);
+            for (auto& [dir, log] : each.logs) {
+                const std::size_t segmentBytes = log.segmentBytes;
+                log = loadLog(own, logDirOf(each.id), dir).log;
+                log.segmentBytes = segmentBytes;
+                std::erase_if(log.snapshots, [&log = log](const auto& snapshot) {
+                    return snapshot.first != log.end &&
+                           std::ranges::count(log.segments, snapshot.first, &Segment::base) == 0;
+                });
+            }
+            if (metadata().active.contains(each.id)) {
+                controller_.fence(each.id);
+            }
+            controller_.admit(each.id, std::exchange(each.state, Broker::State::Running) == Broker::State::Stopped);
+            applyMetadata();
+            each.saveRecoveryPoints();
+        }
+    }
+
+    void writeBroker(Files& files, const Broker& source) const
+    {
+        const std::string root = logDirOf(source.id);
+        const std::int64_t time = source.runs() ? now_ : source.downAt;
+        const bool stopped = source.state == Broker::State::Stopped;
+        formatLogDir(files, source.id, metadata().mode, directoryIdOf(source.id), kBeginning);
+        Checkpoint cleaned;
+        for (const auto& [dir, log] : source.logs) {
+            writeLog(files, root + dir + "/", log, {kIndexInterval, stopped ? 0 : kIndexBytes}, time);
+            if (log.cleanedTo > 0) {
+                cleaned[dir] = log.cleanedTo;
+            }
+        }
+        files[root + "cleaner-offset-checkpoint"] = {checkpointFile(cleaned), time};
+        files[root + "replication-offset-checkpoint"] = {checkpointFile(source.highWatermarks), time};
+        files[root + "recovery-point-offset-checkpoint"] = {checkpointFile(source.recoveryPoints), time};
+        files[root + "log-start-offset-checkpoint"] = {checkpointFile(source.logStarts), time};
+        if (stopped) {
+            files[root + ".kafka_cleanshutdown"] = {
+                bytesOf(fmt::format(R"({{"version":0,"brokerEpoch":{}}})", metadata().brokerEpochs.at(source.id))),
+                time};
+        }
+        if (metadata().mode != Mode::ZooKeeper) {
+            const std::string dir = root + "__cluster_metadata-0/";
+            writeLog(files, dir, source.runs() ? controller_.log() : source.metadataLog, {}, time);
+            files[dir + "quorum-state"] = {
+                bytesOf(fmt::format(R"({{"clusterId":"","leaderId":1,"leaderEpoch":1,"votedId":1,"appliedOffset":0,)"
+                                    R"("currentVoters":[{{"voterId":{}}}],"data_version":0}})",
+                                    fmt::join(ids_, R"(},{"voterId":)"))),
+                kBeginning};
+        }
+    }
+
+    Files files() const
+    {
+        Files all;
+        for (const Broker& each : brokers_) {
+            writeBroker(all, each);
+        }
+        return all;
+    }
+
+    /// As `kafka-topics.sh --describe` prints it.
+    static std::string describe(const Metadata& state)
+    {
+        std::string text;
+        for (const Partition& each : state.partitions) {
+            std::vector<std::string> settings;
+            for (const auto& [name, value] : each.settings) {
+                settings.push_back(fmt::format("{}={}", name, value));
+            }
+            text += fmt::format("Topic: {}\tTopicId: {}\tPartitionCount: 1\tReplicationFactor: {}\tConfigs: {}\n",
+                                each.topic, each.topicId, each.replicas.size() - each.adding.size(),
+                                fmt::join(settings, ","));
+            text += fmt::format("\tTopic: {}\tPartition: 0\tLeader: {}\tReplicas: {}\tIsr: {}", each.topic,
+                                each.leader < 0 ? "none" : std::to_string(each.leader), fmt::join(each.replicas, ","),
+                                fmt::join(each.isr, ","));
+            text += each.adding.empty() ? "\n"
+                                        : fmt::format("\tAdding Replicas: {}\tRemoving Replicas: {}\n", each.adding[0],
+                                                      each.removing[0]);
+        }
+        return text;
+    }
+
+    Halted result()
+    {
+        if (runningCount() > 0) {
+            controller_.commit(now_);
+        }
+        Halted halted{files(),
+                      described_.value_or(metadata()),
+                      ledger_,
+                      ids_,
+                      {},
+                      backups_,
+                      deletedBelow_,
+                      {},
+                      crashed_ || stalled_,
+                      now_ + 60'000};
+        for (const Broker& each : brokers_) {
+            if (each.runs()) {
+                halted.running.push_back(each.id);
+            }
+            for (const auto& [dir, log] : each.logs) {
+                halted.flushed[logDirOf(each.id) + dir + "/"] = log.flushed;
+            }
+        }
+        if (metadata().mode == Mode::ZooKeeper) {
+            halted.files["topics.txt"] = {bytesOf(describe(halted.metadata)), now_};
+        }
+        return halted;
+    }
+
+    std::int64_t now_ = kBeginning;
+    Brokers ids_;
+    Controller controller_;
+    std::vector<Broker> brokers_;
+    std::vector<Topic> topics_;
+    Ledger ledger_;
+    std::vector<Backup> backups_;
+    std::map<std::string, std::int64_t> deletedBelow_;
+    std::optional<Metadata> described_; // ZooKeeper can only be asked while a broker runs
+    bool crashed_ = false;
+    bool stalled_ = false;
+};
+
+} // namespace
+
+Halted live(const Script& script)
+{
+    Cluster cluster(script.at(0));
+    std::size_t next = 1;
+    for (; script.at(next).verb != "halt"; ++next) {
+        cluster.happen(script[next]);
+    }
+    return cluster.halt(script[next]);
+}
+
+void formatLogDir(Files& files, int broker, Mode mode, const std::string& directoryId, std::int64_t now)
+{
+    const std::string root = logDirOf(broker);
+    const bool kraft = mode != Mode::ZooKeeper;
+    files[root];
+    files[root + "meta.properties"] = {
+        bytesOf(fmt::format("#\n#Thu Jan 01 00:00:00 UTC 2026\n{}.id={}\ndirectory.id={}\nversion={}\ncluster.id={}\n",
+                            kraft ? "node" : "broker", broker, directoryId, kraft ? 1 : 0, uuidOf(999))),
+        now};
+    if (kraft) {
+        files[root + "bootstrap.checkpoint"] = {bootstrapCheckpoint(mode), now};
+    }
+}
+
+} // namespace sim

@@ -1,0 +1,10 @@
+#pragma once
+// What disks, power failures and people do to the files of the brokers that are down.
+
+#include "tests/simulator/cluster.h"
+
+namespace sim {
+
+void applyFault(Halted& cluster, const Event& fault);
+
+} // namespace sim

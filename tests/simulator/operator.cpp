@@ -1,0 +1,421 @@
+#include "tests/simulator/operator.h"
+
+#include <algorithm>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <utility>
+
+#include "app/cli/cli.h"
+
+namespace sim {
+namespace {
+
+namespace fs = std::filesystem;
+using Json = nlohmann::json;
+using Words = std::vector<std::string>;
+
+constexpr int kMostChecks = 5;
+
+struct Failed : std::runtime_error {
+    using std::runtime_error::runtime_error;
+};
+
+struct Output {
+    int code = 0;
+    std::string out = {};
+    std::string err = {};
+};
+
+/// Splits at `&&`, and understands single quotes.
+std::vector<Words> commandsOf(const std::string& line)
+{
+    std::vector<Words> commands(1);
+    std::string word;
+    bool quoted = false;
+    for (const char c : line + ' ') {
+        if (c == '\'') {
+            quoted = !quoted;
+        } else if (c != ' ' || quoted) {
+            word += c;
+        } else if (word == "&&") {
+            commands.emplace_back();
+            word.clear();
+        } else if (!word.empty()) {
+            commands.back().push_back(std::exchange(word, {}));
+        }
+    }
+    return commands;
+}
+
+Output runInShell(const std::string& line)
+{
+    Output output;
+    FILE* pipe = ::popen(line.c_str(), "r");
+    for (int c = 0; pipe != nullptr && (c = std::fgetc(pipe)) != EOF;) {
+        output.out += static_cast<char>(c);
+    }
+    const int status = pipe == nullptr ? -1 : ::pclose(pipe);
+    output.code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+    return output;
+}
+
+std::string textOf(const Json& object, const char* key)
+{
+    const auto found = object.find(key);
+    return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
+}
+
+std::string lastNameOf(const std::string& path)
+{
+    return path.substr(path.rfind('/') + 1);
+}
+
+/// A running broker's hold on its log dir.
+class Lock {
+public:
+    explicit Lock(const fs::path& logDir)
+        : file_(::open((logDir / ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644))
+    {
+        struct flock whole {};
+        whole.l_type = F_WRLCK;
+        if (::fcntl(file_, F_OFD_SETLK, &whole) != 0) { // unlike a process's lock, this one also shuts out its owner
+            throw std::system_error(errno, std::generic_category(), logDir);
+        }
+    }
+    Lock(const Lock&) = delete;
+    Lock& operator=(const Lock&) = delete;
+    ~Lock() { ::close(file_); }
+
+private:
+    int file_;
+};
+
+class Operator {
+public:
+    Operator(const Halted& cluster, std::string view, const Workplace& workplace)
+        : cluster_(cluster)
+        , view_(std::move(view))
+        , workplace_(workplace)
+        , case_(workplace.dir / "case")
+    {
+        fs::current_path(workplace.dir.parent_path());
+        fs::remove_all(workplace.dir);
+        writeTree(case_, cluster.files);
+        fs::current_path(workplace.dir);
+        ::setenv("XDG_STATE_HOME", (workplace.dir / "state").c_str(), 1);
+        for (const int broker : cluster.running) {
+            locks_.try_emplace(broker, case_ / logDirOf(broker));
+        }
+    }
+
+    Session work()
+    {
+        try {
+            Json answer = check();
+            session_.reported = problemsOf(answer);
+            for (int checks = 1; follow(answer); ++checks) {
+                if (checks == kMostChecks) {
+                    throw Failed("the steps never end");
+                }
+                std::ranges::copy(problemsOf(answer = check()), std::back_inserter(session_.reported));
+            }
+            session_.after = problemsOf(answer);
+            session_.files = followed_.empty() ? cluster_.files : readTree(case_);
+            undo();
+        } catch (const Failed& failure) {
+            session_.failure = failure.what();
+        }
+        return std::move(session_);
+    }
+
+private:
+    Output seglens(const Words& arguments) const
+    {
+        if (!workplace_.program.empty()) {
+            return runInShell(
+                fmt::format("'{}' '{}' 2>/dev/null </dev/null", workplace_.program, fmt::join(arguments, "' '")));
+        }
+        Output output;
+        output.code = app::runCli(arguments, {.out = [&](std::string_view text) { return output.out += text, 0; },
+                                              .err = [&](std::string_view text) { output.err += text; },
+                                              .readLine = [] { return std::nullopt; },
+                                              .changing = [](bool) {}});
+        return output;
+    }
+
+    /// Exit code 1 means that problems remain.
+    std::string run(const Words& arguments) const
+    {
+        const Output output = seglens(arguments);
+        if (output.code != 0 && output.code != 1) {
+            const Json error = Json::parse(output.out, nullptr, false);
+            throw Failed(fmt::format("{} exits with {}: {}{}", arguments[0], output.code, output.err,
+                                     error.contains("error") ? error["error"].dump() : ""));
+        }
+        return output.out;
+    }
+
+    void show(const Words& arguments) const
+    {
+        if (workplace_.verbose) {
+            const Output output = seglens(arguments);
+            fmt::print("$ seglens {}\n{}{}\n", fmt::join(arguments, " "), output.out, output.err);
+        }
+    }
+
+    Words checkOf(const std::string& path) const
+    {
+        Words words{"check", path, "--threads", "1", "--now", std::to_string(cluster_.now)};
+        if (path != "case" && cluster_.files.contains("topics.txt")) {
+            words.push_back(case_ / "topics.txt");
+        }
+        return words;
+    }
+
+    Json check()
+    {
+        Words words = checkOf("case");
+        if (view_ == "merged") {
+            words = {"report", "--from"};
+            if (std::exchange(fetched_, false)) {
+                runInShell("rm -r from-*");
+            }
+            for (const int broker : cluster_.brokers) {
+                Words own = checkOf(case_ / fmt::format("kafka-{}", broker));
+                own.emplace_back("--jsonl");
+                words.push_back(fmt::format("kafka-{}.jsonl", broker));
+                std::ofstream(words.back()) << seglens(own).out;
+            }
+        } else if (view_ == "host" && !cluster_.running.empty()) {
+            words = checkOf(case_ / fmt::format("kafka-{}", 6 - cluster_.running[0] - cluster_.running[1]));
+        }
+        show(words);
+        words.emplace_back("--json");
+        return Json::parse(run(words));
+    }
+
+    static std::vector<Problem> problemsOf(const Json& answer)
+    {
+        std::vector<Problem> problems;
+        for (const Json& finding : answer.value("findings", Json::array())) {
+            const std::string dir =
+                textOf(finding, "lineOf").empty() ? textOf(finding, "dir") : textOf(finding, "lineOf");
+            problems.push_back({finding["id"], finding["severity"], lastNameOf(dir), textOf(finding, "sentence")});
+        }
+        for (const Json& cause : answer.value("causes", Json::array())) {
+            for (const Json& host : cause["hosts"]) {
+                for (const std::string dir : host["dirs"].empty() ? Json::array({""}) : host["dirs"]) {
+                    problems.push_back({cause["id"], cause["severity"], lastNameOf(dir), textOf(host, "sentence")});
+                }
+            }
+        }
+        std::erase_if(problems, [](const Problem& problem) { return problem.severity == "info"; });
+        return problems;
+    }
+
+    /// Releases before 0.3 have steps only under each incident.
+    static Json stepsOf(const Json& answer)
+    {
+        Json steps = answer.value("steps", Json::array());
+        for (const Json& incident : answer.contains("steps")
+                                        ? Json::array()
+                                        : answer.value("incidents", answer.value("causes", Json::array()))) {
+            if (steps.empty() && incident["severity"] != "info") {
+                steps = incident["steps"];
+            }
+        }
+        return steps;
+    }
+
+    /// Whether there was a command that had not been run before.
+    bool follow(const Json& answer)
+    {
+        bool any = false;
+        std::set<std::string> earlier = followed_;
+        for (const Json& step : stepsOf(answer)) {
+            const std::string command = textOf(step, "command");
+            if (step.value("kind", "") == "stop") {
+                std::erase_if(locks_, [&](const auto& lock) {
+                    return textOf(step, "text").find(std::to_string(lock.first)) != std::string::npos;
+                });
+            }
+            if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
+                step.value("needsCluster", false) ||
+                (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
+                continue;
+            }
+            if (earlier.contains(command) && step.value("kind", "") != "repair" && step.value("kind", "") != "fetch") {
+                continue;
+            }
+            any = followed_.insert(command).second || any;
+            for (Words& words : commandsOf(command)) {
+                if (words.back() == "COPY") {
+                    words.back() = copyOfAnotherReplica(textOf(step, "text"), command);
+                    any = tryCopy(words) || any;
+                } else {
+                    any = true;
+                    type(words, !textOf(step, "loses").empty());
+                }
+            }
+        }
+        return any;
+    }
+
+    /// Of the partition that the step names, from its leader if that is another broker.
+    std::string copyOfAnotherReplica(const std::string& text, const std::string& command)
+    {
+        for (const Partition& partition : cluster_.metadata.partitions) {
+            Brokers sources = partition.replicas;
+            sources.insert(sources.begin(), partition.leader);
+            for (const int broker : text.find(partition.dir()) == std::string::npos ? Brokers() : sources) {
+                const fs::path source = case_ / logDirOf(broker) / partition.dir();
+                if (command.find(fmt::format("kafka-{}", broker)) == std::string::npos && fs::exists(source)) {
+                    const fs::path copy = fs::path(fmt::format("copy-{}", ++copies_)) / partition.dir();
+                    fs::create_directories(copy);
+                    fs::copy(source, copy);
+                    return copy.parent_path();
+                }
+            }
+        }
+        return {};
+    }
+
+    /// The step can't know what the copy has. If that does not help, the refusal says what to do next.
+    bool tryCopy(Words words)
+    {
+        words.emplace_back("--dry-run");
+        const Output plan = seglens({words.begin() + 1, words.end()});
+        show({words.begin() + 1, words.end()});
+        words.pop_back();
+        if (plan.code != 0 && plan.err.find("add --accept-loss") != std::string::npos) {
+            words.emplace_back("--accept-loss");
+        } else if (plan.code != 0) {
+            return false;
+        }
+        type(words, true);
+        return true;
+    }
+
+    void type(Words words, bool saysLoss)
+    {
+        if (words[0] == "kafka-storage.sh") {
+            formatEmptyDirs();
+        } else if (words[0] != "seglens") {
+            if (words[0] == "scp") { // all hosts are this one
+                words[0] = "cp";
+                fetched_ = true;
+                std::ranges::for_each(words, [](std::string& word) { word.erase(0, word.find(':') + 1); });
+            }
+            if (const Output output = runInShell(fmt::format("{} 2>&1", fmt::join(words, " "))); output.code != 0) {
+                throw Failed(fmt::format("{} fails: {}", words[0], output.out));
+            }
+            undoable_ = undoable_ && (words[0] == "cp" || words[0] == "mkdir");
+        } else if (const auto redirect = std::ranges::find(words, ">"); redirect != words.end()) {
+            noteExport(run({words.begin() + 1, redirect}));
+        } else if (std::ranges::count(Words{"repair", "rebuild", "salvage", "place", "recover", "truncate", "clean"},
+                                      words[1]) > 0) {
+            words.erase(words.begin());
+            words.emplace_back("--dry-run");
+            show(words);
+            words.back() = "--yes";
+            words.emplace_back("--json");
+            noteChange(Json::parse(run(words)), saysLoss);
+        } else {
+            run({words.begin() + 1, words.end()});
+        }
+    }
+
+    void formatEmptyDirs()
+    {
+        for (const int broker : cluster_.brokers) {
+            if (!fs::exists(case_ / logDirOf(broker) / "meta.properties")) {
+                Files files;
+                formatLogDir(files, broker, cluster_.metadata.mode, uuidOf(501), cluster_.now);
+                writeTree(case_, files);
+                undoable_ = false;
+            }
+        }
+    }
+
+    void noteExport(const std::string& lines)
+    {
+        std::istringstream in(lines);
+        for (std::string line; std::getline(in, line);) {
+            const Json record = Json::parse(line, nullptr, false);
+            if (record.contains("timestamp") && record["timestamp"].is_number()) {
+                session_.exported.insert(record["timestamp"].get<std::int64_t>());
+            }
+        }
+    }
+
+    void noteChange(const Json& answer, bool saysLoss)
+    {
+        const std::size_t before = session_.announced.size();
+        for (const Json& plan : answer.value("plans", Json::array())) {
+            for (const Json& lost : plan["lost"]) {
+                const std::string dir =
+                    textOf(lost, "dir").empty() ? textOf(plan, "partitionPath") : textOf(lost, "dir");
+                if (lost["from"].is_number() && lost["to"].is_number() && lost["from"] < lost["to"]) {
+                    session_.announced.push_back(
+                        {lastNameOf(dir), lost["from"], lost["to"], lost.value("records", 0) == 0});
+                }
+            }
+            for (const Json& each : plan.value("transactions", Json::array())) {
+                session_.announced.push_back({lastNameOf(each["dir"]), each["firstOffset"],
+                                              each["lastOffset"].get<std::int64_t>() + 1, false, true});
+            }
+        }
+        if (session_.announced.size() > before && !saysLoss) {
+            throw Failed("a step that names no loss has a plan that does");
+        }
+        if (!answer.value("changes", Json::array()).empty()) {
+            journals_.push_back(answer["changes"]);
+        }
+    }
+
+    void undo()
+    {
+        if (!undoable_ || journals_.empty()) {
+            return;
+        }
+        std::ranges::reverse(journals_);
+        for (const Json& changes : journals_) {
+            // One undo reverts a change on all brokers, so a later one may find nothing left to do.
+            for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
+                if (Json::parse(std::ifstream(textOf(*change, "journal")))["change"]["state"] != "undone") {
+                    run({"undo", textOf(*change, "journal"), "--yes"});
+                }
+            }
+        }
+        if (readTree(case_) != cluster_.files) {
+            throw Failed("undo does not restore the files");
+        }
+    }
+
+    const Halted& cluster_;
+    std::string view_;
+    const Workplace& workplace_;
+    fs::path case_;
+    std::map<int, Lock> locks_;
+    std::set<std::string> followed_;
+    std::vector<Json> journals_; // of each command that changed something
+    int copies_ = 0;
+    bool undoable_ = true;
+    bool fetched_ = false;
+    Session session_;
+};
+
+} // namespace
+
+Session operate(const Halted& cluster, const std::string& view, const Workplace& workplace)
+{
+    return Operator(cluster, view, workplace).work();
+}
+
+} // namespace sim

@@ -1,0 +1,43 @@
+#pragma once
+// The person who runs `seglens check` and does exactly what it prints.
+
+#include "tests/simulator/cluster.h"
+
+namespace sim {
+
+struct Workplace {
+    std::filesystem::path dir; // emptied for each case
+    std::string program = {};  // empty: the command line runs inside this process
+    bool verbose = false;
+};
+
+/// Offsets that a plan gave up before it asked, or a transaction whose outcome it said would change.
+struct Announcement {
+    std::string partition;
+    std::int64_t from;
+    std::int64_t to;  // exclusive
+    bool gap = false; // they are lost everywhere, rather than replaced by other records
+    bool transaction = false;
+};
+
+struct Problem {
+    std::string id;
+    std::string severity;
+    std::string partition; // empty: a whole broker
+    std::string sentence;
+};
+
+struct Session {
+    std::vector<Problem> reported = {}; // by any check, above a note
+    std::vector<Problem> after = {};    // by the last one
+    std::vector<Announcement> announced = {};
+    std::set<std::int64_t> exported = {}; // the timestamps of those records
+    Files files = {};                     // after the steps
+    std::string failure = {};             // a command failed, the steps never end, or undo left a difference
+};
+
+/// `view`: "files" checks all log dirs together, "merged" merges a check of each host, and "host" checks only the
+/// broker that is down, if the others run.
+Session operate(const Halted& cluster, const std::string& view, const Workplace& workplace);
+
+} // namespace sim

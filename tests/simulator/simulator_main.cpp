@@ -1,0 +1,236 @@
+// Tries the advice of `seglens check` on simulated broken clusters. CONTRIBUTING.md says how to use it.
+
+#include <atomic>
+#include <fmt/format.h>
+#include <fstream>
+#include <sstream>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tests/simulator/audit.h"
+#include "tests/simulator/start.h"
+
+namespace sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kUsage =
+    R"(seglens_simulator seeds FIRST COUNT [OPTION...]   try these seeds, and count the results
+seglens_simulator seed N [OPTION...]             shrink a seed's script, print it, and show the commands with their output
+seglens_simulator script FILE... [OPTION...]     try saved scripts; of a single one, show the commands too
+seglens_simulator start DIR                      what each replica of the real KRaft nodes DIR/kafka-N holds after a start
+
+--jobs N        processes for `seeds` (default: 1)
+--program PATH  run this program for each command, instead of the command line inside the simulator
+--dir DIR       where the files are written (default: below /dev/shm); the last case stays there
+--open FILE     seeds with a known violation, at the start of its lines; they must have one, and no others may
+--list yes      also list the recoverable seeds that were not fully recovered
+)";
+
+using Options = std::map<std::string, std::string>;
+
+/// Shared by the processes of one run.
+struct Tally {
+    std::atomic<std::uint64_t> next;
+    std::atomic<std::uint64_t> tried;
+    std::atomic<std::uint64_t> violations;
+    std::atomic<std::uint64_t> surprises; // against the list of open violations
+    std::atomic<std::uint64_t> recoverable;
+    std::atomic<std::uint64_t> recovered;
+};
+
+template <class T>
+T& sharedMemory()
+{
+    return *new (::mmap(nullptr, sizeof(T), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0)) T();
+}
+
+void say(const std::string& line)
+{
+    fmt::print("{}\n", line);
+    std::fflush(stdout);
+}
+
+std::set<std::uint64_t> seedsListedIn(const std::string& path)
+{
+    std::set<std::uint64_t> seeds;
+    std::ifstream in(path);
+    for (std::string line; std::getline(in, line);) {
+        std::istringstream words(line);
+        for (std::uint64_t seed = 0; words >> seed;) {
+            seeds.insert(seed);
+        }
+    }
+    return seeds;
+}
+
+int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, const Options& options)
+{
+    const std::set<std::uint64_t> open = seedsListedIn(options.at("--open"));
+    auto& tally = sharedMemory<Tally>();
+    std::map<pid_t, const std::uint64_t*> workers; // with the seed that each is at
+    for (int job = 0; job < std::stoi(options.at("--jobs")); ++job) {
+        auto& seed = sharedMemory<std::uint64_t>();
+        if (const pid_t child = ::fork(); child != 0) {
+            workers[child] = &seed;
+            continue;
+        }
+        workplace.dir += std::to_string(job);
+        while ((seed = first + tally.next++) < first + count) {
+            const Verdict verdict = simulate(scriptOfSeed(seed), workplace);
+            ++tally.tried;
+            tally.recoverable += verdict.recoverable ? 1 : 0;
+            tally.recovered += verdict.recovered ? 1 : 0;
+            if (verdict.violation.empty() == open.contains(seed)) {
+                ++tally.surprises;
+                if (open.contains(seed)) {
+                    say(fmt::format("seed {}: passes, so remove it from the list", seed));
+                }
+            }
+            if (!verdict.violation.empty()) {
+                ++tally.violations;
+                say(fmt::format("seed {}: {} ({})", seed, verdict.violation,
+                                verdict.detail.substr(0, verdict.detail.find('\n'))));
+            } else if (verdict.recoverable && !verdict.recovered && options.at("--list") == "yes") {
+                say(fmt::format("seed {}: not recovered {}", seed, verdict.leftOpen));
+            }
+        }
+        std::_Exit(0);
+    }
+    for (const auto& [child, seed] : workers) {
+        if (int status = 0; ::waitpid(child, &status, 0) < 0 || status != 0) {
+            say(fmt::format("seed {}: the process dies", *seed));
+        }
+    }
+    say(fmt::format(
+        "{} of {} seeds tried, {} with a violation. {} of {} recoverable cases were fully recovered ({:.2f} %).",
+        tally.tried.load(), count, tally.violations.load(), tally.recovered.load(), tally.recoverable.load(),
+        100.0 * static_cast<double>(tally.recovered) /
+            static_cast<double>(std::max<std::uint64_t>(tally.recoverable, 1))));
+    // Refusing every repair would avoid all violations.
+    return tally.tried == count && tally.surprises == 0 && tally.recovered * 100 >= tally.recoverable * 95 ? 0 : 1;
+}
+
+std::string resultOf(const Verdict& verdict)
+{
+    return !verdict.violation.empty()                  ? verdict.violation
+           : verdict.recoverable && !verdict.recovered ? "not recovered"
+                                                       : "";
+}
+
+int showSeed(std::uint64_t seed, Workplace workplace)
+{
+    Script script = scriptOfSeed(seed);
+    const std::string result = resultOf(simulate(script, workplace));
+    if (!result.empty()) {
+        script =
+            shrink(script, [&](const Script& shorter) { return resultOf(simulate(shorter, workplace)) == result; });
+    }
+    say(textOf(script));
+    workplace.verbose = true;
+    const Verdict verdict = simulate(script, workplace);
+    say(fmt::format("Result: {} {}", result.empty() ? "no violation" : result, verdict.detail));
+    return verdict.violation.empty() ? 0 : 1;
+}
+
+int tryScripts(const std::vector<std::string>& paths, Workplace workplace)
+{
+    workplace.verbose = paths.size() == 1;
+    int code = 0;
+    for (const std::string& path : paths) {
+        std::stringstream text;
+        text << std::ifstream(path).rdbuf();
+        const Verdict verdict = simulate(parseScript(text.str()), workplace);
+        // A script in which a person has the last word says so in its first line.
+        const bool failed =
+            text.str().starts_with("# Not recoverable") ? !verdict.violation.empty() : !resultOf(verdict).empty();
+        say(fmt::format("{}: {} {}", fs::path(path).filename().string(), failed ? resultOf(verdict) : "passed",
+                        verdict.detail));
+        code = failed ? 1 : code;
+    }
+    return code;
+}
+
+/// One line for each replica under each possible leader, with the offsets that a consumer can read there.
+int showStart(const fs::path& root)
+{
+    const Files files = readTree(root);
+    const Metadata metadata = readMetadata(root, {1, 2, 3});
+    for (const Partition& partition : metadata.partitions) {
+        for (const int leader : possibleLeaders(files, metadata, partition, {})) {
+            for (const StartedReplica& replica : start(files, metadata.mode, partition, leader)) {
+                const Reading reading = consume(replica.log);
+                std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
+                for (const ReadRecord& record : reading.records) {
+                    if (record.fate == ReadRecord::Fate::Delivered) {
+                        if (ranges.empty() || ranges.back().second + 1 != record.offset) {
+                            ranges.emplace_back(record.offset, 0);
+                        }
+                        ranges.back().second = record.offset;
+                    }
+                }
+                std::string line =
+                    fmt::format("{} leader={} broker={} state={} start={} end={} fails={} committed=", partition.dir(),
+                                leader, replica.broker,
+                                !replica.failure.empty() ? "failed"
+                                : replica.inSync         ? "in-sync"
+                                                         : "stuck",
+                                replica.log.start, replica.log.end, reading.failsAt.value_or(-1));
+                for (const auto& [from, to] : ranges) {
+                    line += fmt::format("{}-{},", from, to);
+                }
+                say(line);
+            }
+        }
+    }
+    return 0;
+}
+
+int run(const std::vector<std::string>& arguments)
+{
+    Options options{{"--jobs", "1"}, {"--program", ""}, {"--dir", ""}, {"--list", "no"}, {"--open", ""}};
+    std::vector<std::string> words;
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+        if (const auto option = options.find(arguments[i]); option != options.end()) {
+            option->second = arguments.at(++i);
+        } else {
+            words.push_back(fs::exists(arguments[i]) && i > 0 ? fs::absolute(arguments[i]).string() : arguments[i]);
+        }
+    }
+    const bool temporary = options["--dir"].empty();
+    const fs::path memory = ::access("/dev/shm", W_OK) == 0 ? "/dev/shm" : fs::temp_directory_path();
+    const fs::path home =
+        temporary ? memory / fmt::format("seglens-simulator-{}", ::getpid()) : fs::absolute(options["--dir"]);
+    const Workplace workplace{home / "work",
+                              options["--program"].empty() ? "" : fs::absolute(options["--program"]).string()};
+    fs::create_directories(home);
+    int code = 2;
+    if (words.size() == 3 && words[0] == "seeds") {
+        code = trySeeds(std::stoull(words[1]), std::stoull(words[2]), workplace, options);
+    } else if (words.size() == 2 && words[0] == "seed") {
+        code = showSeed(std::stoull(words[1]), workplace);
+    } else if (words.size() >= 2 && words[0] == "script") {
+        code = tryScripts({words.begin() + 1, words.end()}, workplace);
+    } else if (words.size() == 2 && words[0] == "start") {
+        code = showStart(words[1]);
+    } else {
+        fmt::print(stderr, "{}", kUsage);
+    }
+    if (temporary) {
+        fs::remove_all(home);
+    }
+    return code;
+}
+
+} // namespace
+} // namespace sim
+
+int main(int argc, char** argv)
+try {
+    return sim::run({argv + 1, argv + argc});
+} catch (const std::exception& error) {
+    std::fprintf(stderr, "%s\n", error.what());
+    return 2;
+}
