@@ -172,6 +172,10 @@ Options readOptions(const QCommandLineParser& parser)
         }
         (select.captured(1) == QLatin1String("offset") ? options.screenshot.offset : options.screenshot.pos) = number;
     }
+    options.screenshot.zoom = parser.value(QStringLiteral("zoom")).toInt();
+    if (parser.isSet(QStringLiteral("zoom")) && (options.screenshot.zoom < 1 || options.screenshot.zoom > 4)) {
+        options.failure = QStringLiteral("--zoom expects a level from 1 to 4");
+    }
     if (!options.screenshot.view.isEmpty() && options.screenshot.view != QLatin1String("start") &&
         options.screenshot.view != QLatin1String("help") && ui::findView(options.screenshot.view) == nullptr) {
         options.failure = QStringLiteral("unknown view \"%1\"").arg(options.screenshot.view);
@@ -189,9 +193,10 @@ QString pageIds()
     QStringList ids = {QStringLiteral("records")};
     for (const ui::ViewSpec& spec : ui::allViews()) {
         if (spec.place == ui::ViewPlace::Page || spec.place == ui::ViewPlace::Closable) {
-            ids.push_back(QString::fromLatin1(spec.id));
+            ids << QString::fromLatin1(spec.id) << QString::fromLatin1(spec.formerId);
         }
     }
+    ids.removeAll(QString());
     ids << QStringLiteral("lesson") << QStringLiteral("help");
     return ids.join(QStringLiteral(", "));
 }
@@ -251,6 +256,9 @@ int main(int argc, char** argv)
         {QStringLiteral("size"), QStringLiteral("Window size, such as 1440x900."), QStringLiteral("WxH")},
         {QStringLiteral("select"), QStringLiteral("What to select: offset=O, or pos=P (a file position)."),
          QStringLiteral("WHAT")},
+        {QStringLiteral("zoom"),
+         QStringLiteral("The timeline's level in a screenshot: 1 (partition) to 4 (one batch)."),
+         QStringLiteral("LEVEL")},
         {QStringLiteral("release"), QStringLiteral("The Kafka version of the broker, such as 3.9."),
          QStringLiteral("VERSION")},
         {QStringLiteral("config-file"),

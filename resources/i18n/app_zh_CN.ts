@@ -15924,10 +15924,6 @@
         <translation>日志压实已停止，磁盘将被占满。{problem}。</translation>
     </message>
     <message>
-        <source>Kafka 2.2 and older log &quot;Corrupt index found&quot; for {dir}, but that is harmless: the broker was killed, so the index of segment {segment} still ends in preallocated zeros.</source>
-        <translation>Kafka 2.2 及更早版本会对 {dir} 报告“Corrupt index found”，但这无害：broker 被强制终止，因此日志段 {segment} 的索引末尾仍是预分配的零。</translation>
-    </message>
-    <message>
         <source>{source} does not set controller.quorum.voters, which this cluster&apos;s static quorum needs. Any empty checkpoint files are a result of the failed start, not its cause.</source>
         <translation>该元数据日志属于静态仲裁组，但 {source} 中没有 controller.quorum.voters。空的检查点只是启动失败留下的痕迹。</translation>
     </message>
@@ -22506,6 +22502,30 @@
     <message>
         <source>The plan does not repair this. `seglens check` lists the steps for it.</source>
         <translation>此方案不修复这一项。`seglens check` 会列出它的处理步骤。</translation>
+    </message>
+    <message>
+        <source>Kafka 2.2 and older log a harmless &quot;Corrupt index found&quot; for {dir}: after a kill, index {segment} still ends in preallocated zeros.</source>
+        <translation>Kafka 2.2 及更早版本会对 {dir} 报告“Corrupt index found”，但这无害：broker 被强制终止，因此日志段 {segment} 的索引末尾仍是预分配的零。</translation>
+    </message>
+    <message>
+        <source>Check the mount. If the data is gone, start the other brokers first. Start this one only when each of its partitions has a leader.</source>
+        <translation>请检查挂载。如果数据已经丢失，先启动其他 broker。等它的每个分区都有 leader 之后，再启动这个 broker。</translation>
+    </message>
+    <message>
+        <source>The log dir of {broker} is empty. If it starts first, it can be elected and erase the other replicas.</source>
+        <translation>{broker} 的日志目录是空的。如果它先启动，就可能当选 leader 并清空其他副本。</translation>
+    </message>
+    <message>
+        <source>Keep {broker} stopped, and start the other brokers.</source>
+        <translation>让 {broker} 保持停止，并启动其他 broker。</translation>
+    </message>
+    <message>
+        <source>Start {broker} only when this command lists no partition.</source>
+        <translation>等这条命令不再列出任何分区后，再启动 {broker}。</translation>
+    </message>
+    <message>
+        <source>Leave the answers out of the handout</source>
+        <translation>讲义中不包含答案</translation>
     </message>
 </context>
 <context>

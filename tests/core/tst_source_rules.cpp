@@ -109,6 +109,11 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("page includes the window", "ui/log/a.cpp", including("\"ui/window/b.h\""));
     row("Linux header", "ui/log/a.cpp", including("<sys/inotify.h>"));
     row("Linux call", "core/change/a.cpp", QStringLiteral("::statx(AT_FDCWD, path, 0, 0, &status);\n"));
+    row("POSIX header", "app/cli/a.cpp", including("<unistd.h>"));
+    row("POSIX call", "core/change/a.cpp", QStringLiteral("if (::fsync(fd) != 0) {\n"));
+    row("file stream", "core/scrub/a.cpp", QStringLiteral("std::ofstream out(path);\n"));
+    row("std::filesystem on disk", "ui/log/a.cpp", QStringLiteral("std::filesystem::remove_all(path);\n"));
+    row("its short name", "core/lab/a.cpp", QStringLiteral("return fs::exists(path);\n"));
     row("system clock", "core/health/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
     row("a module that isn't one", "core/misc/a.cpp", including("\"core/base/b.h\""));
     row("product code uses test code", "core/base/a.cpp", including("\"tests/support/b.h\""));
@@ -142,6 +147,8 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
         {"core/base/b.h", "#pragma once\n"},
         {"core/health/b.h", "#pragma once\n"},
         withInclude("core/base/parallel.cpp", "<thread>"),
+        {"core/io/a.cpp", "#include <unistd.h>\n::fsync(fd);\n"},
+        {"core/change/a.cpp", "sys::rename(fs::path(a), b); Reader<int>::read(); ::memmem(a, 1, b, 1);\n"},
         withInclude("core/segment/a.cpp", "\"core/base/b.h\""),
         withInclude("core/repair/a.cpp", "\"core/health/b.h\""),
         withInclude("ui/chart/chart_density.cpp", "<QChartView>"),

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <filesystem>
 #include <fmt/format.h>
 #include <functional>
@@ -92,48 +93,53 @@ constexpr auto kBans = std::to_array<Ban>({
     {"ui/", "", "\"tests/", "what is shipped knows no tests"},
 });
 
-// Outside core/io the product uses only what Linux shares with other Unix systems.
-constexpr auto kLinuxOnly = std::to_array<std::string_view>({
-    "<linux/",
-    "<asm/",
-    "<sys/syscall.h>",
-    "<sys/statfs.h>",
-    "<sys/vfs.h>",
-    "<sys/inotify.h>",
-    "<sys/epoll.h>",
-    "<sys/eventfd.h>",
-    "<sys/signalfd.h>",
-    "<sys/timerfd.h>",
-    "<sys/sendfile.h>",
-    "<sys/prctl.h>",
-    "<sys/sysinfo.h>",
-    "<sys/sysmacros.h>",
-    "<sys/xattr.h>",
-    "<malloc.h>",
-    "<mntent.h>",
-    "\"/proc/",
-    "\"/sys/",
-    "statx(",
-    "syscall(",
-    "renameat2(",
-    "fallocate(",
-    "copy_file_range(",
-    "sync_file_range(",
-    "syncfs(",
-    "memfd_create(",
-    "mremap(",
-    "pipe2(",
-    "ppoll(",
-    "gettid(",
-    "memrchr(",
-    "sched_getaffinity(",
-    "posix_fadvise(",
-    "O_TMPFILE",
-    "O_NOATIME",
-    "F_OFD_",
-    "MADV_",
-    "MAP_POPULATE",
-});
+// Only core/io talks to the operating system; the window may also do so through Qt. Headers of the system can arrive
+// with the standard library's, so the calls are listed as well.
+constexpr std::string_view kSystemText =
+    "<sys/ <linux/ <asm/ <mach/ <arpa/ <netinet/ <unistd.h> <fcntl.h> <dirent.h> <poll.h> <pwd.h> <grp.h> <signal.h> "
+    "<csignal> <spawn.h> <dlfcn.h> <sched.h> <malloc.h> <mntent.h> <netdb.h> <termios.h> <fstream> \"/proc/ \"/sys/ "
+    "std::ifstream std::ofstream std::fstream std::fopen( std::rename( std::system( std::signal( makeStep( memrchr(";
+constexpr std::string_view kSystemCalls = // as ::NAME
+    "_exit access chdir chmod chown close dup dup2 execv execvp fchmod fchown fcntl fdatasync flock fopen fork fstat "
+    "fsync ftruncate getcwd getegid geteuid getgid getpid getuid ioctl isatty kill link lseek lstat madvise mkdir "
+    "mkdtemp mkstemp mmap nanosleep open opendir pipe poll popen pread pwrite read readlink realpath remove rename "
+    "rmdir sleep stat statvfs statx symlink sync syscall sysconf truncate unlink usleep utimensat write";
+constexpr std::string_view kFilesystemOnDisk = // as filesystem::NAME or fs::NAME; its paths alone are only text
+    "absolute canonical copy copy_file create_directories create_directory create_hard_link create_symlink "
+    "current_path directory_entry directory_iterator equivalent exists file_size is_directory is_empty "
+    "is_regular_file is_symlink last_write_time permissions read_symlink recursive_directory_iterator relative remove "
+    "remove_all rename resize_file space status symlink_status temp_directory_path weakly_canonical";
+
+bool isNameCharacter(char c)
+{
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
+}
+
+/// The first thing in a source text that reaches the system.
+std::optional<std::string_view> systemUseIn(std::string_view text)
+{
+    static const std::vector<std::string_view> parts = core::piecesOf(kSystemText, " ");
+    static const std::vector<std::string_view> calls = core::piecesOf(kSystemCalls, " ");
+    static const std::vector<std::string_view> onDisk = core::piecesOf(kFilesystemOnDisk, " ");
+    for (const std::string_view part : parts) {
+        if (text.find(part) != std::string_view::npos) {
+            return part;
+        }
+    }
+    for (std::size_t at = text.find("::"); at != std::string_view::npos; at = text.find("::", at + 2)) {
+        const std::string_view before = text.substr(0, at);
+        const bool global = before.empty() || (!isNameCharacter(before.back()) && before.back() != '>');
+        if (!global && !before.ends_with("filesystem") && !before.ends_with("fs")) {
+            continue;
+        }
+        const std::string_view after = text.substr(at + 2);
+        const std::string_view name(after.begin(), std::ranges::find_if_not(after, isNameCharacter));
+        if (std::ranges::count(global ? calls : onDisk, name) > 0) {
+            return name;
+        }
+    }
+    return std::nullopt;
+}
 
 /// What stands behind `#include`, with its brackets or quotes.
 std::vector<std::string> includesOf(const SourceFile& file)
@@ -209,7 +215,7 @@ private:
             file.text.find("system_clock::now") != std::string::npos) {
             broken.push_back(fmt::format("{} reads the system clock: use RunContext::clock", file.path));
         }
-        checkPortability(file);
+        checkSystemCalls(file);
         checkTypeNames(file);
         checkIdentities(file);
         for (const std::string& include : includesOf(file)) {
@@ -277,15 +283,13 @@ private:
         }
     }
 
-    void checkPortability(const SourceFile& file)
+    void checkSystemCalls(const SourceFile& file)
     {
         if (!moduleOf(file.path) || file.path.starts_with("core/io/")) {
             return;
         }
-        for (const std::string_view name : kLinuxOnly) {
-            if (file.text.find(name) != std::string::npos) {
-                broken.push_back(fmt::format("{} uses {}: Linux-only calls belong in core/io", file.path, name));
-            }
+        if (const std::optional<std::string_view> use = systemUseIn(file.text)) {
+            broken.push_back(fmt::format("{} uses {}: reach the system through core/io/system.h", file.path, *use));
         }
     }
 

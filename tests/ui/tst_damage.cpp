@@ -125,10 +125,10 @@ private Q_SLOTS:
         QCOMPARE(drill.shown->document().place(), u"kafka-3/orders-0"_s);
 
         drill.shown->workspace().showPage(u"replicas"_s);
-        const QMenu* const menu = drill.replicas().findChild<QPushButton*>(u"replicas.compare"_s)->menu();
-        QTRY_COMPARE_WITH_TIMEOUT(menu->actions().size(), 2, 30'000);
-        menu->actions().back()->trigger();
-        const auto* compare = drill.shown->view<ui::CompareView>("compare");
+        QTest::mouseClick(drill.replicas().findChild<QWidget*>(u"replicas.part"_s)->findChildren<QPushButton*>().back(),
+                          Qt::LeftButton);
+        auto* const compare = drill.replicas().findChild<ui::CompareView*>();
+        compare->compareWith(u"kafka-2/orders-0"_s);
         QTRY_VERIFY_WITH_TIMEOUT(compare->isLoaded() && compare->sheet().strips.size() == 2, 30'000);
         QVERIFY(compare->sheet().strips[0].name == "Broker 3" && compare->sheet().strips[1].name == "Broker 2");
     }

@@ -143,6 +143,7 @@ void TestShellModels::jobs()
 {
     Document document(demo());
     settle(document);
+    QTRY_VERIFY_WITH_TIMEOUT(document.jobs().empty(), 20'000); // the check goes on after the first answer
     ui::JobsPanel panel(document, nullptr);
     panel.show();
     auto& list = *panel.findChild<QTreeView*>();

@@ -150,6 +150,10 @@ void TestShellScreenshot::program()
     QCOMPARE(run({bench_->demo(), u"--screenshot"_s, picture, u"--config-file"_s, u"/nowhere"_s}).first, 2);
     QCOMPARE(run({u"/nowhere"_s, u"--screenshot"_s, picture}).first, 3);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"nothing"_s}).first, 2);
+    QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--zoom"_s, u"5"_s}).first, 2);
+    QCOMPARE(
+        run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"compaction"_s, u"--zoom"_s, u"4"_s}).first,
+        0);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--size"_s, u"big"_s}).first, 2);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--select"_s, u"offset"_s}).first, 2);
 
@@ -168,7 +172,7 @@ void TestShellScreenshot::twoReplicasOpenSideBySide()
     window->compareWith(brokers + u"/broker3/orders-0"_s);
     window->show();
     QTRY_VERIFY_WITH_TIMEOUT(window->isLoaded(), 20'000);
-    QCOMPARE(window->workspace()->page(), u"compare"_s);
+    QCOMPARE(window->workspace()->page(), u"replicas"_s);
     const auto* const page = window->findChild<CompareView*>();
     QVERIFY(core::english(page->sheet().answer.at(0)).find("offset 726") != std::string::npos);
 

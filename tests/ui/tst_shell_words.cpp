@@ -168,7 +168,7 @@ void TestShellWords::errorsAndFieldNamesAreTranslated()
                                ui::fieldNameText("entry 2"), ui::fieldNameText("offset index"),
                                ui::fieldNameText("offset")};
     ui::setLanguage(u"en"_s);
-    QCOMPARE(shown.join(u'|'), u"读取错误：无法打开 /a%2：权限不足。|表项 2|偏移量索引|offset"_s);
+    QCOMPARE(shown.join(u'|'), u"读取错误：无法打开 /a%2：权限不足。|索引项 2|偏移量索引|offset"_s);
     QCOMPARE(error.detail, "cannot open /a%2: Permission denied");
 }
 

@@ -13,6 +13,17 @@ constexpr std::int64_t kHuge = std::int64_t{1} << 62;
 constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kLeast = std::numeric_limits<std::int64_t>::min();
 
+ValueRange zoomed(const TimelineScale& scale, double pixel, double factor, const ValueRange& whole)
+{
+    return ui::rangeBetween(scale, pixel - (pixel - scale.left()) * factor, pixel + (scale.right() - pixel) * factor,
+                            whole);
+}
+
+ValueRange panned(const TimelineScale& scale, double pixels, const ValueRange& whole)
+{
+    return ui::rangeBetween(scale, scale.left() + pixels, scale.right() + pixels, whole);
+}
+
 } // namespace
 
 class TestTimelineScale : public QObject {
@@ -24,9 +35,7 @@ private Q_SLOTS:
     void emptyRangeIsWidened();
     void zoomKeepsTheValueAtThePointer();
     void zoomStaysInside();
-    void zoomHasALeastRange();
     void pansInside();
-    void centresInside();
     void roundValuesAreRound();
     void roundValuesTakeGivenSteps();
     void roundValuesOfWideRanges();
@@ -91,7 +100,7 @@ void TestTimelineScale::zoomKeepsTheValueAtThePointer()
     const double pixel = 600;
     const std::int64_t value = TimelineScale(range, 0, 800).valueAt(pixel);
     for (int step = 0; step < 100; ++step) {
-        range = zoomed(TimelineScale(range, 0, 800), pixel, 0.8, whole, 8);
+        range = zoomed(TimelineScale(range, 0, 800), pixel, 0.8, whole);
         const TimelineScale scale(range, 0, 800);
         QVERIFY(range.contains(value));
         QVERIFY2(std::abs(scale.pixelOf(value) - pixel) <= 800.0 / static_cast<double>(range.span()) + 1,
@@ -103,18 +112,10 @@ void TestTimelineScale::zoomKeepsTheValueAtThePointer()
 void TestTimelineScale::zoomStaysInside()
 {
     const ValueRange whole{100, 1100};
-    QCOMPARE(zoomed(TimelineScale({100, 600}, 0, 100), 0, 2, whole, 8), whole);
-    QCOMPARE(zoomed(TimelineScale({100, 300}, 0, 100), 100, 2, whole, 8), (ValueRange{100, 500}));
-    QCOMPARE(zoomed(TimelineScale({900, 1100}, 0, 100), 0, 2, whole, 8), (ValueRange{700, 1100}));
-    QCOMPARE(zoomed(TimelineScale(whole, 0, 100), 50, 1e30, whole, 8), whole);
-}
-
-void TestTimelineScale::zoomHasALeastRange()
-{
-    const ValueRange whole{0, 1000};
-    QCOMPARE(zoomed(TimelineScale({0, 1000}, 0, 100), 50, 1e-9, whole, 8).span(), 8U);
-    const ValueRange tiny{0, 3};
-    QCOMPARE(zoomed(TimelineScale(tiny, 0, 100), 50, 0.1, tiny, 8), tiny);
+    QCOMPARE(zoomed(TimelineScale({100, 600}, 0, 100), 0, 2, whole), whole);
+    QCOMPARE(zoomed(TimelineScale({100, 300}, 0, 100), 100, 2, whole), (ValueRange{100, 500}));
+    QCOMPARE(zoomed(TimelineScale({900, 1100}, 0, 100), 0, 2, whole), (ValueRange{700, 1100}));
+    QCOMPARE(zoomed(TimelineScale(whole, 0, 100), 50, 1e30, whole), whole);
 }
 
 void TestTimelineScale::pansInside()
@@ -125,15 +126,6 @@ void TestTimelineScale::pansInside()
     QCOMPARE(panned(scale, -25, whole), (ValueRange{375, 475}));
     QCOMPARE(panned(scale, 1e12, whole), (ValueRange{900, 1000}));
     QCOMPARE(panned(scale, -1e12, whole), (ValueRange{0, 100}));
-}
-
-void TestTimelineScale::centresInside()
-{
-    const ValueRange whole{kLeast, kMost};
-    QCOMPARE(ui::centred({0, 20}, kHuge, whole), (ValueRange{kHuge - 10, kHuge + 10}));
-    QCOMPARE(ui::centred({0, 20}, kMost, whole), (ValueRange{kMost - 20, kMost}));
-    QCOMPARE(ui::centred({0, 20}, kLeast, whole), (ValueRange{kLeast, kLeast + 20}));
-    QCOMPARE(ui::centred({0, 200}, 50, {0, 100}), (ValueRange{0, 100}));
 }
 
 void TestTimelineScale::roundValuesAreRound()

@@ -23,7 +23,7 @@ private Q_SLOTS:
         }
     }
 
-    void everyPageIsInTheViewMenu()
+    void everyPageHasItsKeyAndNoMenuRepeatsATab()
     {
         const test::PartitionCopy copy;
         const test::ShownWindow shown(copy.dir);
@@ -33,19 +33,40 @@ private Q_SLOTS:
             for (const ui::ActionSpec& own : spec.actions) {
                 QVERIFY2(own.submenu || shown.window->actions().action(QString::fromLatin1(own.id)) != nullptr, own.id);
             }
-            if (spec.place != ui::ViewPlace::Page || spec.forLogDir || spec.offered) {
+            if (*spec.menuText == '\0' || spec.forLogDir) {
                 continue;
             }
             const QString id = QString::fromLatin1(spec.id);
             QAction* action = shown.window->actions().action(QStringLiteral("view.") + id);
-            QVERIFY2(menu->actions().contains(action), spec.id);
+            QCOMPARE(menu->actions().contains(action), spec.place == ui::ViewPlace::Closable);
             QCOMPARE(action->shortcut().toString(), QString::fromLatin1(spec.shortcut));
             QTRY_VERIFY(action->isEnabled());
-            action->trigger();
+            if (action->shortcut().isEmpty()) {
+                action->trigger();
+            } else {
+                QTest::keySequence(shown.window.get(), action->shortcut());
+            }
             QCOMPARE(shown.workspace().page(), id);
         }
+    }
+
+    void formerPagesLeadToTheirNewPlaces()
+    {
+        const test::PartitionCopy copy;
+        const test::ShownWindow shown(copy.dir);
+        QTRY_VERIFY(shown.isReady());
+        for (const auto& [former, page] :
+             {std::pair("find", "log"), {"lookup", "indexes"}, {"compare", "replicas"}, {"compaction", "retention"}}) {
+            shown.workspace().showPage(QLatin1String(former));
+            QCOMPARE(shown.workspace().page(), QLatin1String(page));
+        }
+        auto* const policy = shown.window->findChild<ui::ChoiceButtons*>(QStringLiteral("policy"));
+        QCOMPARE(policy->chosen(), 1);
+        QTest::mouseClick(policy->findChild<QAbstractButton*>(), Qt::LeftButton);
+        QVERIFY(shown.window->findChild<QWidget*>(QStringLiteral("retention.ms")) != nullptr);
     }
 };
 
 QTEST_MAIN(TestViewRegistry)
 #include "tst_view_registry.moc"
+#include "ui/look/panel_header.h"

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <limits>
 
+#include "ui/look/words.h"
+
 namespace ui {
 
 namespace {
@@ -118,36 +120,18 @@ std::int64_t TimelineScale::valueAt(double pixel) const
     return plus(range_.from, rounded(range_.head + fraction * range_.length(), range_.span()));
 }
 
-ValueRange zoomed(const TimelineScale& scale, double pixel, double factor, const ValueRange& whole, std::uint64_t least)
+QString formatTimeTick(std::int64_t ms, std::int64_t distance, std::optional<std::int64_t> previous)
 {
-    const std::uint64_t most = whole.span();
-    const std::uint64_t span =
-        std::max(std::min(least, most), rounded(static_cast<double>(scale.range().span()) * factor, most));
-    const double fraction = std::clamp((pixel - scale.left()) / scale.width(), 0.0, 1.0);
-    const std::int64_t value = scale.valueAt(pixel);
-    const std::uint64_t before = rounded(fraction * static_cast<double>(span), span);
-    const std::uint64_t room = static_cast<std::uint64_t>(value) - static_cast<std::uint64_t>(whole.from);
-    return placed(plus(value, ~std::min(before, room) + 1), span, whole);
-}
-
-ValueRange panned(const TimelineScale& scale, double pixels, const ValueRange& whole)
-{
-    const ValueRange& range = scale.range();
-    const std::uint64_t span = range.span();
-    const std::uint64_t distance = rounded(std::abs(pixels) / scale.width() * static_cast<double>(span), whole.span());
-    if (pixels < 0) {
-        const std::uint64_t room = static_cast<std::uint64_t>(range.from) - static_cast<std::uint64_t>(whole.from);
-        return placed(plus(range.from, ~std::min(distance, room) + 1), span, whole);
+    if (distance >= 86'400'000) {
+        return formatTimeShort(ms);
     }
-    const std::uint64_t room = static_cast<std::uint64_t>(whole.to) - static_cast<std::uint64_t>(range.to);
-    return placed(plus(range.from, std::min(distance, room)), span, whole);
-}
-
-ValueRange centred(const ValueRange& range, std::int64_t value, const ValueRange& whole)
-{
-    const std::int64_t inside = std::clamp(value, whole.from, whole.to);
-    const std::uint64_t room = static_cast<std::uint64_t>(inside) - static_cast<std::uint64_t>(whole.from);
-    return placed(plus(inside, ~std::min(range.span() / 2, room) + 1), range.span(), whole);
+    const QString whole = formatTime(ms); // 2025-11-28 09:00:00.000
+    const QString date = whole.left(11);
+    if (!date.endsWith(u' ')) {
+        return whole; // beyond the calendar
+    }
+    const QString time = whole.mid(date.size(), distance >= 60'000 ? 5 : distance >= 1000 ? 8 : -1);
+    return previous && formatTime(*previous).startsWith(date) ? time : date + time;
 }
 
 std::vector<std::int64_t> roundTimes()

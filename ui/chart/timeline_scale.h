@@ -2,7 +2,10 @@
 // One range of values on one stretch of pixels, and back. Values may lie anywhere in 64 bits: the arithmetic is
 // unsigned, relative to the start of the range.
 
+#include <QString>
+
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace ui {
@@ -59,19 +62,11 @@ private:
     double width_ = 1;
 };
 
-/// The range seen through `scale` made `factor` times as wide around the value at `pixel`, inside `whole` and at
-/// least `least` values wide.
-ValueRange zoomed(const TimelineScale& scale, double pixel, double factor, const ValueRange& whole,
-                  std::uint64_t least);
-/// The range moved by so many pixels to higher values, inside `whole`.
-ValueRange panned(const TimelineScale& scale, double pixels, const ValueRange& whole);
-
 /// What lies between two pixels, which may be outside the scale, moved inside `whole`.
 FineRange rangeBetween(const TimelineScale& scale, double left, double right, const ValueRange& whole);
 
-/// A range as wide, with the value in its middle as far as `whole` allows.
-ValueRange centred(const ValueRange& range, std::int64_t value, const ValueRange& whole);
-
+/// As precise as the `distance` between two ticks needs it, and with its date unless the `previous` label has the same.
+QString formatTimeTick(std::int64_t ms, std::int64_t distance, std::optional<std::int64_t> previous);
 /// Steps for an axis of milliseconds, and for one of bytes.
 std::vector<std::int64_t> roundTimes();
 std::vector<std::int64_t> roundSizes();

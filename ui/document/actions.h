@@ -35,6 +35,7 @@ struct ActionSpec {
     bool separator = false;   // a line above it in the menu
     bool submenu = false;     // no command of its own
     bool whileHidden = false; // its view handles it even when it is not visible
+    bool inMenu = true;       // false where a tab or a page offers it; its key and the command palette remain
 };
 
 std::span<const ActionSpec> allActions();
@@ -60,6 +61,8 @@ public:
     /// The window's part of the rules.
     void setState(bool document, bool partition, bool logDir);
     void retranslate();
+    /// The commands that belong to no view.
+    static std::span<const ActionSpec> ofWindow();
 
 private:
     struct Handler {

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/io/path.h"
+#include "core/repair/case_repair.h"
 
 namespace ui {
 
@@ -158,6 +159,16 @@ Renumbering keepIncidents(core::Assessment& part, const core::Assessment& whole,
 
 } // namespace
 
+bool isRunning(const core::Case& subject)
+{
+    return std::ranges::any_of(subject.brokers(), &core::Broker::running);
+}
+
+core::Case caughtUp(const core::Case& subject, const core::RunContext& context)
+{
+    return subject.afterChanges({}, isRunning(subject), context);
+}
+
 std::uint64_t fingerprintOf(const core::PartitionDir& partition)
 {
     std::size_t hash = 0;
@@ -172,7 +183,8 @@ core::Assessment readCase(const CaseReading& work, const core::RunContext& conte
     return Reading(work, context).run();
 }
 
-core::Assessment partOf(const core::Assessment& whole, const std::string& dir, const ReplicaShare& share)
+core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,
+                        const ReplicaShare& share)
 {
     core::Assessment part{.summary = whole.summary,
                           .findings = {},
@@ -192,15 +204,13 @@ core::Assessment partOf(const core::Assessment& whole, const std::string& dir, c
             continue;
         }
         findings[i] = part.findings.size();
-        core::Finding& own = part.findings.emplace_back(finding);
-        for (std::string* const path : {own.dir.empty() ? &own.file : &own.dir, &own.lineOf}) {
-            path->erase(0, core::joinPath(*path, "_").starts_with(prefix) ? prefix.size() : 0);
-        }
-        if (own.dir.empty() && own.effect <= core::BrokerEffect::DirOffline && !part.outlook.failure) {
+        part.findings.push_back(finding);
+        if (finding.dir.empty() && finding.effect <= core::BrokerEffect::DirOffline && !part.outlook.failure) {
             part.outlook.failure = whole.outlook.failure;
             part.outlook.retry = whole.outlook.retry;
         }
     }
+    core::useNamesOfLogDirs(part.findings, subject);
     const Renumbering incidents = keepIncidents(part, whole, findings);
     for (core::Step step : whole.steps) {
         step.incidents = renumbered(step.incidents, incidents);

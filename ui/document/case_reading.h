@@ -49,10 +49,16 @@ struct CaseReading {
 /// Glances at every replica, then assesses them all.
 core::Assessment readCase(const CaseReading& work, const core::RunContext& context);
 
+/// A broker in view was running when the case was opened.
+bool isRunning(const core::Case& subject);
+/// The same case. A running broker has added to the cluster metadata meanwhile, so then that is read again. Blocks.
+core::Case caughtUp(const core::Case& subject, const core::RunContext& context);
+
 /// Changes when a file of the partition changes.
 std::uint64_t fingerprintOf(const core::PartitionDir& partition);
 
 /// The findings, incidents and steps that concern the replica `dir`, with the names that they have in its log dir.
-core::Assessment partOf(const core::Assessment& whole, const std::string& dir, const ReplicaShare& share);
+core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,
+                        const ReplicaShare& share);
 
 } // namespace ui

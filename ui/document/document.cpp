@@ -399,16 +399,22 @@ void Document::recogniseCase()
     run<Cases>(
         this, QStringLiteral("case"), QString(),
         [inputs = glance_->dataPaths.empty() && !isPrediction() ? std::vector<core::CaseInput>() : std::vector{input()},
-         around, isWhole = isLogDir(), known = wholeCase_, evidence = glance_->evidence,
-         backups =
-             backupRoot_ ? backupRoot_() : std::string()](const core::RunContext& context) -> core::Result<Cases> {
+         around, isWhole = isLogDir(), isPart = partition() != nullptr && !isLive(), known = wholeCase_,
+         evidence = glance_->evidence, backups = backupRoot_ ? backupRoot_() : std::string()](
+            const core::RunContext& context) -> core::Result<Cases> {
             const auto open = [&](const std::vector<core::CaseInput>& these) {
                 auto subject = std::make_shared<core::Case>(these, core::StartOptions{}, context, evidence.get());
                 subject->readChanges(backups, context);
                 return SharedCase(std::move(subject));
             };
-            const SharedCase shown = isWhole && known != nullptr ? known : open(inputs);
-            const SharedCase whole = isWhole ? shown : around && known == nullptr ? open({*around}) : known;
+            const SharedCase whole = known != nullptr ? known
+                                     : isWhole        ? open(inputs)
+                                     : around         ? open({*around})
+                                                      : nullptr;
+            const SharedCase shown = isWhole ? whole
+                                     : isPart && whole != nullptr && !isRunning(*whole)
+                                         ? std::make_shared<const core::Case>(whole->showing(inputs.front()))
+                                         : open(inputs);
             if (context.stopRequested()) { // it may lack the settings and the version
                 return core::Error{core::Errc::Cancelled, {}};
             }

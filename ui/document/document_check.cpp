@@ -41,7 +41,9 @@ void Document::check(core::Depth depth)
     if (!walked || !withRecords_) {
         own_.assessment.reset();
     }
-    startPass(own_.assessment != nullptr ? core::Depth::Decode : core::Depth::Walk);
+    // After a repair nobody waits for a first answer, so one pass is enough.
+    const bool onePass = written_ && partition()->logBytes() <= core::AssessOptions::kDecodeLimitBytes;
+    startPass(own_.assessment != nullptr || onePass ? core::Depth::Decode : core::Depth::Walk);
 }
 
 void Document::judgeAgain()
@@ -262,7 +264,8 @@ bool Document::filterCase()
         return false;
     }
     own_ = {.state = Check::Ended,
-            .assessment = std::make_shared<const core::Assessment>(partOf(*whole_.assessment, open->dir, *share))};
+            .assessment = std::make_shared<const core::Assessment>(
+                partOf(*whole_.subject, *whole_.assessment, open->dir, *share))};
     if (!std::exchange(filtered_, true)) {
         stage_ = Stage::Ready; // there is no provisional verdict
         error_.reset();

@@ -23,11 +23,30 @@ QString fileOf(const core::Finding& finding)
     return escapedName(finding.file.empty() ? finding.dir : finding.file);
 }
 
-/// Truncating a log lets the broker start, but that is no repair if acknowledged records are gone.
-bool hidesLoss(const core::Finding& finding)
+std::pair<QString, Look> chipOf(const core::Finding& finding)
 {
-    return finding.effect == core::BrokerEffect::Repairs && !finding.harmless &&
-           (finding.severity <= core::Severity::Loss || finding.cost.acknowledged);
+    switch (finding.effect) {
+    case core::BrokerEffect::WillNotStart:
+        return {HealthText::tr("Broker will not start"), Look::Block};
+    case core::BrokerEffect::DirOffline:
+        return {HealthText::tr("Log directory offline"), Look::Block};
+    case core::BrokerEffect::MakesWorse:
+        return {HealthText::tr("Broker makes it worse"), Look::Loss};
+    case core::BrokerEffect::DoesNotNotice:
+        return {HealthText::tr("Broker does not notice"), Look::Wrong};
+    case core::BrokerEffect::LeavesIt: // the running broker may still resolve it
+        return {HealthText::tr("Remains after startup"), Look::Slow};
+    case core::BrokerEffect::Repairs:
+        // Truncating a log lets the broker start, but that is no repair if acknowledged records are gone.
+        if (!finding.harmless && (finding.severity <= core::Severity::Loss || finding.cost.acknowledged)) {
+            return {HealthText::tr("Records stay lost"), Look::Loss};
+        }
+        return {HealthText::tr("Broker repairs this"), Look::Ok};
+    case core::BrokerEffect::Normal:
+        break;
+    }
+    //: what the broker makes of a finding
+    return {HealthText::tr("Normal"), Look::Ok};
 }
 
 } // namespace
@@ -39,23 +58,14 @@ HarmGroup harmGroupOf(const core::Finding& finding)
 
 QString titleOf(HarmGroup group)
 {
-    switch (group) {
-    case HarmGroup::Fatal:
-        return HealthText::tr("Prevents startup");
-    case HarmGroup::Offline:
-        return HealthText::tr("Takes the log dir offline");
-    case HarmGroup::Loss:
-        return HealthText::tr("Data loss");
-    case HarmGroup::Wrong:
-        return HealthText::tr("Wrong results");
-    case HarmGroup::Degraded:
-        return HealthText::tr("Degraded");
-    case HarmGroup::Info:
-        return HealthText::tr("Information");
-    case HarmGroup::Normal:
-        return HealthText::tr("Normal, nothing to do");
-    }
-    return {};
+    return std::array{HealthText::tr("Prevents startup"),
+                      HealthText::tr("Takes the log dir offline"),
+                      HealthText::tr("Data loss"),
+                      HealthText::tr("Wrong results"),
+                      HealthText::tr("Degraded"),
+                      HealthText::tr("Information"),
+                      HealthText::tr("Normal, nothing to do")}
+        .at(static_cast<std::size_t>(group));
 }
 
 Look lookOf(HarmGroup group)
@@ -65,49 +75,12 @@ Look lookOf(HarmGroup group)
 
 QString chipText(const core::Finding& finding)
 {
-    if (hidesLoss(finding)) {
-        return HealthText::tr("Records stay lost");
-    }
-    switch (finding.effect) {
-    case core::BrokerEffect::WillNotStart:
-        return HealthText::tr("Broker will not start");
-    case core::BrokerEffect::DirOffline:
-        return HealthText::tr("Log directory offline");
-    case core::BrokerEffect::MakesWorse:
-        return HealthText::tr("Broker makes it worse");
-    case core::BrokerEffect::DoesNotNotice:
-        return HealthText::tr("Broker does not notice");
-    case core::BrokerEffect::LeavesIt:
-        return HealthText::tr("Remains after startup"); // the running broker may still resolve it
-    case core::BrokerEffect::Repairs:
-        return HealthText::tr("Broker repairs this");
-    case core::BrokerEffect::Normal:
-        //: what the broker makes of a finding
-        return HealthText::tr("Normal");
-    }
-    return {};
+    return chipOf(finding).first;
 }
 
 Look chipLook(const core::Finding& finding)
 {
-    if (hidesLoss(finding)) {
-        return Look::Loss;
-    }
-    switch (finding.effect) {
-    case core::BrokerEffect::WillNotStart:
-    case core::BrokerEffect::DirOffline:
-        return Look::Block;
-    case core::BrokerEffect::MakesWorse:
-        return Look::Loss;
-    case core::BrokerEffect::DoesNotNotice:
-        return Look::Wrong;
-    case core::BrokerEffect::LeavesIt:
-        return Look::Slow;
-    case core::BrokerEffect::Repairs:
-    case core::BrokerEffect::Normal:
-        return Look::Ok;
-    }
-    return Look::Info;
+    return chipOf(finding).second;
 }
 
 QString placeText(const core::Finding& finding, std::size_t place)

@@ -286,12 +286,9 @@ void Navigator::goToSegment(int step)
     const auto& segments = partition->segments;
     const auto current = selection_.current().segment;
     const core::Segment* next = step > 0 ? &segments.front() : &segments.back();
-    if (current && step > 0) {
-        next = &*std::find_if(segments.begin(), segments.end(),
-                              [&](const core::Segment& one) { return one.base > *current; });
-    } else if (current) {
-        next = &*std::find_if(segments.rbegin(), segments.rend(),
-                              [&](const core::Segment& one) { return one.base < *current; });
+    if (current) {
+        next = step > 0 ? &*std::ranges::upper_bound(segments, *current, {}, &core::Segment::base)
+                        : &*std::prev(std::ranges::lower_bound(segments, *current, {}, &core::Segment::base));
     }
     selection_.select(startOf(*partition, *next), this);
 }
@@ -302,19 +299,9 @@ std::optional<core::Offset> Navigator::marker(Marker marker) const
     if (partition == nullptr) {
         return std::nullopt;
     }
-    switch (marker) {
-    case Marker::LogStart:
-        return partition->logStart();
-    case Marker::RecoveryPoint:
-        return partition->recoveryPoint;
-    case Marker::CleanerPoint:
-        return partition->cleanerPoint;
-    case Marker::HighWatermark:
-        return partition->highWatermark;
-    case Marker::End:
-        return document_.glance().logEnd;
-    }
-    return std::nullopt;
+    return std::array{partition->logStart(), partition->recoveryPoint, partition->cleanerPoint,
+                      partition->highWatermark, document_.glance().logEnd}
+        .at(static_cast<std::size_t>(marker));
 }
 
 void Navigator::goToMarker(Marker wanted)

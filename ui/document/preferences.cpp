@@ -43,34 +43,10 @@ void Preferences::load()
     reopenLast_ = settings.value(QStringLiteral("reopenLast"), false).toBool();
 }
 
-template <class T>
-void Preferences::set(T& member, const T& value, const char* key)
+void Preferences::store(const char* key, const QVariant& value)
 {
-    if (member == value) {
-        return;
-    }
-    member = value;
-    if constexpr (std::is_enum_v<T>) {
-        QSettings().setValue(QLatin1String(key), static_cast<int>(value));
-    } else {
-        QSettings().setValue(QLatin1String(key), value);
-    }
+    QSettings().setValue(QLatin1String(key), value);
     emit changed();
-}
-
-void Preferences::setLanguage(const QString& language)
-{
-    set(language_, language, "language");
-}
-
-void Preferences::setTheme(Theme theme)
-{
-    set(theme_, theme, "theme");
-}
-
-void Preferences::setZone(ZoneChoice zone)
-{
-    set(zone_, zone, "zone");
 }
 
 void Preferences::setTextPercent(int percent)
@@ -83,29 +59,9 @@ void Preferences::setBytesPerRow(int bytes)
     set(bytesPerRow_, roundBytesPerRow(bytes), "bytesPerRow");
 }
 
-void Preferences::setFieldTints(bool on)
-{
-    set(fieldTints_, on, "fieldTints");
-}
-
-void Preferences::setShowNormal(bool on)
-{
-    set(showNormal_, on, "showNormal");
-}
-
 void Preferences::setHistorySteps(int steps)
 {
     set(historySteps_, std::clamp(steps, kLeastHistorySteps, kMostHistorySteps), "historySteps");
-}
-
-void Preferences::setBackupFolder(const QString& folder)
-{
-    set(backupFolder_, folder, "backupFolder");
-}
-
-void Preferences::setReopenLast(bool on)
-{
-    set(reopenLast_, on, "reopenLast");
 }
 
 void Preferences::reset()

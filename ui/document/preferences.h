@@ -3,6 +3,7 @@
 
 #include <QObject>
 #include <QString>
+#include <QVariant>
 
 #include "ui/look/tints.h"
 
@@ -31,16 +32,16 @@ public:
     QString backupFolder() const { return backupFolder_; } // empty: core's default
     bool reopenLast() const { return reopenLast_; }
 
-    void setLanguage(const QString& language);
-    void setTheme(Theme theme);
-    void setZone(ZoneChoice zone);
+    void setLanguage(const QString& language) { set(language_, language, "language"); }
+    void setTheme(Theme theme) { set(theme_, theme, "theme"); }
+    void setZone(ZoneChoice zone) { set(zone_, zone, "zone"); }
     void setTextPercent(int percent);
     void setBytesPerRow(int bytes);
-    void setFieldTints(bool on);
-    void setShowNormal(bool on);
+    void setFieldTints(bool on) { set(fieldTints_, on, "fieldTints"); }
+    void setShowNormal(bool on) { set(showNormal_, on, "showNormal"); }
     void setHistorySteps(int steps);
-    void setBackupFolder(const QString& folder);
-    void setReopenLast(bool on);
+    void setBackupFolder(const QString& folder) { set(backupFolder_, folder, "backupFolder"); }
+    void setReopenLast(bool on) { set(reopenLast_, on, "reopenLast"); }
     void reset();
 
 signals:
@@ -50,7 +51,13 @@ signals:
 
 private:
     template <class T>
-    void set(T& member, const T& value, const char* key);
+    void set(T& member, const T& value, const char* key)
+    {
+        if (std::exchange(member, value) != value) {
+            store(key, static_cast<std::conditional_t<std::is_enum_v<T>, int, T>>(value));
+        }
+    }
+    void store(const char* key, const QVariant& value);
     void load();
 
     QString language_;

@@ -45,12 +45,6 @@ public:
     /// Opens it on the steps for the findings with this id; empty: for all.
     void planFix(std::string aim = {});
     const std::string& repairAim() const { return aim_; }
-    /// Opens the Compare page on this replica, named as for Document::openPartition().
-    void compareWith(const QString& replica)
-    {
-        show(QStringLiteral("compare"));
-        emit compareRequested(replica);
-    }
     /// One plan and one undo for these partition dirs of the case; empty: for all of it.
     void planRepairOf(std::vector<std::string> dirs);
     /// Adapts meta.properties of the log dir to the chosen Kafka version, along with the lossless repairs.
@@ -84,7 +78,6 @@ signals:
     void showRequested(const QString& viewId);
     void lookupRequested(const ui::GoTarget& target);
     void repairRequested();
-    void compareRequested(const QString& replica);
     void fileWritten(const QString& file, const core::Status& written);
 
 private:
@@ -124,6 +117,8 @@ public:
     /// A panel's own header, a child of it: becomes the title bar of its dock, which is dragged by it where no control
     /// lies. Null: the dock has a plain title.
     virtual QWidget* titleBar() { return nullptr; }
+    /// Of a page with two parts: shows the one that ViewSpec::formerId names, or else the first.
+    virtual void showFormerPage(bool /*former*/) {}
 
 signals:
     void loadedChanged();
@@ -135,8 +130,7 @@ protected:
 /// Glyph and count on a tab.
 struct Badge {
     std::optional<Look> look = {};
-    qint64 count = 0; // 0: not shown
-    friend bool operator==(const Badge&, const Badge&) = default;
+    std::optional<qint64> count = {}; // 0 is not shown; nothing: this tab never counts
 };
 
 enum class ViewPlace {
@@ -154,20 +148,20 @@ struct ViewSpec {
     const char* formerId = ""; // of a page that was merged into this one; it leads here
     const char* title = "";    // QT_TRANSLATE_NOOP("ui::View", ...)
     /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
+    /// Only a Closable page has it in the View menu.
     const char* menuText = "";
     const char* shortcut = "";
     const char* icon = "";
     ViewPlace place = ViewPlace::Page;
     bool forLogDir = false;     // shown while a log dir is looked at; the others while a partition is
     bool ofSeveral = false;     // shown for a case, a broker or a topic too
-    bool caseTab = false;       // although it is Closable, it always has a tab there
     bool keepsTimeline = false; // although it is Closable
     ViewDocks docks = ViewDocks::Files;
     std::span<const ActionSpec> actions = {}; // commands that come with this view
     std::function<View*(const ViewContext&, QWidget*)> make;
     std::function<Badge(const Document&)> badge = {};
     std::function<const char*(const Document&)> ownTitle = {}; // replaces `title` on the tab
-    std::function<bool(const Document&)> offered = {};         // false: this document has no such page
+    std::function<bool(const Document&)> hasTab = {};          // overrules `place` for this document
 };
 
 /// All views that this build has, in the order of their tabs.

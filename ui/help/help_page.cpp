@@ -212,18 +212,16 @@ void HelpPage::check()
 {
     Document& document = context_->document;
     core::CaseInput input = document.input();
-    if (document.canGoUp()) { // the message may be about another partition
+    const bool widens = document.canGoUp() && !document.isLogDir();
+    if (widens) { // the message may be about another partition
         input.opened.what = core::Opened::What::LogDir;
         input.opened.partitionDir.clear();
     }
     status_ = tr("Checking the files…");
     document.run<std::vector<core::Diagnosis>>(
         this, QStringLiteral("diagnosis"), status_,
-        [diagnoses = diagnoses_, input, given = document.given(), evidence = document.glance().evidence,
-         known = document.isLogDir() || !document.canGoUp() ? document.subject()
-                                                            : nullptr](const core::RunContext& context) {
-            return core::diagnose(diagnoses, known ? *known : core::Case({input}, given, context, evidence.get()),
-                                  context);
+        [diagnoses = diagnoses_, input, widens, subject = document.subject()](const core::RunContext& context) {
+            return core::diagnose(diagnoses, widens ? subject->showing(input) : *subject, context);
         },
         [this, generation = generation_](const core::Result<std::vector<core::Diagnosis>>& result) {
             if (generation != generation_) {

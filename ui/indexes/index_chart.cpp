@@ -97,7 +97,20 @@ TimelineSight IndexChart::sight() const
             [shift, offsetAt = sight.offsetAt](double x) { return offsetAt(x + shift); }};
 }
 
+/// Once before the next paint: the end of a check asks for it many times in a row.
 void IndexChart::draw()
+{
+    if (!std::exchange(drawing_, true)) {
+        const auto now = [this] {
+            drawing_ = false;
+            drawNow();
+            emit loadedChanged();
+        };
+        QMetaObject::invokeMethod(this, now, Qt::QueuedConnection);
+    }
+}
+
+void IndexChart::drawNow()
 {
     if (health_ == nullptr || !isVisible()) {
         return;

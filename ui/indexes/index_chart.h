@@ -24,7 +24,7 @@ public:
     void setChosen(std::size_t row, core::IndexFile file);
     /// The files may have changed, from this segment on.
     void forget(core::Offset from);
-    bool isLoaded() const { return !readingAll_ && !readingDetail_; }
+    bool isLoaded() const { return !readingAll_ && !readingDetail_ && !drawing_; }
     const core::IndexPicture& picture() const;
 
 signals:
@@ -48,6 +48,7 @@ private:
     /// The timeline's, in pixels of this widget; the whole partition where there is no timeline.
     TimelineSight sight() const;
     void draw();
+    void drawNow();
     void readMore();
     void read(std::vector<Request> requests, bool detail);
 
@@ -58,6 +59,7 @@ private:
     std::optional<std::pair<std::size_t, core::IndexFile>> chosen_;
     Profiles whole_;
     Profiles detail_;
+    bool drawing_ = false;
     bool readingAll_ = false;
     bool readingDetail_ = false;
     int epoch_ = 0; // results of an earlier one are dropped

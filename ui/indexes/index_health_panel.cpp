@@ -169,6 +169,14 @@ void IndexHealthPanel::setHealth(std::shared_ptr<const core::IndexHealth> health
     refresh();
 }
 
+void IndexHealthPanel::setCompact(bool compact)
+{
+    if (header_->isHidden() != compact) {
+        header_->setVisible(!compact);
+        refresh();
+    }
+}
+
 void IndexHealthPanel::showSegment(std::size_t row)
 {
     table_->showRow(static_cast<int>(std::ranges::find(model_->order(), row) - model_->order().begin()));
@@ -255,10 +263,10 @@ void IndexHealthPanel::refresh()
         button_->setIcon(icon(undoes ? QStringLiteral("undo") : QStringLiteral("wrench"),
                               quick.empty() ? Tint::Text : Tint::OnAccent));
     }
-    button_->setVisible(undoes || plans || busy);
+    button_->setVisible(undoes || plans || busy || !quick.empty());
     button_->setFont(bold(bodyFont()));
     button_->setFixedHeight(scaled(32));
-    offerButton(plan_, quick.empty() ? QString() : tr("Show plan"));
+    offerButton(plan_, quick.empty() || !plans ? QString() : tr("Show plan"));
     offerButton(undo_, rebuild_->canUndo() && !undoes ? tr("Undo") : QString());
     const QString advice = document.isWriting() ? tr("Writing…")
                            : !quick.empty()     ? tr("No records change. Can be undone.")
@@ -268,7 +276,8 @@ void IndexHealthPanel::refresh()
                                ? tr("These files are not on disk, so they cannot be rebuilt.")
                                : QString();
     note_->setText(rebuild_->outcome().isEmpty() ? advice : rebuild_->outcome());
-    note_->setVisible(!note_->text().isEmpty() && (health_->faulty > 0 || busy || !rebuild_->outcome().isEmpty()));
+    const bool advises = !advice.isEmpty() && (health_->faulty > 0 || busy) && (quick.empty() || !header_->isHidden());
+    note_->setVisible(advises || !rebuild_->outcome().isEmpty());
     setQuiet(count_, secondaryFont());
     setQuiet(note_, secondaryFont());
     if (rebuild_->hasFailed()) {

@@ -53,6 +53,8 @@ public:
 
     void setHealth(std::shared_ptr<const core::IndexHealth> health);
     void showSegment(std::size_t row);
+    /// Leaves out the title and the advice.
+    void setCompact(bool compact);
 
 signals:
     void chosen(std::size_t row, core::IndexFile file);

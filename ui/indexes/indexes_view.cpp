@@ -38,7 +38,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , area_(newScrollArea(this, new QWidget))
     , state_(new StatePage(this))
-    , chart_(new IndexChart(context, area_->widget()))
+    , chart_(new IndexChart(context, this))
     , header_(new PanelHeader(area_->widget()))
     , subtitle_(new ElidedLabel(header_))
     , lookup_(new IndexLookup(context, header_))
@@ -53,7 +53,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     , next_(newButton(area_->widget(), "indexes.next", [this] { stepProblem(1); }))
     , table_(new RowTable(area_->widget()))
     , model_(new IndexEntriesModel(context.document, this))
-    , panel_(new IndexHealthPanel(context, area_->widget()))
+    , panel_(new IndexHealthPanel(context, this))
 {
     files_->setObjectName(QStringLiteral("indexes.files"));
     bytes_->setObjectName(QStringLiteral("indexes.bytes"));
@@ -68,10 +68,11 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     auto* const controls = new QWidget(area_->widget());
     layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 10);
     setGround(controls, Tint::Window, Qt::BottomEdge);
-    QBoxLayout* const left = layColumn(nullptr, {header_, diagram_, effect_, controls, {table_, 1}});
-    layColumn(area_->widget(), {chart_, newRule(QFrame::HLine), {layRow(nullptr, {{left, 1}, panel_}), 1}});
+    // Only the entries scroll in a low window, so the chart and the Rebuild button are always in sight.
+    layColumn(area_->widget(), {header_, diagram_, effect_, controls, {table_, 1}});
     area_->setFocusPolicy(Qt::NoFocus);
-    layColumn(this, {area_, state_});
+    area_->setMinimumHeight(1);
+    layColumn(this, {chart_, newRule(QFrame::HLine), {layRow(nullptr, {{area_, 1}, panel_}), 1}, {state_, 1}});
     state_->hide();
     const std::array<QWidget*, 7> order = {
         diagram_, files_->findChildren<QPushButton*>().back(), bytes_, batch_, previous_, next_, table_};
@@ -182,11 +183,12 @@ void IndexesView::showEvent(QShowEvent*)
 
 void IndexesView::resizeEvent(QResizeEvent*)
 {
-    chart_->setFixedHeight(std::clamp(height() * 29 / 100, scaled(124), scaled(260)));
+    chart_->setFixedHeight(std::clamp(height() * 29 / 100, scaled(height() < scaled(360) ? 104 : 124), scaled(260)));
     diagram_->setFixedHeight(std::clamp(height() * 26 / 100, scaled(156), scaled(210)));
     panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
                                      scaled(300), scaled(540)));
     table_->setMinimumHeight(scaled(72));
+    panel_->setCompact(height() < scaled(360));
     refresh();
 }
 
@@ -222,7 +224,9 @@ void IndexesView::judge()
     }
     core::IndexHealth health = core::indexHealth(*document.partition(), document.glance().segments,
                                                  document.glance().logEnd, document.findings());
-    area_->setVisible(!health.segments.empty());
+    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, area_, panel_}) {
+        part->setVisible(!health.segments.empty());
+    }
     state_->setVisible(health.segments.empty());
     state_->setState(tr("There are no segments, and therefore no indexes."), {});
     if (health.segments.empty()) {

@@ -30,7 +30,8 @@ inline constexpr auto kIndexesActions = std::to_array<ActionSpec>({
     {.id = "view.lookup",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Loo&kup"),
      .shortcut = "Ctrl+Shift+G",
-     .needs = Needs::Partition},
+     .needs = Needs::Partition,
+     .inMenu = false},
 });
 
 class IndexesView : public View {

@@ -32,9 +32,8 @@ auto storageSurvey(const Document& document)
             }
         }
     }
-    return [input = document.input(), given = document.given(), evidence = document.glance().evidence,
-            dirs](const core::RunContext& context) {
-        const core::Case subject({input}, given, context, evidence.get());
+    return [opened = document.subject(), dirs](const core::RunContext& context) {
+        const core::Case subject = caughtUp(*opened, context);
         return core::surveyStorage(dirs ? subject.narrowedTo(*dirs) : subject, context);
     };
 }

@@ -164,7 +164,7 @@ void PlanView::makePlan()
 
 void PlanView::takeStage()
 {
-    waiting_&& state_ == State::Planning ? makePlan() : refresh();
+    (waiting_ && state_ == State::Planning) ? makePlan() : refresh();
 }
 
 void PlanView::chooseWay(std::size_t way)

@@ -60,7 +60,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
     const Document& document = context_.document;
     const core::PartitionDir* const partition = document.partition();
     if (partition == nullptr || partition->segments.empty() || document.stage() != Document::Stage::Ready ||
-        document.isLive() || pathOnDisk(document).empty() || !hasLossless({&finding, 1}) ||
+        document.isLive() || (pathOnDisk(document).empty() && !redirected_) || !hasLossless({&finding, 1}) ||
         lacksRecords(document.findings())) {
         return false;
     }
@@ -91,6 +91,10 @@ void QuickRebuild::start(std::set<std::string> ids)
 {
     Document& document = context_.document;
     if (ids.empty() || document.isWriting()) {
+        return;
+    }
+    if (redirected_) {
+        redirected_();
         return;
     }
     path_ = pathOnDisk(document);

@@ -16,6 +16,8 @@ public:
     /// While `page` is visible, the Undo action takes the rebuild back without asking.
     QuickRebuild(const ViewContext& context, QWidget* page);
 
+    /// For the files of the lab, which are not on disk: start() then only calls this.
+    void redirect(std::function<void()> rebuild) { redirected_ = std::move(rebuild); }
     bool allows(const core::Finding& finding) const;
     /// Rebuilds the files of all findings with these ids.
     void start(std::set<std::string> ids);
@@ -32,6 +34,7 @@ private:
     void tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed);
 
     ViewContext context_;
+    std::function<void()> redirected_;
     std::optional<core::ChangeRecord> rebuilt_; // while it is the last change
     std::string path_;                          // of the partition that it is about
     QString outcome_;

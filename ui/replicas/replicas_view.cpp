@@ -1,7 +1,6 @@
 #include "ui/replicas/replicas_view.h"
 
-#include <QMenu>
-#include <QPushButton>
+#include <QStackedWidget>
 
 #include <algorithm>
 
@@ -12,9 +11,11 @@
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/plan_view.h"
+#include "ui/sheets/sheet_pages.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_rows.h"
@@ -29,30 +30,37 @@ constexpr std::size_t kMostReplicaRows = 9;
 
 ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
-    , legend_(new HarmLegend(this))
-    , hint_(new ElidedLabel(this))
-    , compare_(new QPushButton(this))
-    , rows_(new RangeRows(this))
+    , top_(new QWidget(this))
+    , legend_(new HarmLegend(top_))
+    , hint_(new ElidedLabel(top_))
+    , part_(new ChoiceButtons(2, top_))
+    , rows_(new RangeRows(top_))
     , range_(new RangeBar(context, rows_, false))
-    , plan_(new PlanView(context, this, true))
+    , below_(new QStackedWidget(this))
+    , plan_(new PlanView(context, below_, true))
+    , compare_(new CompareView(context, below_))
 {
     setObjectName(QStringLiteral("replicas"));
-    setFocusProxy(rows_);
     rows_->setObjectName(QStringLiteral("replicas.rows"));
     rows_->setLanes({}, {});
-    compare_->setObjectName(QStringLiteral("replicas.compare"));
-    compare_->setMenu(new QMenu(compare_));
-    setAutoFillBackground(true);
-    setBackgroundRole(QPalette::Base);
-    auto* head = layRow(nullptr, {legend_, {hint_, 1}, compare_}, {12, 6, 12, 0}, kUsualSpacing);
-    layColumn(this, {head, rows_, {plan_, 1}});
+    part_->setObjectName(QStringLiteral("replicas.part"));
+    setGround(top_, Tint::Base);
+    below_->addWidget(plan_);
+    below_->addWidget(compare_);
+    layColumn(top_, {layRow(nullptr, {legend_, {hint_, 1}, part_}, {12, 6, 12, 0}, kUsualSpacing), rows_});
+    layColumn(this, {top_, {below_, 1}});
+    connect(part_, &ChoiceButtons::chose, this, &ReplicasView::refresh);
 
     range_->setSource([this](const ValueRange& range) { return sourceOf(range); });
     connect(rows_, &RangeRows::selectionChanged, this, [this] {
         const std::optional<ValueRange>& range = rows_->selected();
         range_->setRange(range, range ? (rows_->pixelOf(range->from) + rows_->pixelOf(range->to)) / 2 : 0);
+        if (range && compare_->isVisible()) {
+            compare_->chooseOffset(core::Offset{range->from});
+        }
     });
     connect(plan_, &View::loadedChanged, this, &View::loadedChanged);
+    connect(compare_, &View::loadedChanged, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, [this] {
         loaded_.reset();
         stale_ = true;
@@ -70,14 +78,20 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
 
 bool ReplicasView::isLoaded() const
 {
-    return !loading_ && plan_->isLoaded();
+    return !loading_ && static_cast<View*>(below_->currentWidget())->isLoaded();
+}
+
+void ReplicasView::showFormerPage(bool compares)
+{
+    part_->setChosen(compares ? 1 : 0);
+    refresh();
 }
 
 void ReplicasView::load()
 {
     Document& document = context_.document;
-    if (!stale_ || !isVisible() || document.stage() != Document::Stage::Ready || document.partition() == nullptr ||
-        document.subject() == nullptr) {
+    if (!stale_ || !isVisible() || top_->isHidden() || document.stage() != Document::Stage::Ready ||
+        document.partition() == nullptr || document.subject() == nullptr) {
         return;
     }
     stale_ = false;
@@ -158,7 +172,10 @@ void ReplicasView::refresh()
     std::vector<core::HarmedRange> ranges;
     std::vector<core::EpochEntry> epochs;
     std::ptrdiff_t read = 0;
-    compare_->menu()->clear();
+    const bool alone = document.replicasOfPartition().size() < 2;
+    top_->setVisible(!alone);
+    below_->setCurrentIndex(alone ? 1 : part_->chosen());
+    setFocusProxy(below_->currentWidget() == plan_ ? static_cast<QWidget*>(rows_) : compare_);
     if (loaded_ != nullptr && !loaded_->survey.comparison.needs.empty()) {
         const core::SurveyedPartition& survey = loaded_->survey;
         const core::TimelineRow own = paintedLog(document);
@@ -174,10 +191,6 @@ void ReplicasView::refresh()
             const QString name = log.name.empty() ? shownName(loaded_->dirs[i]) : localized(log.name);
             rows.push_back({std::move(log), name, roleOf(survey.partition.replicas[i])});
             read += survey.partition.replicas[i].absent ? 0 : 1;
-            if (!survey.partition.replicas[i].absent && loaded_->dirs[i] != document.place()) {
-                compare_->menu()->addAction(name, this,
-                                            [this, dir = loaded_->dirs[i]] { context_.pages.compareWith(dir); });
-            }
         }
         const std::optional<core::Assignment>& assigned = survey.partition.assignment;
         for (const std::int32_t node : assigned ? assigned->state.replicas : std::vector<std::int32_t>()) {
@@ -201,8 +214,8 @@ void ReplicasView::refresh()
                        ? tr("A copy that is unreadable or belongs to another cluster is not shown.")
                    : ranges.empty() ? tr("Drag to select offsets.")
                                     : tr("Damage is enlarged. Drag to select offsets."));
-    compare_->setText(tr("Compare batches with"));
-    compare_->setEnabled(!compare_->menu()->isEmpty());
+    part_->setTexts({tr("Repair plan"), tr("Compare batches")},
+                    {QStringLiteral("Ctrl+9"), QStringLiteral("Ctrl+Shift+D")});
     setAccessibleName(tr("Replicas of %1").arg(document.title()));
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// A partition on all its brokers, one row each, and below them the plan that restores the replicas from each other.
+// A partition on all its brokers, one row each, and below them either the plan that restores the replicas from each
+// other, or the comparison with one of them. A partition without other replicas has only the comparison.
 
 #include <memory>
 
@@ -7,15 +8,24 @@
 #include "ui/document/view.h"
 #include "ui/timeline/timeline_data.h"
 
-class QPushButton;
+class QStackedWidget;
 
 namespace ui {
 
+class ChoiceButtons;
+class CompareView;
 class ElidedLabel;
 class HarmLegend;
 class PlanView;
 class RangeBar;
 class RangeRows;
+
+inline constexpr auto kReplicasActions = std::to_array<ActionSpec>({
+    {.id = "view.compare",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Compare &with a Replica"),
+     .shortcut = "Ctrl+Shift+D",
+     .needs = Needs::Partition},
+});
 
 class ReplicasView : public View {
     Q_OBJECT
@@ -23,6 +33,7 @@ public:
     ReplicasView(const ViewContext& context, QWidget* parent);
 
     bool isLoaded() const override;
+    void showFormerPage(bool compares) override;
     RangeRows& rows() const { return *rows_; }
     PlanView& plan() const { return *plan_; }
 
@@ -40,12 +51,15 @@ private:
     std::shared_ptr<const Loaded> loaded_;
     bool stale_ = true;
     bool loading_ = false;
+    QWidget* top_;
     HarmLegend* legend_;
     ElidedLabel* hint_;
-    QPushButton* compare_;
+    ChoiceButtons* part_;
     RangeRows* rows_;
     RangeBar* range_;
+    QStackedWidget* below_;
     PlanView* plan_;
+    CompareView* compare_;
 };
 
 } // namespace ui

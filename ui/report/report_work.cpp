@@ -69,10 +69,12 @@ ReportSource reportSourceOf(const Document& document, const ReportRequest& reque
     options.backupRoot = request.backupRoot;
     options.showsPaths = request.localPaths;
     options.forPages = request.form != ReportForm::Json;
-    core::CaseInput input = document.input();
-    input.paths = input.paths.size() > 1 ? input.paths : std::vector{pathOf(document)};
-    return {std::move(input),   document.given(),           request.dirs,
-            std::move(options), document.glance().evidence, !document.glance().dataPaths.empty()};
+    std::shared_ptr<const core::Case> subject = document.subject();
+    if (core::CaseInput input = document.input(); document.partition() != nullptr && input.paths.size() <= 1) {
+        input.paths = {pathOf(document)}; // rather than one of its files
+        subject = std::make_shared<const core::Case>(subject->showing(std::move(input)));
+    }
+    return {subject, request.dirs, std::move(options)};
 }
 
 QString reportCommand(const Document& document, const ReportRequest& request)
@@ -107,16 +109,17 @@ core::ReportLanguage reportLanguage(const QString& language)
 
 core::Result<core::Report> reportOf(const ReportSource& source, const core::RunContext& context)
 {
-    core::Case subject(source.hasData ? std::vector{source.input} : std::vector<core::CaseInput>(), source.given,
-                             context, source.evidence.get());
-    subject.readChanges(source.options.backupRoot, context);
+    core::Case subject = caughtUp(*source.subject, context);
+    if (subject.backupRoot() != source.options.backupRoot) {
+        subject.readChanges(source.options.backupRoot, context);
+    }
     return core::makeReport(source.dirs.empty() ? subject : subject.narrowedTo(source.dirs), source.options, context);
 }
 
 core::Status writeReport(const ReportSource& source, const ReportRequest& request, const core::RunContext& context)
 {
     const std::string file = encodedName(request.file);
-    if (core::liesIn(file, source.input.opened)) {
+    if (core::liesIn(file, source.subject->inputs().front().opened)) {
         return core::makeError(core::Errc::Refused, CORE_TEXT("core", "%1 is inside the directory being reported on"),
                                {core::arg::path(file)});
     }

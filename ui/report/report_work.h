@@ -28,13 +28,11 @@ struct ReportRequest {
 
 /// What is open, as a report sees it.
 struct ReportSource {
-    core::CaseInput input;
-    core::StartOptions given;
+    std::shared_ptr<const core::Case> subject;
     std::vector<std::string> dirs; // empty: all that is shown
     core::ReportOptions options;
-    std::shared_ptr<const core::CaseEvidence> evidence = {};
-    bool hasData = true; // false: there are only logs and settings
 };
+/// The document must have its settings.
 ReportSource reportSourceOf(const Document& document, const ReportRequest& request);
 
 /// The same as a command line; empty where that cannot write it.

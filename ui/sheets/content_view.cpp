@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "ui/chart/chart_frame.h"
+#include "ui/chart/history_chart.h"
 #include "ui/document/document.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
@@ -180,28 +180,15 @@ void ContentView::showHistory()
     const bool shown = row != nullptr && row->history.size() > 1 && row->history.back().x > row->history.front().x &&
                        height() > scaled(420);
     if (history_ == nullptr && shown) {
-        history_ = new ChartFrame(mainColumn_);
+        history_ = new HistoryChart(mainColumn_);
         mainColumn_->setSizes({1000, 1000});
     }
     if (history_ != nullptr) {
         history_->setVisible(shown);
     }
-    if (!shown) {
-        return;
+    if (shown) {
+        history_->setHistory(tr("Committed offset"), cellText(row->cells.front()), row->history);
     }
-    ChartData chart;
-    chart.points = row->history;
-    chart.x = {chart.points.front().x, chart.points.back().x};
-    chart.x.to += std::min((chart.x.to - chart.x.from) / 20, INT64_MAX - chart.x.to); // shows the last step
-    chart.y = valueRange(chart.points);
-    chart.xWords = timeTick;
-    chart.yWords = [](std::int64_t offset, std::int64_t) { return formatOffset(offset); };
-    chart.describe = [](const core::MinMax& point) {
-        return QStringLiteral("%1: %2").arg(formatTime(point.x), formatOffset(point.max));
-    };
-    chart.summary = tr("Committed offset");
-    history_->setTitle(chart.summary, cellText(row->cells.front()), {tr("Time"), tr("Lowest"), tr("Highest")});
-    history_->setData(chart);
 }
 
 } // namespace ui

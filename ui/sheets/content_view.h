@@ -10,7 +10,7 @@
 
 namespace ui {
 
-class ChartFrame;
+class HistoryChart;
 class Stepper;
 
 /// A slider over 64-bit offsets, with a tick for each event.
@@ -53,7 +53,7 @@ private:
     Stepper* records_ = nullptr;
     Stepper* events_ = nullptr;
     QPushButton* play_ = nullptr;
-    ChartFrame* history_ = nullptr; // created on first use, because a chart is slow to set up
+    HistoryChart* history_ = nullptr; // created on first use, because a chart is slow to set up
     QTimer player_;
 };
 

@@ -13,6 +13,7 @@
 #include "ui/document/compared_names.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
+#include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/sheets/settings_panel.h"
 #include "ui/sheets/sheet_table.h"
@@ -60,19 +61,41 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
 
 RetentionView::RetentionView(const ViewContext& context, QWidget* parent)
     : SheetView(context, parent)
+    , policy_(new ChoiceButtons(2, controls_))
 {
+    policy_->setObjectName(QStringLiteral("policy"));
+    connect(policy_, &ChoiceButtons::chose, this, [this](int number) { showFormerPage(number == 1); });
+    controlRow_->addWidget(policy_);
+    controlRow_->addSpacing(12);
     addQueryField(false);
     controlRow_->addStretch();
     diskUse_ = addButton("disk", [this] { context_.pages.show(QStringLiteral("disk")); });
     advice_ = addButton("advice", [this] { context_.pages.show(QStringLiteral("advice")); });
-    addToSide(new SettingsPanel(context, core::SettingScope::Retention, this));
+    RetentionView::showFormerPage(false);
+}
+
+void RetentionView::showFormerPage(bool compaction)
+{
+    policy_->setChosen(compaction ? 1 : 0);
+    delete settings_;
+    settings_ =
+        new SettingsPanel(context_, compaction ? core::SettingScope::Compaction : core::SettingScope::Retention, this);
+    addToSide(settings_);
+    mainPane_->forgetTab();
+    invalidate();
+}
+
+SheetView::Work RetentionView::work(const core::SheetQuery& query)
+{
+    return std::bind_front(policy_->chosen() == 1 ? core::compactionSheet : core::retentionSheet, query);
 }
 
 void RetentionView::updateControls()
 {
     diskUse_->setText(tr("Disk use"));
     advice_->setText(tr("Tuning advice"));
-    setQueryLabel(tr("Why is this offset retained or deleted?"));
+    policy_->setTexts({tr("Deletion"), tr("Compaction")}, {QStringLiteral("Ctrl+4"), QStringLiteral("Ctrl+6")});
+    setQueryLabel(policy_->chosen() == 0 ? tr("Why is this offset retained or deleted?") : QString());
 }
 
 TransactionsView::TransactionsView(const ViewContext& context, QWidget* parent)
@@ -104,12 +127,6 @@ void TransactionsView::updateControls()
     setQueryLabel(tr("Fetch with read_committed from"));
 }
 
-CompactionView::CompactionView(const ViewContext& context, QWidget* parent)
-    : SheetView(context, parent)
-{
-    addToSide(new SettingsPanel(context, core::SettingScope::Compaction, this));
-}
-
 /// Moving to another offset does not compare the replicas again. Only workers touch it.
 struct CompareView::Cache {
     std::mutex mutex;
@@ -139,7 +156,6 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     connect(path_, &QLineEdit::returnPressed, this, [this] { compareWith(path_->text().trimmed()); });
     connect(&context.document, &Document::glanceReady, this, [this] { cache_ = std::make_shared<Cache>(); });
     connect(this, &SheetView::partitionChanged, this, &CompareView::compareWithPeer);
-    connect(&context.pages, &Pages::compareRequested, this, &CompareView::compareWith);
     compareWithPeer();
 }
 

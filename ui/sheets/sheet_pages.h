@@ -1,5 +1,5 @@
 #pragma once
-// The pages retention, groups, transactions, compaction and compare.
+// The pages Retention, Groups and Transactions, and the comparison on the Replicas page.
 
 #include <QComboBox>
 
@@ -10,7 +10,14 @@
 
 namespace ui {
 
-inline constexpr auto kSettingsActions = std::to_array<ActionSpec>({
+class ChoiceButtons;
+
+inline constexpr auto kRetentionActions = std::to_array<ActionSpec>({
+    {.id = "view.compaction",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Co&mpaction"),
+     .shortcut = "Ctrl+6",
+     .needs = Needs::Partition,
+     .inMenu = false},
     {.id = "analyse.topicSettings",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Topic Settings…"),
      .shortcut = "Ctrl+Shift+S",
@@ -18,15 +25,19 @@ inline constexpr auto kSettingsActions = std::to_array<ActionSpec>({
      .separator = true},
 });
 
+/// Both halves of cleanup.policy: deletion and compaction.
 class RetentionView : public SheetView {
     Q_OBJECT
 public:
     RetentionView(const ViewContext& context, QWidget* parent);
+    void showFormerPage(bool compaction) override;
 
 private:
-    Work work(const core::SheetQuery& query) override { return std::bind_front(core::retentionSheet, query); }
+    Work work(const core::SheetQuery& query) override;
     void updateControls() override;
 
+    ChoiceButtons* policy_;
+    QWidget* settings_ = nullptr;
     QPushButton* diskUse_ = nullptr;
     QPushButton* advice_ = nullptr;
 };
@@ -51,28 +62,18 @@ private:
     void updateControls() override;
 };
 
-class CompactionView : public SheetView {
-    Q_OBJECT
-public:
-    CompactionView(const ViewContext& context, QWidget* parent);
-
-private:
-    Work work(const core::SheetQuery& query) override { return std::bind_front(core::compactionSheet, query); }
-    void updateControls() override {}
-};
-
 class CompareView : public SheetView {
     Q_OBJECT
 public:
     CompareView(const ViewContext& context, QWidget* parent);
 
     void compareWith(const QString& path);
+    void chooseOffset(core::Offset offset) override;
 
 private:
     struct Cache;
     Work work(const core::SheetQuery& query) override;
     void updateControls() override;
-    void chooseOffset(core::Offset offset) override;
     void browse(bool folder);
     void compareWithPeer();
 

@@ -218,6 +218,7 @@ void SheetView::addQueryField(bool acceptsTime)
 void SheetView::setQueryLabel(const QString& label)
 {
     queryLabel_->setText(label);
+    queryField_->setVisible(!label.isEmpty());
     queryField_->setAccessibleName(label);
     queryField_->setPlaceholderText(acceptsTime_ ? tr("Offset or time") : tr("Offset"));
     queryField_->setFixedWidth(scaled(acceptsTime_ ? 210 : 150));
@@ -475,7 +476,6 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
         next.file = QFile::decodeName(segment->log.name.c_str());
         next.segment = segment->base;
     }
-    ownSelection_ = next;
     context_.selection.select(next, this);
     if (open) {
         context_.pages.show(next.file.endsWith(u".log") ? QStringLiteral("log") : QStringLiteral("bytes"));

@@ -45,7 +45,7 @@ protected:
     void invalidate();
     /// Adds the field for an offset, or also a time, to the controls.
     void addQueryField(bool acceptsTime);
-    void setQueryLabel(const QString& label);
+    void setQueryLabel(const QString& label); // empty: hides the field
     void readQueryField();
     void setQuery(const GoTarget& target);
     QPushButton* addButton(const char* name, const std::function<void()>& pressed);
@@ -60,7 +60,6 @@ protected:
     SheetPane* mainPane_ = nullptr;
     SheetPane* detailPane_ = nullptr;
     GoTarget target_;
-    Selection ownSelection_;
     bool usesSettings_ = true;
 
 private:

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/report/indexes/index_health.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
 
@@ -64,13 +65,6 @@ void addEpochs(TimelineData& data, const std::vector<core::EpochEntry>& entries)
         data.epochs.push_back({entry.epoch, data.epochs.empty() ? start : data.epochs.back().to, data.to});
     }
     std::erase_if(data.epochs, [](const TimelineEpoch& epoch) { return epoch.to <= epoch.from; });
-}
-
-IndexState* indexOf(TimelineSegment& segment, const std::string& file)
-{
-    constexpr std::array<std::string_view, kIndexKinds> kSuffixes = {".index", ".timeindex", ".txnindex"};
-    const auto* const kind = std::ranges::find_if(kSuffixes, [&](std::string_view end) { return file.ends_with(end); });
-    return kind == kSuffixes.end() ? nullptr : segment.indexes.data() + (kind - kSuffixes.begin());
 }
 
 } // namespace
@@ -161,7 +155,9 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
         const Look look = lookOf(finding.severity, finding.harmless);
         const auto at = finding.segment ? data.segmentOf(finding.segment->value) : std::nullopt;
         TimelineSegment* segment = at ? &data.segments[*at] : nullptr;
-        IndexState* const index = segment != nullptr ? indexOf(*segment, finding.file) : nullptr;
+        const std::optional<core::IndexFile> file = core::indexFileOf(finding.file);
+        IndexState* const index =
+            segment != nullptr && file ? &segment->indexes.at(static_cast<std::size_t>(*file)) : nullptr;
         if (segment != nullptr && look < Look::Ok) {
             segment->worst = std::min(segment->worst.value_or(look), look);
             if (index != nullptr && !segment->indexFinding) {

@@ -33,21 +33,12 @@ QRectF indexLineIn(const QRectF& box, std::size_t kind)
 
 Qt::PenStyle penOf(TimelineMarkerKind kind)
 {
-    switch (kind) {
-    case TimelineMarkerKind::RecoveryPoint:
-    case TimelineMarkerKind::CleanerPoint:
-    case TimelineMarkerKind::Cut:
-        return Qt::DashLine;
-    case TimelineMarkerKind::HighWatermark:
-        return Qt::DashDotLine;
-    case TimelineMarkerKind::LastStable:
-        return Qt::DotLine;
-    case TimelineMarkerKind::LogStart:
-    case TimelineMarkerKind::End:
-    case TimelineMarkerKind::Group:
-        break;
-    }
-    return Qt::SolidLine;
+    using Kind = TimelineMarkerKind;
+    const bool dashed = kind == Kind::RecoveryPoint || kind == Kind::CleanerPoint || kind == Kind::Cut;
+    return dashed                        ? Qt::DashLine
+           : kind == Kind::HighWatermark ? Qt::DashDotLine
+           : kind == Kind::LastStable    ? Qt::DotLine
+                                         : Qt::SolidLine;
 }
 
 } // namespace

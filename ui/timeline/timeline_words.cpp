@@ -43,9 +43,6 @@ QString markerName(TimelineMarkerKind kind, const MarkerGroup& place)
     return {};
 }
 
-constexpr std::int64_t kMinute = 60'000;
-constexpr std::int64_t kDay = 86'400'000;
-
 } // namespace
 
 QString laneName(TimelineLane lane)
@@ -69,27 +66,9 @@ QString markerLabel(const MarkerGroup& group)
 
 QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance, std::optional<std::int64_t> previous)
 {
-    switch (kind) {
-    case TimelineAxisKind::Offset:
-        return formatOffset(value);
-    case TimelineAxisKind::Bytes:
-        return formatBytes(static_cast<std::uint64_t>(value));
-    case TimelineAxisKind::Time:
-        break;
-    }
-    if (distance >= kDay) {
-        return formatTimeShort(value);
-    }
-    const QString whole = formatTime(value); // 2025-11-28 09:00:00.000
-    constexpr int kTimeStart = 11;
-    constexpr int kMinutes = 5;
-    constexpr int kSeconds = 8;
-    const QString date = whole.left(kTimeStart);
-    if (!date.endsWith(u' ')) {
-        return whole; // beyond the calendar
-    }
-    const QString time = whole.mid(kTimeStart, distance >= kMinute ? kMinutes : distance >= 1000 ? kSeconds : -1);
-    return previous && formatTime(*previous).startsWith(date) ? time : date + time;
+    return kind == TimelineAxisKind::Offset  ? formatOffset(value)
+           : kind == TimelineAxisKind::Bytes ? formatBytes(static_cast<std::uint64_t>(value))
+                                             : formatTimeTick(value, distance, previous);
 }
 
 QString summary(const TimelineData& data)

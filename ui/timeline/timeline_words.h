@@ -10,7 +10,6 @@ namespace ui::timelineWords {
 
 QString laneName(TimelineLane lane);
 QString markerLabel(const MarkerGroup& group); // "end = high watermark 2,301,878"
-/// A time has its date unless the `previous` label is on the same day.
 QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance,
              std::optional<std::int64_t> previous = {});
 QString summary(const TimelineData& data); // "6 segments · 344 MiB · 1,097,547 offsets · 7 Oct to 30 Nov 2025"

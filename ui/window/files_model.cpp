@@ -14,36 +14,20 @@ namespace {
 
 QString iconOf(const core::FileName& name)
 {
-    switch (name.kind) {
-    case core::FileKind::Log:
-        return QStringLiteral("log");
-    case core::FileKind::OffsetIndex:
-        return QStringLiteral("offset-index");
-    case core::FileKind::TimeIndex:
-        return QStringLiteral("time-index");
-    case core::FileKind::TxnIndex:
-        return QStringLiteral("txn-index");
-    case core::FileKind::ProducerSnapshot:
-    case core::FileKind::KraftSnapshot:
-        return QStringLiteral("snapshot");
-    case core::FileKind::PartitionMetadata:
-    case core::FileKind::MetaProperties:
-    case core::FileKind::QuorumState:
-        return QStringLiteral("metadata");
-    case core::FileKind::LeaderEpochCheckpoint:
-    case core::FileKind::RecoveryPointCheckpoint:
-    case core::FileKind::LogStartCheckpoint:
-    case core::FileKind::ReplicationCheckpoint:
-    case core::FileKind::CleanerCheckpoint:
-        return QStringLiteral("checkpoint");
-    case core::FileKind::CleanShutdown:
-        return QStringLiteral("marker");
-    case core::FileKind::Lock:
-        return QStringLiteral("lock");
-    case core::FileKind::Foreign:
-        break;
-    }
-    return QStringLiteral("file");
+    using enum core::FileKind;
+    static const QMap<core::FileKind, const char*> icons = {{Log, "log"},
+                                                            {OffsetIndex, "offset-index"},
+                                                            {TimeIndex, "time-index"},
+                                                            {TxnIndex, "txn-index"},
+                                                            {ProducerSnapshot, "snapshot"},
+                                                            {KraftSnapshot, "snapshot"},
+                                                            {PartitionMetadata, "metadata"},
+                                                            {MetaProperties, "metadata"},
+                                                            {QuorumState, "metadata"},
+                                                            {CleanShutdown, "marker"},
+                                                            {Lock, "lock"},
+                                                            {Foreign, "file"}};
+    return QLatin1String(icons.value(name.kind, "checkpoint"));
 }
 
 /// A file named by an offset reads better with the offset as it is shown everywhere.

@@ -13,6 +13,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
@@ -37,12 +38,10 @@ FilesPanel::FilesPanel(const Document& document, SelectionModel& selection, QWid
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->setUniformRowHeights(true);
     tree_->setExpandsOnDoubleClick(false);
-    tree_->setIconSize(QSize(scaled(14), scaled(14)));
-    tree_->setHeaderHidden(true); // the title bar of the dock names the columns
+    tree_->setHeaderHidden(true);
     tree_->header()->setStretchLastSection(false);
     tree_->header()->setSectionResizeMode(FilesModel::kName, QHeaderView::Stretch);
     tree_->header()->setSectionResizeMode(FilesModel::kSize, QHeaderView::Fixed);
-    tree_->header()->resizeSection(FilesModel::kSize, scaled(kSizeColumn));
     tree_->header()->setMinimumSectionSize(scaled(40));
     addWidget(tree_);
 
@@ -57,17 +56,17 @@ FilesPanel::FilesPanel(const Document& document, SelectionModel& selection, QWid
     connect(tree_, &QWidget::customContextMenuRequested, this, &FilesPanel::showMenu);
     connect(&selection_, &SelectionModel::changed, this, &FilesPanel::follow);
     openUp();
-    const auto name = [this] {
+    const auto restyle = [this] {
         tree_->setAccessibleName(tr("Files"));
         setName(unfold_, tr("Show files"));
-    };
-    name();
-    onEvent(this, {QEvent::LanguageChange}, name);
-    onEvent(this, {QEvent::LanguageChange}, [this] { model_->rebuild(); });
-    onEvent(this, {QEvent::FontChange}, [this] {
-        tree_->header()->resizeSection(FilesModel::kSize, scaled(kSizeColumn));
         tree_->setIconSize(QSize(scaled(14), scaled(14)));
-    });
+        // No size is wider, and one that does not fit would lose its unit.
+        const int widest = QFontMetrics(bodyFont()).horizontalAdvance(formatBytes(std::uint64_t{99} << 20));
+        tree_->header()->resizeSection(FilesModel::kSize, widest + scaled(16));
+    };
+    restyle();
+    onRestyle(this, restyle);
+    onEvent(this, {QEvent::LanguageChange}, [this] { model_->rebuild(); });
 }
 
 void FilesPanel::openUp()

@@ -308,7 +308,7 @@ void MainWindow::addPaths(const QStringList& paths)
 void MainWindow::compareWith(const QString& path)
 {
     const auto show = [this, path] {
-        if (auto* page = qobject_cast<CompareView*>(workspace_->view(QStringLiteral("compare")))) {
+        if (auto* page = workspace_->findChild<CompareView*>()) {
             page->compareWith(QFileInfo(path).absoluteFilePath());
         } else {
             emit comparisonImpossible();

@@ -35,9 +35,7 @@ struct MenuFold {
     std::vector<std::string_view> prefixes;
 };
 
-const std::array<MenuFold, 3> kMenuFolds = {{
-    {QT_TRANSLATE_NOOP("ui::Menus", "Mor&e Pages"),
-     {"view.lookup", "view.compare", "view.disk", "view.advice", "view.move"}},
+const std::array<MenuFold, 2> kMenuFolds = {{
     {QT_TRANSLATE_NOOP("ui::Menus", "&Panels"),
      {"view.panel", "view.record", "view.inspector", "view.bookmarks", "view.nextPane", "view.previousPane",
       "view.enlarge", "view.resetLayout"}},
@@ -62,6 +60,10 @@ Menus::Menus(ActionRegistry& actions, QMenuBar* bar)
             }
             if (action.submenu) {
                 submenus_.insert(id, menu->addMenu(QString()));
+                continue;
+            }
+            if (!action.inMenu) {
+                bar->window()->addAction(actions.action(id));
                 continue;
             }
             QMenu* target = submenus_.value(id.section(QLatin1Char('.'), 0, 1), menu);

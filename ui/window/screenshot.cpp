@@ -3,6 +3,7 @@
 #include <QPixmap>
 
 #include "ui/lesson/lesson_view.h"
+#include "ui/timeline/timeline_view.h"
 #include "ui/window/main_window.h"
 
 namespace ui {
@@ -19,9 +20,6 @@ Screenshot::Screenshot(const ScreenshotRequest& request, MainWindow& window)
     : request_(request)
     , window_(window)
 {
-    if (const ViewSpec* const spec = findView(request_.view)) {
-        request_.view = QString::fromLatin1(spec->id);
-    }
     window_.setWindowState(Qt::WindowNoState); // presenter mode would fill the screen
     window_.resize(request_.size);
     window_.show();
@@ -74,7 +72,7 @@ void Screenshot::step()
     } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed) {
         failure_ = workspace->document().failure();
     } else if (workspace != nullptr && !request_.view.isEmpty() && workspace->isLoaded() &&
-               workspace->page() != request_.view && request_.view != QLatin1String("help")) {
+               findView(workspace->page()) != findView(request_.view) && request_.view != QLatin1String("help")) {
         failure_ = tr("%1 has no view \"%2\".").arg(workspace->document().path(), request_.view);
     }
     if (!failure_.isEmpty()) {
@@ -88,6 +86,11 @@ void Screenshot::step()
     }
     if (!selected_) {
         select();
+        return;
+    }
+    if (const int level = std::exchange(request_.zoom, 0); level > 0 && workspace != nullptr) {
+        TimelineCanvas* const canvas = static_cast<TimelineView*>(workspace->timeline())->canvas();
+        canvas->zoomTo(static_cast<TimelineLevel>(level - 1), canvas->choice().offset.value_or(canvas->data().from));
         return;
     }
     if (++quiet_ < kQuietRounds) {

@@ -19,6 +19,7 @@ struct ScreenshotRequest {
     QSize size = {1440, 900};
     std::optional<std::int64_t> offset = {}; // --select offset=O
     std::optional<std::int64_t> pos = {};    // --select pos=P
+    int zoom = 0;                            // the timeline's level at the selection, from 1; 0: as it opens
 };
 
 class Screenshot : public QObject {

@@ -34,9 +34,9 @@ View* make(const ViewContext& context, QWidget* parent)
 /// How many findings count, with the worst look among them unless that is nothing to see to.
 Badge badgeOf(const Document& document, bool (*counts)(const core::Finding&))
 {
-    Badge badge;
+    Badge badge{.count = 0};
     for (const core::Finding& finding : document.findings()) {
-        badge.count += counts(finding) ? 1 : 0;
+        *badge.count += counts(finding) ? 1 : 0;
         if (counts(finding) && core::isProblem(finding)) {
             badge.look = std::min(badge.look.value_or(Look::Ok), lookOf(finding.severity));
         }
@@ -59,7 +59,7 @@ Badge indexBadge(const Document& document)
 Badge startBadge(const Document& document)
 {
     const Look look = lookOf(document.verdict().startup.rating);
-    return look < Look::Ok ? Badge{look, 0} : Badge{};
+    return look < Look::Ok ? Badge{look} : Badge{};
 }
 
 Badge transactionBadge(const Document& document)
@@ -108,12 +108,14 @@ std::vector<ViewSpec> makeViews()
                      .make = make<HealthView>,
                      .badge = healthBadge});
     views.push_back({.id = "replicas",
+                     .formerId = "compare",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Replicas"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Re&plicas"),
                      .shortcut = "Ctrl+9",
                      .docks = ViewDocks::None,
+                     .actions = kReplicasActions,
                      .make = make<ReplicasView>,
-                     .offered = [](const Document& document) { return document.replicasOfPartition().size() > 1; }});
+                     .hasTab = [](const Document& document) { return document.replicasOfPartition().size() > 1; }});
     views.push_back({.id = "log",
                      .formerId = "find",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Records"),
@@ -133,20 +135,21 @@ std::vector<ViewSpec> makeViews()
                      .make = make<IndexesView>,
                      .badge = indexBadge});
     views.push_back({.id = "retention",
+                     .formerId = "compaction",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Retention"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Retention"),
                      .shortcut = "Ctrl+4",
-                     .actions = kSettingsActions,
+                     .actions = kRetentionActions,
                      .make = make<RetentionView>});
     views.push_back({.id = "groups",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Groups"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Groups"),
                      .place = ViewPlace::Closable,
                      .ofSeveral = true,
-                     .caseTab = true,
                      .keepsTimeline = true,
                      .docks = ViewDocks::None,
-                     .make = make<GroupsView>});
+                     .make = make<GroupsView>,
+                     .hasTab = &Document::isLogDir});
     views.push_back({.id = "transactions",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Transactions"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Tr&ansactions"),
@@ -154,11 +157,6 @@ std::vector<ViewSpec> makeViews()
                      .ofSeveral = true,
                      .make = make<TransactionsView>,
                      .badge = transactionBadge});
-    views.push_back({.id = "compaction",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Compaction"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Co&mpaction"),
-                     .shortcut = "Ctrl+6",
-                     .make = make<CompactionView>});
     views.push_back({.id = "content",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Content"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Content"),
@@ -171,21 +169,14 @@ std::vector<ViewSpec> makeViews()
                      .shortcut = "Ctrl+8",
                      .make = make<StartupView>,
                      .badge = startBadge});
-    views.push_back({.id = "compare",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Compare"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Compare &with a Replica"),
-                     .shortcut = "Ctrl+Shift+D",
-                     .place = ViewPlace::Closable,
-                     .docks = ViewDocks::None,
-                     .make = make<CompareView>});
     views.push_back({.id = "disk",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Disk use"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Disk &Use"),
                      .place = ViewPlace::Closable,
                      .ofSeveral = true,
-                     .caseTab = true,
                      .docks = ViewDocks::None,
-                     .make = make<DiskUseView>});
+                     .make = make<DiskUseView>,
+                     .hasTab = &Document::isLogDir});
     views.push_back({.id = "advice",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Tuning advice"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Tuning Ad&vice"),

@@ -184,7 +184,8 @@ void WindowActions::connectFileActions()
         QDesktopServices::openUrl(QUrl::fromLocalFile(place.isDir() ? place.filePath() : place.path()));
     });
     onOpen(
-        u"file.report"_s, [this](Workspace&) { report(); }, isReal);
+        u"file.report"_s, [this](Workspace&) { report(); },
+        [isReal](Workspace& open) { return isReal(open) && open.document().hasSettings(); });
     onOpen(
         u"file.scrub"_s, [this](Workspace& open) { (new ScrubDialog(open.document(), &window_))->open(); }, isReal);
     onOpen(u"file.close"_s, [this](Workspace&) { window_.closePath(); });
@@ -230,16 +231,21 @@ void WindowActions::fillRecentMenu()
 
 void WindowActions::connectViewActions()
 {
-    for (const ViewSpec& spec : allViews()) {
-        const QString id = QString::fromLatin1(spec.id);
-        const auto show = [id](Workspace& open) {
+    const auto onPage = [this](const QString& id, bool former) {
+        const auto show = [id, former](Workspace& open) {
             open.showPage(id);
+            open.view(open.page())->showFormerPage(former);
             open.focusPage();
         };
+        onOpen(u"view."_s + id, show, [id](Workspace& open) { return open.canShow(id); });
+    };
+    for (const ViewSpec& spec : allViews()) {
         if (*spec.menuText != '\0') {
-            onOpen(u"view."_s + id, show, [id](Workspace& open) { return open.canShow(id); });
+            onPage(QString::fromLatin1(spec.id), false);
         }
     }
+    onPage(u"compaction"_s, true);
+    onPage(u"compare"_s, true);
     onOpen(u"view.lookup"_s, [](Workspace& open) { open.pages().lookUp({}); });
     onOpen(u"view.overview"_s,
            [](Workspace& open) { open.document().isLogDir() ? open.showPage(u"overview"_s) : open.document().goUp(); });

@@ -2,6 +2,7 @@
 
 #include <QEvent>
 #include <QStackedWidget>
+#include <QStyle>
 #include <QTabBar>
 
 #include "core/report/sheets/sheets.h"
@@ -22,6 +23,28 @@ namespace {
 
 constexpr QSize kLeastPageSize(400, 140);
 
+/// A tab has room for its badge from the start, so that none moves away under the pointer while findings come in.
+class SteadyTabs : public QTabBar {
+public:
+    using QTabBar::QTabBar;
+    QHash<QString, QString> widestTexts; // by page, of those that can get a badge
+
+protected:
+    QSize tabSizeHint(int tab) const override
+    {
+        const QSize plain = QTabBar::tabSizeHint(tab);
+        const QString widest = widestTexts.value(tabData(tab).toString());
+        if (widest.isEmpty()) {
+            return plain;
+        }
+        constexpr int kAroundIcon = 4; // as in QTabBar
+        const QFontMetrics metrics(bold(bodyFont()));
+        const int text = std::max(metrics.horizontalAdvance(widest), metrics.horizontalAdvance(tabText(tab)));
+        const int frame = style()->pixelMetric(QStyle::PM_TabBarTabHSpace, nullptr, this);
+        return {text + iconSize().width() + kAroundIcon + frame, plain.height()};
+    }
+};
+
 } // namespace
 
 Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions, Preferences& preferences,
@@ -32,7 +55,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     , pages_(std::make_unique<Pages>())
     , navigator_(std::make_unique<Navigator>(*document_, *selection_))
     , context_(std::make_unique<ViewContext>(ViewContext{*document_, *selection_, actions, preferences, *pages_}))
-    , tabs_(new QTabBar(this))
+    , tabs_(new SteadyTabs(this))
     , stack_(new QStackedWidget(this))
     , state_(new StatePage(this))
 {
@@ -137,7 +160,7 @@ void Workspace::addTab(const ViewSpec& spec)
 
 bool Workspace::isPermanent(const ViewSpec& spec) const
 {
-    return spec.place == ViewPlace::Page || (spec.caseTab && document_->isLogDir());
+    return spec.hasTab ? spec.hasTab(*document_) : spec.place == ViewPlace::Page;
 }
 
 bool Workspace::canShow(const QString& id) const
@@ -145,9 +168,6 @@ bool Workspace::canShow(const QString& id) const
     const ViewSpec* spec = findView(id);
     if (spec == nullptr || !document_->hasGlance() ||
         (spec->place != ViewPlace::Page && spec->place != ViewPlace::Closable)) {
-        return false;
-    }
-    if (spec->offered && !spec->offered(*document_)) {
         return false;
     }
     const bool hasData = !document_->glance().dataPaths.empty() && !document_->caseMap().brokers.empty();
@@ -215,15 +235,15 @@ void Workspace::showTab(int tab)
 
 void Workspace::showPage(const QString& wanted)
 {
-    const QString id = findView(wanted) == nullptr ? wanted : QString::fromLatin1(findView(wanted)->id);
     if (!document_->hasGlance()) {
-        wanted_ = id;
+        wanted_ = wanted;
         return;
     }
-    if (!canShow(id)) {
+    if (!canShow(wanted)) {
         return;
     }
-    const ViewSpec& spec = *findView(id);
+    const ViewSpec& spec = *findView(wanted);
+    const QString id = QString::fromLatin1(spec.id);
     if (tabOf(id) < 0) {
         const QSignalBlocker quiet(tabs_);
         addTab(spec);
@@ -232,6 +252,9 @@ void Workspace::showPage(const QString& wanted)
         makeView(*findView(QStringLiteral("overview"))); // it follows the check, whichever page is shown
     }
     View* view = makeView(spec);
+    if (wanted != id) {
+        view->showFormerPage(true);
+    }
     if (tabs_->currentIndex() != tabOf(id)) {
         const QSignalBlocker quiet(tabs_);
         tabs_->setCurrentIndex(tabOf(id));
@@ -309,7 +332,11 @@ void Workspace::refreshBadges()
         const Badge badge = spec->badge ? spec->badge(*document_) : Badge{};
         const QString title = View::tr(spec->ownTitle ? spec->ownTitle(*document_) : spec->title);
         //: a tab with a count, as in "Health 7"
-        tabs_->setTabText(tab, badge.count > 0 ? tr("%1 %2").arg(title, formatCount(badge.count)) : title);
+        const auto counted = [&title](qint64 count) { return tr("%1 %2").arg(title, formatCount(count)); };
+        if (spec->badge) {
+            static_cast<SteadyTabs*>(tabs_)->widestTexts[QLatin1String(spec->id)] = badge.count ? counted(99) : title;
+        }
+        tabs_->setTabText(tab, badge.count > 0 ? counted(*badge.count) : title);
         tabs_->setTabIcon(tab, badge.look ? glyphIcon(*badge.look) : QIcon());
     }
     fitTabs();

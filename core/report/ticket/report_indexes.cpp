@@ -152,10 +152,39 @@ private:
 
 } // namespace
 
+void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std::uint64_t limitBytes,
+                      const RunContext& context)
+{
+    constexpr std::size_t kMostPins = 100;
+    const std::vector<SegmentIndexHealth>& segments = indexes.health.segments;
+    std::vector<std::optional<IndexProfile>> profiles(segments.size());
+    std::uint64_t bytes = 0;
+    for (std::size_t row = 0; row < segments.size(); ++row) {
+        const SegmentIndexHealth& each = segments[row];
+        const Segment* const segment = partition.segment(each.base);
+        bytes += each.files.front().entries * kOffsetEntryBytes;
+        if (segment != nullptr && (bytes <= limitBytes || each.files.front().hasProblem())) {
+            Result<IndexProfile> profile =
+                indexProfile(partition, *segment, each.end, each.base, each.end, 2000 / segments.size() + 2, context);
+            profiles[row] = profile ? std::optional(std::move(profile).value()) : std::nullopt;
+        }
+    }
+    const std::int64_t from = segments.front().base.value;
+    const std::int64_t to = segments.back().end.value;
+    const auto pixelOf = [from, to](std::int64_t offset) {
+        return kChartLeft +
+               static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);
+    };
+    indexes.picture = indexPicture(
+        indexes.health, [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; },
+        indexes.interval,
+        {.from = from, .to = to, .left = kChartLeft, .right = kPictureWidth, .pixelOf = pixelOf, .labelWidth = 56});
+    indexes.picture.pins.resize(std::min(indexes.picture.pins.size(), kMostPins));
+}
+
 std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const ReportPartition& partition,
                                                  const ReportInput& input)
 {
-    constexpr std::size_t kMostPins = 100;
     const ReportFiles& files = *partition.files;
     std::vector<Finding> findings;
     findings.reserve(partition.findings.size());
@@ -169,30 +198,8 @@ std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const Rep
         return nullptr;
     }
     nameCopiedIndexes(indexes.health, files.partition);
-    std::vector<std::optional<IndexProfile>> profiles(segments.size());
-    std::uint64_t bytes = 0;
-    for (std::size_t row = 0; row < segments.size(); ++row) {
-        const SegmentIndexHealth& each = segments[row];
-        const Segment* const segment = files.partition.segment(each.base);
-        bytes += each.files.front().entries * kOffsetEntryBytes;
-        if (segment != nullptr && (bytes <= input.limitBytes() || each.files.front().hasProblem())) {
-            Result<IndexProfile> profile = indexProfile(files.partition, *segment, each.end, each.base, each.end,
-                                                        2000 / segments.size() + 2, input.context);
-            profiles[row] = profile ? std::optional(std::move(profile).value()) : std::nullopt;
-        }
-    }
-    const std::int64_t from = segments.front().base.value;
-    const std::int64_t to = segments.back().end.value;
-    const auto pixelOf = [from, to](std::int64_t offset) {
-        return kChartLeft +
-               static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);
-    };
     indexes.interval = settingsOf(report, partition).indexIntervalBytes;
-    indexes.picture = indexPicture(
-        indexes.health, [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; },
-        indexes.interval,
-        {.from = from, .to = to, .left = kChartLeft, .right = kPictureWidth, .pixelOf = pixelOf, .labelWidth = 56});
-    indexes.picture.pins.resize(std::min(indexes.picture.pins.size(), kMostPins));
+    readIndexPicture(indexes, files.partition, input.limitBytes(), input.context);
     return std::make_shared<const ReportIndexes>(std::move(indexes));
 }
 

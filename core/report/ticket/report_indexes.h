@@ -13,6 +13,9 @@ struct ReportIndexes {
     std::int64_t interval = 0;
 };
 
+/// Requires segments with offsets. Beyond `limitBytes` of index files, only those with a problem are read.
+void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std::uint64_t limitBytes,
+                      const RunContext& context);
 /// Null for a partition without records, and for one of several whose indexes have no problem.
 std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const ReportPartition& partition,
                                                  const ReportInput& input);

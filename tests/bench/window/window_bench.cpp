@@ -367,7 +367,10 @@ private:
     {
         std::vector<double> times;
         for (int frame = 0; frame < kFramesPerRepeat * options_.repeats; ++frame) {
-            const double moving = secondsOf([&] { move(frame); });
+            const double moving = secondsOf([&] {
+                move(frame);
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall); // the index chart is laid out then
+            });
             settle();
             times.push_back(moving + secondsOf([&] { widget.repaint(); }));
         }

@@ -5,6 +5,7 @@
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QDialog>
+#include <QGraphicsView>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -16,6 +17,7 @@
 #include <filesystem>
 
 #include "tests/support/shown_window.h"
+#include "ui/chart/history_chart.h"
 #include "ui/look/answer_line.h"
 #include "ui/sheets/content_view.h"
 #include "ui/sheets/settings_panel.h"
@@ -46,7 +48,11 @@ public:
         QCoreApplication::processEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
-    ui::SheetView* page() const { return view<ui::SheetView>(id_); }
+    ui::SheetView* page() const
+    {
+        auto* const whole = view<ui::SheetView>(id_);
+        return whole != nullptr ? whole : view<ui::View>(id_)->findChild<ui::SheetView*>();
+    }
     template <class T>
     T* child(const char* name = nullptr) const
     {
@@ -245,7 +251,7 @@ private Q_SLOTS:
 
     void compactionExplainsAnIdleCleaner()
     {
-        const OpenPage shown(partitionIn("compacted", "latest-0"), "compaction", Qt::Key_6);
+        const OpenPage shown(partitionIn("compacted", "latest-0"), "retention", Qt::Key_6);
         VERIFY_HAS(shown.answer(), "8706");
         QCOMPARE(shown.column("segments", 1).join(u' '), u"cleaned cleaned cleaned uncleanable"_s);
         shown.openTab(u"Tombstones"_s);
@@ -281,6 +287,20 @@ private Q_SLOTS:
         VERIFY_HAS(shown.answer(), "As of offset 230 ");
     }
 
+    void aHistoryIsReadByKeysOrAsATable()
+    {
+        ui::HistoryChart chart(nullptr);
+        chart.setHistory(u"Committed offset"_s, {}, {{1'700'000'000'000, 5, 5}, {1'700'000'060'000, 7, 9}});
+        chart.show();
+        auto* const plot = chart.findChild<QGraphicsView*>();
+        QTest::keyClick(plot, Qt::Key_End);
+        QCOMPARE(QAccessible::queryAccessibleInterface(plot)->text(QAccessible::Value),
+                 u"2023-11-14 22:14:20.000: 9"_s);
+        QTest::mouseClick(chart.findChild<QPushButton*>(u"chart.table"_s), Qt::LeftButton);
+        QCOMPARE(chart.findChild<QTableView*>()->model()->index(1, 1).data(), u"7"_s);
+        QVERIFY(!plot->isVisible());
+    }
+
     void coordinatorAndClusterAsOfAnOffset()
     {
         const OpenPage shown(internalPartition("__transaction_state-0"), "content", Qt::Key_7);
@@ -306,7 +326,7 @@ private Q_SLOTS:
     void compareAlignsAtTheDivergence()
     {
         const std::string brokers = test::fixture("partitions/replicas-diverged");
-        const OpenPage shown(brokers + "/broker1/orders-0", "compare", Qt::Key_D, kCtrlShift);
+        const OpenPage shown(brokers + "/broker1/orders-0", "replicas", Qt::Key_D, kCtrlShift);
         shown.enter("path", QString::fromStdString(brokers + "/broker3"));
         VERIFY_HAS(shown.answer(), "diverge at offset 726");
         QCOMPARE(shown.current("batches"), u"726–730|4|726–731|3|different bytes"_s);

@@ -35,6 +35,7 @@
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
+#include "ui/report/report_work.h"
 #include "ui/sheets/sheet_table.h"
 #include "ui/sheets/sheet_view.h"
 #include "ui/window/go_field.h"
@@ -300,8 +301,27 @@ private Q_SLOTS:
         QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the batches, the records, and the rehearsal on its overlay
         click(u"health.rebuild"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
-        QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the plan on its overlay, then the batches and the records
+        QCOMPARE(work(), (QList<std::size_t>{1, 2})); // the plan on its overlay, and the files as they are now
         QVERIFY(texts().contains(u"Files changed"_s) && !texts().contains(u"Read-only"_s));
+    }
+
+    void noPageOpensTheCaseAgain()
+    {
+        open(cluster());
+        core::casesOpened = 0;
+        for (const QString& place : {u"kafka-2/orders-0"_s, u"kafka-1/orders-1"_s, QString()}) {
+            bench_->document().openPartition(place);
+            settle();
+            for (const QString& page : {u"disk"_s, u"advice"_s, u"move"_s, u"compare"_s}) {
+                bench_->workspace().showPage(page);
+                settle();
+            }
+            window().explain(
+                u"WARN Found a corrupted index file corresponding to log file /data/orders-0/00000000000000000000.log"_s);
+            QTRY_VERIFY(bench_->document().jobs().empty());
+            QVERIFY(ui::reportOf(ui::reportSourceOf(bench_->document(), {}), {}));
+        }
+        QCOMPARE(core::casesOpened.load(), 0U);
     }
 
     void aReplicaShowsItsPartOfTheCase()
@@ -506,7 +526,7 @@ private Q_SLOTS:
         open(cluster());
         click(u"incident.place"_s);
         key(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-        auto* const page = qobject_cast<ui::SheetView*>(bench_->workspace().view(u"compare"_s));
+        auto* const page = bench_->workspace().view(u"replicas"_s)->findChild<ui::SheetView*>();
         const QString answer = ui::localized(page->sheet().answer.front());
         QVERIFY2(answer.startsWith(u"Broker 1 and Broker 3 "), qPrintable(answer));
         QCOMPARE(page->findChild<QTableView*>(u"batches"_s)->model()->headerData(2, Qt::Horizontal), u"Broker 3"_s);
@@ -526,7 +546,7 @@ private Q_SLOTS:
         window().open(bench_->orders());
         window().compareWith(copy);
         settle();
-        const auto* const page = qobject_cast<ui::SheetView*>(bench_->workspace().view(u"compare"_s));
+        const auto* const page = bench_->workspace().view(u"replicas"_s)->findChild<ui::SheetView*>();
         QTRY_COMPARE(page->sheet().strips.size(), 2U);
         for (const core::SheetStrip& strip : page->sheet().strips) {
             QVERIFY(strip.spans.back().from == core::Offset{554} && strip.spans.back().tone == core::SheetTone::Loss);

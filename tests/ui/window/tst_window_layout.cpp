@@ -2,6 +2,7 @@
 #include <QDockWidget>
 #include <QTableWidget>
 #include <QTest>
+#include <QTreeView>
 
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
@@ -131,6 +132,37 @@ private Q_SLOTS:
         window.resize(1440, 900);
         QTRY_COMPARE(files->width(), 276);
         QTRY_COMPARE(bytes->height(), 224);
+    }
+
+    void badgesMoveNoTab()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        const auto places = [tabs = bench.workspace().tabs()] {
+            QList<QRect> all;
+            for (int tab = 0; tab < tabs->count(); ++tab) {
+                all << tabs->tabRect(tab);
+            }
+            return all;
+        };
+        const QList<QRect> withBadges = places();
+        QVERIFY(!bench.workspace().tabs()->tabIcon(2).isNull());
+        QTest::mouseClick(bench.window().findChild<QWidget*>(u"health.rebuild"_s), Qt::LeftButton);
+        QTRY_VERIFY(bench.workspace().tabs()->tabIcon(2).isNull());
+        QCOMPARE(places(), withBadges);
+    }
+
+    void theSmallestWindowShowsTheRebuildButtonAndUnits()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        const auto* const files = bench.window().findChild<QWidget*>(u"files"_s)->findChild<QTreeView*>();
+        QVERIFY(files->columnWidth(1) >= files->fontMetrics().horizontalAdvance(u"88.8 MiB"_s) + 12);
+        bench.window().resize(900, 520);
+        bench.workspace().showPage(u"indexes"_s);
+        bench.settle();
+        const auto* const button = bench.window().findChild<QWidget*>(u"indexes.rebuild"_s);
+        QTRY_COMPARE(button->visibleRegion().boundingRect(), button->rect());
     }
 
     void tabsStayInPlace()

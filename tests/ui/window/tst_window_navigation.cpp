@@ -242,7 +242,7 @@ private Q_SLOTS:
         const ui::VerdictWords& bar = bench.window().verdictBar()->words();
         QCOMPARE(bar.look, ui::Look::Slow);
         QVERIFY(bar.details.front().contains(u"orders-0 ends at 42"));
-        QCOMPARE(bench.workspace().tabs()->tabText(6), u"Group history"_s);
+        QCOMPARE(bench.workspace().tabs()->tabText(5), u"Group history"_s);
     }
 
     void aVerdictThatDependsOnSettingsLinksToThem()
