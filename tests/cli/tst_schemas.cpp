@@ -583,10 +583,11 @@ void TestSchemas::takesSchemaFilesAsPeopleSaveThem()
     const std::string entry = registryEntry("t-value", 1, kPaySchema).dump();
     const std::string other = registryEntry("u-value", 2, "\"int\"").dump();
     const std::string http = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n";
-    for (const std::string& text :
-         {http + entry, "HTTP/2 307\nlocation: /x\n\n" + http + other + http + entry, "```json\n" + entry + "\n```",
-          "Run:\n```sh\ncurl -i x\n```\nIt says:\r\n```\r\n" + http + entry + "\r\n```\r\nThanks",
-          "/* A payment */" + std::string(kPaySchema)}) {
+    const std::vector<std::string> texts{
+        http + entry, "HTTP/2 307\nlocation: /x\n\n" + http + other + http + entry, "```json\n" + entry + "\n```",
+        "Run:\n```sh\ncurl -i x\n```\nIt says:\r\n```\r\n" + http + entry + "\r\n```\r\nThanks",
+        "/* A payment */" + std::string(kPaySchema)};
+    for (const std::string& text : texts) {
         QCOMPARE(outcomeBySchema(text, value), kPaid);
     }
     const std::string proto = "syntax = 'proto3';\nmessage M { int32 n = 1; }\n";

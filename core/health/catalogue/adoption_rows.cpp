@@ -138,9 +138,9 @@ const CheckRow kAdoptionRows[] = {
              {.variant = "occupied",
               .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core",
-                                "Do not let clients connect. Save the new records if you need them, then delete the "
-                                "new topic and check again. Or adopt the old files into an unused cluster.")},
+                      CORE_TEXT(
+                          "core", "Do not let clients connect. Save the new records if you need them, then delete the "
+                                  "new topic and check again. Or adopt the old files into an unused cluster.")},
               .consequence = {CORE_TEXT("core",
                                         "Adopting the old files would overwrite new records of {partition}.")}}}},
     {.info = {"adopt-transactions", Depth::Walk, CORE_TEXT("core", "Old transactions have no coordinator"),
@@ -179,16 +179,17 @@ const CheckRow kAdoptionRows[] = {
               .steps = {kStopNewCluster,
                         {CORE_TEXT("core", "Carry over the old log start offsets. This can be undone."), "{place}"},
                         kCheckStep}},
-     .variants =
-         {{.variant = "inferred",
-           .message = {CORE_TEXT("core", "The leader epochs of {partition} begin at offset {logStart}, so the records "
+     .variants = {{.variant = "inferred",
+                   .message = {CORE_TEXT("core",
+                                         "The leader epochs of {partition} begin at offset {logStart}, so the records "
                                          "before that may have been deleted. No log start offset hides them here.")},
-           .fix = {RepairVerb::None, false,
-                   CORE_TEXT("core", "If you no longer have the old log dir and these records had been deleted, delete "
+                   .fix = {RepairVerb::None, false,
+                           CORE_TEXT("core",
+                                     "If you no longer have the old log dir and these records had been deleted, delete "
                                      "them again with kafka-delete-records.sh after the start.")},
-           .confirm = {CORE_TEXT("core", "Check together with the old log dir, whose checkpoint has the log "
-                                         "start offset."),
-                       "{check}"}}}},
+                   .confirm = {CORE_TEXT("core", "Check together with the old log dir, whose checkpoint has the log "
+                                                 "start offset."),
+                               "{check}"}}}},
     {.info = {"adopt-group-commits", Depth::Walk, CORE_TEXT("core", "Commits name the old topic ID"),
               CORE_TEXT("core", "Since Kafka 4.1 a committed offset has the topic ID. Consumers with "
                                 "group.protocol=consumer ignore a commit with another ID."),
