@@ -121,7 +121,8 @@ def commands_with_json(seglens):
     def help_of(*command):
         return subprocess.check_output([seglens, *command, "--help"], text=True)
 
-    names = re.findall(r"^  ([a-z-]+) ", help_of().partition("Usage:")[2].partition("More:")[0], re.MULTILINE)
+    listing = subprocess.check_output([seglens, "help", "--all"], text=True)
+    names = re.findall(r"^  ([a-z-]+) ", listing.partition("Usage:")[2].partition("More:")[0], re.MULTILINE)
     return {name for name in names if "--json" in help_of(name)}
 
 

@@ -1,5 +1,6 @@
 #include "ui/indexes/index_chart.h"
 
+#include <QTimer>
 #include <QToolButton>
 
 #include <algorithm>
@@ -106,7 +107,7 @@ void IndexChart::draw()
             drawNow();
             emit loadedChanged();
         };
-        QMetaObject::invokeMethod(this, now, Qt::QueuedConnection);
+        QTimer::singleShot(0, this, now);
     }
 }
 
