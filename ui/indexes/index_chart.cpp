@@ -1,6 +1,5 @@
 #include "ui/indexes/index_chart.h"
 
-#include <QTimer>
 #include <QToolButton>
 
 #include <algorithm>
@@ -21,6 +20,12 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
 {
     layColumn(this, {plot_});
+    const auto drawOnce = [this] {
+        drawing_ = false;
+        drawNow();
+        emit loadedChanged();
+    };
+    connect(this, &IndexChart::drawRequested, this, drawOnce, Qt::QueuedConnection);
     SelectionModel* const selection = &context.selection;
     connect(selection, &SelectionModel::sightChanged, this, &IndexChart::draw);
     connect(selection, &SelectionModel::changed, this, &IndexChart::draw);
@@ -102,12 +107,7 @@ TimelineSight IndexChart::sight() const
 void IndexChart::draw()
 {
     if (!std::exchange(drawing_, true)) {
-        const auto now = [this] {
-            drawing_ = false;
-            drawNow();
-            emit loadedChanged();
-        };
-        QTimer::singleShot(0, this, now);
+        emit drawRequested();
     }
 }
 

@@ -29,6 +29,7 @@ public:
 
 signals:
     void loadedChanged();
+    void drawRequested();
     void faultChosen(std::size_t row, core::IndexFile file);
     void offsetChosen(core::Offset offset, core::IndexFile file);
 
