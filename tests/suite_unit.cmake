@@ -1,11 +1,13 @@
 # Writes the translation unit UNIT for the suites SOURCES (see suites.cmake).
 set(includes "#include <QTest>" "#include <memory>" "#include \"tests/suites.h\"")
 set(suites "")
+get_filename_component(folder ${UNIT} DIRECTORY)
 foreach(source IN LISTS SOURCES)
-  file(READ ${source} text)
-  string(REGEX MATCHALL "\n#include (<[^>]+>|\"[^\"]+\\.h\")" own "\n${text}")
-  list(APPEND includes ${own})
   get_filename_component(stem ${source} NAME_WE)
+  file(READ ${source} text)
+  file(READ ${folder}/${stem}.moc moc) # its headers depend on the version of Qt
+  string(REGEX MATCHALL "\n#include (<[^>]+>|\"[^\"]+\\.h\")" own "\n${text}\n${moc}")
+  list(APPEND includes ${own})
   string(REGEX REPLACE "^tst_" "" name ${stem})
   file(RELATIVE_PATH path ${ROOT} ${source})
   string(APPEND suites
