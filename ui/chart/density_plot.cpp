@@ -63,17 +63,17 @@ void DensityPlot::setContent(Content content)
 {
     content_ = std::move(content);
     hasTxnLane_ = std::ranges::count(picture().pins, IndexFile::TxnIndex, &Picture::Pin::file) > 0;
-    std::array<QList<QPointF>, 3> outlines;
-    for (const Picture::Bar& bar : picture().bars) {
+    std::array<QList<QPointF>, 3 * kStrips> outlines;
+    for (std::size_t drawn = 0; const Picture::Bar& bar : picture().bars) {
         const double height = picture().heightOf(bar.bytes);
         const double right = std::min(bar.right, content_.right);
-        outlines.at(static_cast<std::size_t>(bar.kind))
+        outlines.at(static_cast<std::size_t>(bar.kind) * kStrips + drawn++ * kStrips / picture().bars.size())
             << QPointF(bar.left, 0) << QPointF(bar.left, height) << QPointF(right, height) << QPointF(right, 0);
     }
     arrange();
-    for (std::size_t kind = 0; kind < series_.size(); ++kind) {
-        series_.at(kind)->setVisible(!outlines.at(kind).isEmpty());
-        series_.at(kind)->upperSeries()->replace(outlines.at(kind));
+    for (std::size_t i = 0; i < series_.size(); ++i) {
+        series_.at(i)->setVisible(!outlines.at(i).isEmpty());
+        series_.at(i)->upperSeries()->replace(outlines.at(i));
     }
 }
 
@@ -81,9 +81,10 @@ void DensityPlot::arrange()
 {
     const Tints tints = Tints::current();
     const QColor bar = tints.color(Tint::Series1);
-    series_[0]->setBrush(faded(bar, 0.62F));
-    series_[1]->setBrush(faded(bar, 0.22F));
-    series_[2]->setBrush(tints.foreground(Look::Wrong));
+    const std::array colors{faded(bar, 0.62F), faded(bar, 0.22F), tints.foreground(Look::Wrong)};
+    for (std::size_t i = 0; i < series_.size(); ++i) {
+        series_.at(i)->setBrush(colors.at(i / kStrips));
+    }
     const double top = scaled(kTitleHeight);
     const QRectF plot(content_.left, top, content_.right - content_.left,
                       viewport()->height() - top - scaled(kLaneHeight) * (hasTxnLane_ ? 2 : 1) - 2);

@@ -54,7 +54,9 @@ private:
     void drawPins(QPainter& painter);
 
     Content content_;
-    std::array<QAreaSeries*, 3> series_ = {}; // by the kind of bar
+    // By the kind of bar, and then by strip. Qt's time to fill an outline grows with the square of its edges.
+    static constexpr std::size_t kStrips = 8;
+    std::array<QAreaSeries*, 3 * kStrips> series_ = {};
     QRectF plot_;
     bool hasTxnLane_ = false;
     std::vector<std::pair<QRectF, Chosen>> marks_; // as last drawn

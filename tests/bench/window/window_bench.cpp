@@ -86,15 +86,32 @@ public:
         sampler_.start(20);
     }
 
-    void run()
+    void run(const std::vector<std::string>& only)
     {
+        const auto wants = [&only](const char* part) { return only.empty() || std::ranges::count(only, part) > 0; };
         printHeading("The window at 1440x900; medians");
-        manySegments();
-        zoomLevels();
-        indexChart();
-        threeBrokers();
-        manyPartitions(5000);
-        manyPartitions(20'000);
+        if (wants("timeline")) {
+            manySegments();
+            zoomLevels();
+        }
+        if (wants("indexes")) {
+            indexChart();
+        }
+        if (wants("partitions")) {
+            threeBrokers();
+            manyPartitions(5000);
+            manyPartitions(20'000);
+        }
+        if (wants("records")) {
+            bytesAndRecords();
+        }
+        fmt::print("{:<44} {:7} MiB  goal  400 MiB  {} MiB with mapped files\n", "peak memory", peakKib_ / 1024,
+                   processKib("VmHWM:") / 1024);
+    }
+
+private:
+    void bytesAndRecords()
+    {
         oneSegment("small", sized(std::uint64_t{4} << 20));
         const Workload large = oneSegment("large", sized(std::uint64_t{1} << 30));
         window_->showPage(u"log"_s);
@@ -108,11 +125,8 @@ public:
             hex.showAtTop(hex.layout().bytes() / 100 * static_cast<std::uint64_t>(frame * 37 % 101));
         });
         recordList(sized(100'000'000));
-        fmt::print("{:<44} {:7} MiB  goal  400 MiB  {} MiB with mapped files\n", "peak memory", peakKib_ / 1024,
-                   processKib("VmHWM:") / 1024);
     }
 
-private:
     /// The goals apply to the default --size; a smaller one shrinks every workload.
     std::uint64_t sized(std::uint64_t full) const
     {
@@ -395,6 +409,9 @@ int runWindowBench(int argc, char** argv)
     arguments.add_option("--size", size, "Below 512, shrinks the workloads")->check(CLI::Range(1, 1 << 20));
     arguments.add_option("--repeats", options.repeats, "Timed runs")->check(CLI::Range(1, 1000));
     arguments.add_option("--dir", parent, "Where to write the workloads");
+    std::vector<std::string> only;
+    arguments.add_option("--window", only, "Parts to run")
+        ->check(CLI::IsMember({"timeline", "indexes", "partitions", "records"}));
     CLI11_PARSE(arguments, argc, argv);
     options.bytes = size << 20U;
 
@@ -405,7 +422,7 @@ int runWindowBench(int argc, char** argv)
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
     const QApplication application(argc, argv);
-    WindowRun(options, folder.path().toStdString()).run();
+    WindowRun(options, folder.path().toStdString()).run(only);
     return 0;
 }
 
