@@ -2,6 +2,7 @@
 #include <QClipboard>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -466,6 +467,16 @@ private Q_SLOTS:
         VERIFY_SAYS(page.effect(), "Its transaction was aborted");
         page.lookUp(u"soon"_s);
         VERIFY_SAYS(page.effect(), "Enter an offset");
+    }
+
+    void aLookupFitsTheSmallestWindow()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        page.window->resize(900, 520);
+        page.lookUp(u"1310"_s);
+        const auto* const area = page.child<QScrollArea>();
+        QCOMPARE(area->widget()->width(), area->viewport()->width());
     }
 
     void lookupOfATimeGoesThroughBothIndexes()

@@ -62,7 +62,8 @@ void FindingList::showRow(const QModelIndex& index)
     }
     // This row alone, whatever keys are held down.
     selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    scrollTo(index);
+    // The first finding keeps its heading in sight, even if the list has no height yet.
+    scrollTo(index.row() == 0 && index.parent().row() == 0 ? index.parent() : index);
 }
 
 void FindingList::openGroups()

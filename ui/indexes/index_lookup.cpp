@@ -147,7 +147,8 @@ void IndexLookup::refresh()
     stepper_->setTexts(tr("Step %1 of %2").arg(frame_ + 1).arg(frames), tr("Previous step"), tr("Next step"));
     stepper_->setAvailable(frame_ > 0, frame_ + 1 < frames);
     field_->setAccessibleName(label_->text());
-    field_->setFixedSize(scaled(target_.kind == GoTarget::Kind::Time ? 236 : 176), scaled(26));
+    field_->setMinimumSize(scaled(112), scaled(26));
+    field_->setMaximumSize(scaled(target_.kind == GoTarget::Kind::Time ? 236 : 176), scaled(26));
 }
 
 } // namespace ui

@@ -33,6 +33,7 @@ namespace ui {
 using core::IndexFile;
 
 constexpr int kNarrowWidth = 1340;
+constexpr int kTightWidth = 660; // beside the health panel
 
 IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
@@ -503,6 +504,10 @@ void IndexesView::showEffect()
 void IndexesView::refresh()
 {
     const bool narrow = width() < scaled(kNarrowWidth);
+    // The health panel and the table say the same, so these go before a control is cut off.
+    for (QWidget* const aside : {subtitle_, count_}) {
+        aside->setMaximumWidth(width() - panel_->minimumWidth() < scaled(kTightWidth) ? 0 : QWIDGETSIZE_MAX);
+    }
     header_->setTitle(tr("The index against the log"));
     diagram_->setAccessibleName(tr("The index against the log"));
     table_->setAccessibleName(tr("Index entries"));
@@ -526,9 +531,10 @@ void IndexesView::refresh()
     const core::IndexFileHealth& file = segment.of(focus_.file);
     const QString entries = tr("%Ln entry(s)", nullptr, pluralCount(file.entries));
     subtitle_->setText(tr("segment %1").arg(formatOffset(base_->value)));
-    count_->setText(!file.exists     ? QString()
-                    : file.wrong > 0 ? tr("%1, %2 wrong").arg(entries, formatCount(file.wrong))
-                                     : entries);
+    const bool someWrong = file.wrong > 0 && file.wrong < file.entries; // the health panel says if all are
+    count_->setText(!file.exists ? QString()
+                    : someWrong  ? tr("%1, %2 wrong").arg(entries, formatCount(file.wrong))
+                                 : entries);
     files_->setChosen(static_cast<int>(focus_.file));
     const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 2;
     const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 2;

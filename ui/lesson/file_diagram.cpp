@@ -304,7 +304,7 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
 bool FileDiagram::isClipped(const Item& item) const
 {
     if (item.shape != Item::Shape::Batch) {
-        return item.shape != Item::Shape::Flag && item.rect.right() > lineWidth();
+        return item.rect.right() < 0 || item.rect.right() > lineWidth();
     }
     const auto exceeds = [&](const QString& text, const QFont& type) {
         return QFontMetrics(type).horizontalAdvance(text) > item.rect.width() - 4;
