@@ -214,8 +214,8 @@ private:
                             {arg::offset(of_.first->offset.value)},
                             {}};
             if (a) {
-                say({CORE_TEXT("core", "The files do not show which one to keep: each has records that the other has "
-                                       "lost. Run salvage on both to see what can be recovered.")},
+                say({CORE_TEXT("core", "Keep both: each has records that the other has lost. seglens repair with "
+                                       "--replica copies them from one to the other.")},
                     {});
             } else {
                 say({CORE_TEXT(

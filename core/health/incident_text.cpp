@@ -231,8 +231,10 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
 {
     const Finding& cause = at(repeats.front()->cause);
     std::set<std::string_view> others;
+    std::set<std::optional<Offset>> segments;
     for (const Incident* const incident : repeats) {
         others.insert(partitionNameOf(at(incident->cause)));
+        segments.insert(at(incident->cause).segment);
     }
     others.erase(partitionNameOf(cause));
     others.erase("");
@@ -241,6 +243,11 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);
         title = sentence(CORE_TEXT("core", "%1."), {arg::text(headlineOf(problem, nullptr))});
+    }
+    if (others.empty() && segments.size() > 1 && title->args.find("segment")) {
+        return {{CORE_TEXT_N("core", "%1 %n more segments are affected."), "%1 %n more segment is affected."},
+                {arg::text(*title)},
+                std::ssize(segments) - 1};
     }
     if (others.empty() || stopsStartup(cause.effect)) {
         return *title;

@@ -18566,10 +18566,6 @@
         <translation>除损坏外 A 和 B 一致；两者都有损坏，第一处在偏移量 %1。</translation>
     </message>
     <message>
-        <source>The files do not show which one to keep: each has records that the other has lost. Run salvage on both to see what can be recovered.</source>
-        <translation>仅凭文件无法决定保留哪一份：每一份都有另一份已丢失的记录。请对两者运行 salvage，查看可恢复的数据。</translation>
-    </message>
-    <message>
         <source>The files do not show which one to keep: both have lost the records at these offsets.</source>
         <translation>仅凭文件无法决定保留哪一份：两者都已丢失这些偏移量的记录。</translation>
     </message>
@@ -22526,6 +22522,20 @@
     <message>
         <source>Leave the answers out of the handout</source>
         <translation>讲义中不包含答案</translation>
+    </message>
+    <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the other replicas.</source>
+        <translation>启动前，用其他副本中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n more segments are affected.</source>
+        <translation>
+            <numerusform>%1另有 %n 个日志段受影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keep both: each has records that the other has lost. seglens repair with --replica copies them from one to the other.</source>
+        <translation>请保留两份：每一份都有另一份已丢失的记录。seglens repair 加上 --replica 可把这些记录从一份复制到另一份。</translation>
     </message>
 </context>
 <context>

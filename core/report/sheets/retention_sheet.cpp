@@ -20,6 +20,13 @@ Text rollTitle(RollReason reason)
     return sentence(kTitles.at(static_cast<std::size_t>(reason)));
 }
 
+Text rollTitle(const SegmentRoll& roll)
+{
+    return roll.reason == RollReason::Unknown && roll.likely != RollReason::Unknown
+               ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(rollTitle(roll.likely))})
+               : rollTitle(roll.reason);
+}
+
 class RetentionSheet {
 public:
     RetentionSheet(const PartitionDir& partition, const Settings& settings, const RetentionForecast& forecast,
@@ -236,7 +243,7 @@ private:
                            fate.byFileTime && fate.age && fate.bytes > 0
                                ? sentence(CORE_TEXT("core", "none; modified %1"), {arg::time(fate.age->value)})
                                : cell::knownTime(fate.byFileTime ? std::nullopt : fate.age),
-                           roll != nullptr ? SheetCell(rollTitle(roll->reason)) : SheetCell()},
+                           roll != nullptr ? SheetCell(rollTitle(*roll)) : SheetCell()},
                  .place = cell::placeOf(*partition_.segment(fate.segment)),
                  .tone = overdue     ? SheetTone::Degraded
                          : fate.goes ? SheetTone::Info
