@@ -571,6 +571,7 @@ private:
             });
         }
         distrustDisplacedLogs(partition.replicas);
+        distrustForeignEpochs(partition);
         const ReplicaComparison& comparison = partition.comparison = compareReplicas(partition);
         const auto isChecked = [](const HostSummary& host) { return host.status == HostSummary::Status::Checked; };
         const auto loses = [](const ReplicaNeeds& needs) { return !needs.lost.empty(); };
@@ -673,6 +674,52 @@ private:
         return incidents;
     }
 
+    /// Its repair gives a replica what the others need from it: batches with a wrong header, or its topic ID.
+    bool preparesDonor(const HostedPartition& partition, const LocalIncident& incident) const
+    {
+        const Finding& finding = incident.findings.front();
+        const auto isOwn = [&](const ReplicaState& each) { return places_[each.place].host == finding.input; };
+        const auto i =
+            static_cast<std::size_t>(std::ranges::find_if(partition.replicas, isOwn) - partition.replicas.begin());
+        const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
+        return isProblem(finding) && i < partition.comparison.needs.size() &&
+               std::ranges::count(incident.steps, StepSpec::Repair, &Step::kind) > 0 &&
+               (partition.comparison.needs[i].manual ||
+                (finding.has(Trait::PartitionMetadata) && std::ranges::none_of(partition.replicas, hasId)));
+    }
+
+    bool awaitsHosts(const HostedPartition& partition)
+    {
+        return std::ranges::any_of(localIncidentsOf(partition.name, partition.replicas),
+                                   [&](const auto& each) { return preparesDonor(partition, *each.first); });
+    }
+
+    /// Batches that contradict their replica's own leader-epoch-checkpoint may be foreign, so they cannot overrule two
+    /// replicas that agree. The restore of that replica holds the vote.
+    void distrustForeignEpochs(HostedPartition& partition)
+    {
+        for (const auto& [incident, found] : localIncidentsOf(partition.name, partition.replicas)) {
+            ReplicaState& replica = partition.replicas[static_cast<std::size_t>(found - partition.replicas.data())];
+            std::vector<const ReplicaState*> against;
+            for (const ReplicaState& other : partition.replicas) {
+                if (other.topicId == replica.topicId && firstEpochConflict(other, replica)) {
+                    against.push_back(&other);
+                }
+            }
+            if (!incident->findings.front().has(Trait::LeaderEpochs) || against.size() < 2 ||
+                firstEpochConflict(*against[0], *against[1])) {
+                continue;
+            }
+            const ReplicaState& other = *against[against[0]->end < against[1]->end ? 1 : 0];
+            const Offset from = std::max(replica.start, *firstEpochConflict(other, replica));
+            std::erase_if(replica.holes, [from](const ReplicaHole& hole) { return hole.offsets.to > from; });
+            replica.holes.push_back({{from, other.end}, 1, true});
+            replica.end = replica.formerEnd = other.end;
+            replica.epochs = other.epochs;
+            replica.tail = {};
+        }
+    }
+
     /// The findings of a partition form the same incidents as in a check of its files.
     void report(const HostedPartition& partition)
     {
@@ -689,6 +736,7 @@ private:
         if (findings.empty()) {
             return;
         }
+        const bool waits = waits_ || awaitsHosts(partition);
         supersede(partition.name, partition.replicas, {Trait::Replicas}); // one host cannot know who can be elected
         const std::map<std::size_t, LocalIncident*> local = addLocalFindings(partition, findings);
         bool restored = false;
@@ -697,7 +745,7 @@ private:
                 continue;
             }
             for (const std::size_t i : incident.related) {
-                if (local.contains(i)) {
+                if (local.contains(i) && !preparesDonor(partition, *local.at(i))) {
                     local.at(i)->superseded = true;
                 }
             }
@@ -708,7 +756,7 @@ private:
             MergedCause& cause = countCompared(findings, incident, compared);
             const bool restores = finding.repair.verb == RepairVerb::Restore && isProblem(finding);
             if ((restores && std::exchange(restored, true)) ||
-                !mayAdvise(cause, restores && waits_ ? 0 : kMostAdvisedPartitions)) {
+                !mayAdvise(cause, restores && waits ? 0 : kMostAdvisedPartitions)) {
                 continue;
             }
             for (HostProcedure& steps :

@@ -193,7 +193,12 @@ void ReplicaCollector::add(const PartitionChecked& one)
     const bool mayLackSegments = !replica.state.running && cleanupPolicyOf(partition, one.settings).everCompacted &&
                                  hasGapAboveCleaned(partition);
     replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
-    if (replica.usable && (mayLackItsStart || mayLackSegments || damaged_.contains({one.logDir, one.name}))) {
+    // A gap that a repair has announced is no problem here, but the merge must not take this replica for its donor.
+    const bool hasGaps = std::ranges::any_of(case_.logDirs()[one.logDir].changes, [&](const KnownChange& change) {
+        return std::ranges::count(change.gaps, partition.dir, &LostRange::dir) > 0;
+    });
+    if (replica.usable &&
+        (mayLackItsStart || mayLackSegments || hasGaps || damaged_.contains({one.logDir, one.name}))) {
         std::array files{ReplicaFiles{partition}};
         SurveyOptions options = surveyOptionsFor(files, one.settings);
         options.mayBeTiered = isTiered(one.settings) || !replica.assignment;

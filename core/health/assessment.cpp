@@ -227,6 +227,7 @@ private:
         takeCauseFromLog(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
         offerOwnDirectory(finding, case_, options_.workingDir);
+        proposeTopicIdOfReplicas(finding, case_);
         noteAnnouncedGap(finding, case_);
         agreeWithOutcome(finding);
         if (admit(finding)) {

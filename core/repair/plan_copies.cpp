@@ -91,10 +91,11 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
         surveyed.partition.assignment->topicId = request.topicId;
     }
     // A marker that other files prove needs no other replica either, and --lossless refuses to give up anything else.
-    const ReplicaState& own = surveyed.partition.replicas.front();
-    surveyed.partition.noOtherCopies =
-        request.acceptLoss || (request.lossless && own.transactional && (!own.holes.empty() || own.lostItsEnd()));
     const std::vector<ReplicaState>& states = surveyed.partition.replicas;
+    const bool damaged = !states.front().holes.empty() || states.front().lostItsEnd();
+    surveyed.partition.noOtherCopies =
+        request.acceptLoss ||
+        (request.lossless && damaged && std::ranges::any_of(states, &ReplicaState::transactional));
     const auto first = std::ranges::min_element(states.begin() + 1, states.end(), {}, &ReplicaState::start);
     const bool hasEpochs = first != states.end() && !first->epochs.empty();
     // As leader, it would make the other replicas delete what they have before its start.

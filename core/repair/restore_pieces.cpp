@@ -317,7 +317,7 @@ private:
             }
         }
         if (!chosen) {
-            refuse(sentence(kCompactedDifferently));
+            return splicedCopy();
         }
         const Offset end = replicas_[*chosen].end;
         std::vector<ReplicaFill> fills{{{replicas_[*chosen].start, end}, *chosen}};
@@ -326,6 +326,37 @@ private:
             fill.offsets.from = std::max(fill.offsets.from, end);
             if (fill.offsets.size() > 0) {
                 fills.push_back(fill);
+            }
+        }
+        return fills;
+    }
+
+    /// Without a complete donor: its own beginning, then only pieces from which the cleaner has removed nothing. So
+    /// every value and every transaction still meets its tombstone or marker.
+    std::vector<ReplicaFill> splicedCopy() const
+    {
+        const OffsetSet lost(needs_.lost);
+        std::vector<ReplicaFill> fills;
+        const Offset end = needs_.divergedAt && !needs_.dropsTail ? state_.end : surveyed_.comparison.end;
+        for (Offset at = state_.start; at < end;) {
+            ReplicaFill best{{at, at}};
+            for (std::size_t i = 0; i < replicas_.size(); ++i) {
+                const bool own = i == target_;
+                const Offset until =
+                    std::min({intactUntil(replicas_[i], at), end, own && needs_.dropsTail ? *needs_.divergedAt : end});
+                const bool uncleaned = surveyed_.files[i].gaplessFrom <= at;
+                const bool usable = own ? uncleaned || (fills.empty() && !state_.hasDeletedKeys())
+                                        : uncleaned && hasIntact(i, {at, until});
+                if (usable && until > best.offsets.to) {
+                    best = {{at, until}, i};
+                }
+            }
+            if (best.offsets.size() > 0) {
+                at = fills.emplace_back(best).offsets.to;
+            } else if (const OffsetSet rest = lost.from(at); !rest.empty() && rest.first() == at) {
+                at = rest.spans().front().to;
+            } else {
+                refuse(sentence(kCompactedDifferently));
             }
         }
         return fills;

@@ -11,7 +11,9 @@ add_test(NAME simulator.cases COMMAND seglens_simulator script ${scripts})
 add_test(NAME simulator.seeds COMMAND seglens_simulator seeds 1 1500 ${open})
 add_test(NAME simulator.program
   COMMAND seglens_simulator seeds 1 100 ${open} --program $<TARGET_FILE:seglens> --dir ${CMAKE_CURRENT_BINARY_DIR}/disk)
-foreach(name cases seeds program)
+add_test(NAME simulator.real_starts
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/real_starts $<TARGET_FILE:seglens_simulator> ${PROJECT_SOURCE_DIR}/tests/data)
+foreach(name cases seeds program real_starts)
   seglens_test_environment(simulator.${name})
 endforeach()
 set_tests_properties(simulator.seeds PROPERTIES COST 100)

@@ -164,6 +164,9 @@ int showStart(const fs::path& root)
                 const Reading reading = consume(replica.log);
                 std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
                 for (const ReadRecord& record : reading.records) {
+                    if (record.fate == ReadRecord::Fate::Open) {
+                        break; // the last stable offset
+                    }
                     if (record.fate == ReadRecord::Fate::Delivered) {
                         if (ranges.empty() || ranges.back().second + 1 != record.offset) {
                             ranges.emplace_back(record.offset, 0);

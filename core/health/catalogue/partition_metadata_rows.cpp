@@ -23,6 +23,11 @@ constexpr FindingText kTopicIdFromSiblings = {
     .fix = {RepairVerb::PartitionMetadata, false,
             CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the topic's "
                               "other partition directories.")}};
+constexpr FindingText kTopicIdFromReplicas = {
+    .variant = "id-from-replicas",
+    .fix = {RepairVerb::PartitionMetadata, false,
+            CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the other "
+                              "replicas.")}};
 constexpr FindingText kTopicIdStray = {
     .variant = "stray",
     .effect = BrokerEffect::MakesWorse,
@@ -48,7 +53,7 @@ const CheckRow kPartitionMetadataRows[] = {
                    .inService =
                        CORE_TEXT("core", "The broker serves the partition, but its cleanup of stray replicas fails.")},
                   kTopicIdFromCluster,
-                  kTopicIdFromSiblings}},
+                  kTopicIdFromSiblings, kTopicIdFromReplicas}},
     {.info = {"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty or incomplete"),
               CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is missing, the "
                                 "broker fails to start."),
@@ -59,7 +64,7 @@ const CheckRow kPartitionMetadataRows[] = {
               .cause = CORE_TEXT("core", "A power failure while the file was being written."),
               .effect = BrokerEffect::WillNotStart,
               .fix = kTopicIdFix},
-     .variants = {kTopicIdFromCluster, kTopicIdFromSiblings}},
+     .variants = {kTopicIdFromCluster, kTopicIdFromSiblings, kTopicIdFromReplicas}},
     {.info = {"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "Malformed partition.metadata"),
               CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is invalid, the "
                                 "broker cannot load the partition."),

@@ -97,6 +97,7 @@ const CheckRow kSnapshotRows[] = {
               CORE_TEXT("core", "After a clean shutdown the broker restores producer state from snapshots. If there "
                                 "are none, it assumes that the log has no producers."),
               kSnapshotSection},
+     .traits = Trait::OutlivesFetching,
      .facts = {{"producers", FactKind::Count, CORE_TEXT("core", "Producers")},
                {"openTransactions", FactKind::Count, CORE_TEXT("core", "Open transactions")}},
      .text =

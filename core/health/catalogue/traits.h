@@ -57,6 +57,7 @@ enum class Trait : std::uint8_t {
     // Details of its repair.
     HealedByQuorum,    // the other voters have the metadata log, and no partition replica does
     Refetched,         // the replica cannot be elected, and fetches whatever it lacks or discards at startup
+    OutlivesFetching,  // such a replica does not get this back
     WrongBaseOffset,   // the segment is renamed
     TooLarge,          // the segment is split by size
     MisplacesLogEnd,   // after a clean shutdown the broker takes the log end offset from this index

@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/incident.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/input/lone_file.h"
@@ -594,6 +595,29 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
                });
     });
     return nodes;
+}
+
+void proposeTopicIdOfReplicas(Finding& finding, const Case& subject)
+{
+    if (!finding.has(Trait::PartitionMetadata) || !isProblem(finding) || !offersVariant(finding, "id-from-replicas") ||
+        finding.evidence.find("proposedTopicId")) {
+        return;
+    }
+    const Broker& own = subject.brokerOf(finding.logDir);
+    std::set<std::string> ids;
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        const std::shared_ptr<const Directory>& directory = subject.logDirs()[i].directory;
+        const auto root =
+            !own.clusterId.empty() && subject.brokerOf(i).clusterId == own.clusterId ? readRoot(*directory) : Error{};
+        const auto files = root ? glancePartition(directory, lastName(finding.partition()), root.value()) : Error{};
+        if (files && files.value().metadata && isTopicId(files.value().metadata->topicId)) {
+            ids.insert(files.value().metadata->topicId);
+        }
+    }
+    if (ids.size() == 1) {
+        FindingDraft draft(std::move(finding));
+        finding = std::move(draft.variant("id-from-replicas").fact("proposedTopicId", *ids.begin())).finish();
+    }
 }
 
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster)

@@ -34,6 +34,9 @@ std::optional<Assignment> assignmentIn(const Case& subject, const ClusterState* 
 /// The other brokers that have the finding's partition and are not in the case. Nothing if that is unknown.
 std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, const Finding& finding);
 
+/// Without cluster metadata, a replica that has lost its topic ID gets the one on which the other replicas agree.
+void proposeTopicIdOfReplicas(Finding& finding, const Case& subject);
+
 struct AbsentReplicas {
     /// By partition dir, the log dir in which the broker should have a replica and has none. One that neither the high
     /// watermark checkpoint nor the metadata places in these log dirs may be on a disk that was not given.

@@ -479,7 +479,7 @@ bool ReplicaOutcome::explains(const Finding& local) const
 
 void ReplicaOutcome::cap(Finding& local) const
 {
-    if (local.severity >= Severity::Loss && !local.has(Trait::Replicas) &&
+    if (local.severity >= Severity::Loss && !local.has(Trait::Replicas | Trait::OutlivesFetching) &&
         (refetched_ || (local.severity == Severity::Loss && local.cost.records == 0))) {
         local.severity = std::max(local.severity, severity_);
         local.cost = {};

@@ -147,7 +147,7 @@ private:
                               std::min(before, header.lastOffset), header.lastOffset);
         }
         const bool thinned = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
-        if (thinned || from != before) {
+        if (thinned || (adjacent && from != before && isCompacted())) {
             replica_.gaplessFrom = thinned ? header.nextOffset() : from;
         }
         if (thinned ||
@@ -304,6 +304,8 @@ private:
             if (const ReplicaHole hole = holeBetween(place, next, gap);
                 hole.bytes > 0 || (gap.size() > 0 && isGapMissing(gap, place.first, next.first))) {
                 state_.holes.push_back(hole);
+            } else if (gap.size() > 0) {
+                replica_.gaplessFrom = std::max(replica_.gaplessFrom, gap.to);
             }
             place = next;
             end = gap.to;

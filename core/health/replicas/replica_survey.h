@@ -32,7 +32,7 @@ struct ReplicaFiles {
     std::string shown = {}; // its path in messages, not escaped
     std::vector<BatchRun> runs = {};
     std::uint64_t digest = 0;              // of the batches in SurveyOptions::digested
-    Offset gaplessFrom = {};               // from here to its end, it has a record at every offset
+    Offset gaplessFrom = {};               // from here on, it has a record at every offset outside its holes
     std::vector<SegmentSpan> foreign = {}; // in order. A survey takes the batches in them for corrupt bytes
     OffsetSet disputed = {};               // another replica has other batches there, and nothing decides
 };
