@@ -27,6 +27,7 @@ public:
     {
         const QString sign = !verdict ? QString(QChar(u'A' + number)) : verdict == Look::Ok ? u"✓"_s : u"✗"_s;
         setCheckable(true);
+        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred); // a long answer wraps
         setFocusPolicy(Qt::TabFocus);
         setAccessibleName(sign + u' ' + answer);
         auto* row = layRow(this, {}, {scaled(10), scaled(6), scaled(10), scaled(6)}, scaled(10));
