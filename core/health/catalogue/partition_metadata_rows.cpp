@@ -53,7 +53,8 @@ const CheckRow kPartitionMetadataRows[] = {
                    .inService =
                        CORE_TEXT("core", "The broker serves the partition, but its cleanup of stray replicas fails.")},
                   kTopicIdFromCluster,
-                  kTopicIdFromSiblings, kTopicIdFromReplicas}},
+                  kTopicIdFromSiblings,
+                  kTopicIdFromReplicas}},
     {.info = {"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty or incomplete"),
               CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is missing, the "
                                 "broker fails to start."),
