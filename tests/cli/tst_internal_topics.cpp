@@ -126,11 +126,11 @@ void TestInternalTopics::brokersAreThoseOfTheCluster()
         if (decoded["type"] == "TopicRecord") {
             topics[decoded["value"]["name"]] = decoded["value"]["topicId"];
         } else if (decoded["type"] == "RemoveTopicRecord") {
-            std::erase_if(topics, [&](const auto& topic) { return topic.second == decoded["value"]["topicId"]; });
+            std::erase_if(topics, [&](const auto& each) { return Json(each.second) == decoded["value"]["topicId"]; });
         }
     }
     for (const auto& [topic, facts] : about["topics_at_the_end"].items()) {
-        QVERIFY2(topics[topic] == facts["id"], topic.c_str());
+        QVERIFY2(facts["id"].get<std::string>() == topics[topic], topic.c_str());
     }
     for (const std::string gone : about["deleted_topics"]) {
         QVERIFY2(!topics.contains(gone), gone.c_str());

@@ -47,7 +47,7 @@ QByteArray contentOf(const QString& file)
 
 bool hasHan(const QString& text)
 {
-    static const QRegularExpression han(u"\\p{Han}"_s);
+    static const QRegularExpression han(u"[\\x{4e00}-\\x{9fff}]"_s);
     return text.contains(han);
 }
 

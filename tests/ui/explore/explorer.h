@@ -97,7 +97,9 @@ public:
         QVERIFY(menu != nullptr);
         for (QAction* const action : menu->actions()) {
             if (action->text().remove(u'&').startsWith(entry)) {
-                click(menu, menu->actionGeometry(action).center());
+                menu->setActiveAction(action); // newer menus ignore a click unless the pointer has moved
+                QTest::keyClick(menu, Qt::Key_Return);
+                idle();
                 QApplication::setActiveWindow(&window());
                 return;
             }

@@ -233,7 +233,8 @@ private Q_SLOTS:
         QApplication::sendEvent(canvas, &event);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu != nullptr);
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(1)).center());
+        menu->setActiveAction(menu->actions().at(1));
+        QTest::keyClick(menu, Qt::Key_Return);
         shown.settle();
         VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
                    "transaction is still open");

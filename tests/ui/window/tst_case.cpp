@@ -91,7 +91,8 @@ class TestCaseWindow : public QObject {
         const QList<QAction*> actions = menu->actions();
         const auto action = std::ranges::find(actions, text, &QAction::text);
         QVERIFY2(action != actions.end(), qPrintable(text));
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(*action).center());
+        menu->setActiveAction(*action);
+        QTest::keyClick(menu, Qt::Key_Return);
         QApplication::setActiveWindow(&window());
         settle();
     }
