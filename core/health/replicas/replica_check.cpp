@@ -6,7 +6,6 @@
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/frame/check_context.h"
-#include "core/health/incident.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/input/lone_file.h"
@@ -599,8 +598,8 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
 
 void proposeTopicIdOfReplicas(Finding& finding, const Case& subject)
 {
-    if (!finding.has(Trait::PartitionMetadata) || !isProblem(finding) || !offersVariant(finding, "id-from-replicas") ||
-        finding.evidence.find("proposedTopicId")) {
+    if (!finding.has(Trait::PartitionMetadata) || finding.harmless || finding.severity == Severity::Info ||
+        !offersVariant(finding, "id-from-replicas") || finding.evidence.find("proposedTopicId")) {
         return;
     }
     const Broker& own = subject.brokerOf(finding.logDir);
