@@ -5,7 +5,10 @@ get_filename_component(folder ${UNIT} DIRECTORY)
 foreach(source IN LISTS SOURCES)
   get_filename_component(stem ${source} NAME_WE)
   file(READ ${source} text)
-  file(READ ${folder}/${stem}.moc moc) # its headers depend on the version of Qt
+  set(moc "") # its headers depend on the version of Qt; the linter has none
+  if(EXISTS ${folder}/${stem}.moc)
+    file(READ ${folder}/${stem}.moc moc)
+  endif()
   string(REGEX MATCHALL "\n#include (<[^>]+>|\"[^\"]+\\.h\")" own "\n${text}\n${moc}")
   list(APPEND includes ${own})
   string(REGEX REPLACE "^tst_" "" name ${stem})
