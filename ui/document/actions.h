@@ -17,7 +17,7 @@
 namespace ui {
 
 /// When an action can be used, as far as the window knows; a handler's own rule comes on top.
-enum class Needs : quint8 {
+enum class Needs {
     Nothing,
     Document,  // something is open
     Partition, // and it is a partition

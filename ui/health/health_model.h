@@ -16,7 +16,7 @@
 
 namespace ui {
 
-enum class GroupBy : quint8 { Incident, Severity, File };
+enum class GroupBy { Incident, Severity, File };
 
 struct FindingFilter {
     QString text;                        // in sentence, place, file or rule id
