@@ -7,6 +7,7 @@
 
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
+#include "tests/ui/open_menu.h"
 #include "tests/ui/window_bench.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
@@ -93,18 +94,9 @@ public:
     }
     void choose(const QString& entry)
     {
-        auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QVERIFY(menu != nullptr);
-        for (QAction* const action : menu->actions()) {
-            if (action->text().remove(u'&').startsWith(entry)) {
-                menu->setActiveAction(action); // newer menus ignore a click unless the pointer has moved
-                QTest::keyClick(menu, Qt::Key_Return);
-                idle();
-                QApplication::setActiveWindow(&window());
-                return;
-            }
-        }
-        QFAIL(qPrintable(entry));
+        chooseInOpenMenu(entry);
+        idle();
+        QApplication::setActiveWindow(&window());
     }
     void rightClick(QWidget* widget, const QPoint& point, const QString& entry)
     {

@@ -17,6 +17,7 @@
 #include <filesystem>
 
 #include "tests/support/shown_window.h"
+#include "tests/ui/open_menu.h"
 #include "ui/chart/history_chart.h"
 #include "ui/look/answer_line.h"
 #include "ui/sheets/content_view.h"
@@ -231,10 +232,7 @@ private Q_SLOTS:
                    "Open transaction of producer 2");
         QContextMenuEvent event(QContextMenuEvent::Mouse, open, canvas->mapToGlobal(open));
         QApplication::sendEvent(canvas, &event);
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QVERIFY(menu != nullptr);
-        menu->setActiveAction(menu->actions().at(1));
-        QTest::keyClick(menu, Qt::Key_Return);
+        test::chooseInOpenMenu(u"Explain Its Lookup"_s);
         shown.settle();
         VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
                    "transaction is still open");

@@ -16,6 +16,7 @@
 #include "core/case/work_counts.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
+#include "tests/ui/open_menu.h"
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window/document_probe.h"
@@ -86,13 +87,7 @@ class TestCaseWindow : public QObject {
 
     void chooseInMenu(const QString& text)
     {
-        auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QVERIFY(menu != nullptr);
-        const QList<QAction*> actions = menu->actions();
-        const auto action = std::ranges::find(actions, text, &QAction::text);
-        QVERIFY2(action != actions.end(), qPrintable(text));
-        menu->setActiveAction(*action);
-        QTest::keyClick(menu, Qt::Key_Return);
+        test::chooseInOpenMenu(text);
         QApplication::setActiveWindow(&window());
         settle();
     }
