@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/parallel.h"
 #include "core/case/open_case.h"
 #include "core/health/check_cache.h"
 #include "core/segment/open_input.h"
@@ -113,11 +114,13 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
         return partition.error();
     }
     auto shared = std::make_shared<const core::PartitionDir>(std::move(partition).value());
-    for (const core::Segment& segment : shared->segments) {
-        if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "opening was cancelled"};
-        }
-        glance->segments.push_back(core::glanceSegment(*shared, segment));
+    glance->segments.resize(shared->segments.size());
+    const core::Status glanced = core::parallelOrdered(
+        shared->segments.size(), context.withoutProgress(),
+        [&](std::size_t i) { glance->segments[i] = core::glanceSegment(*shared, shared->segments[i]); },
+        [](std::size_t) { return true; }, shared->segments.size());
+    if (!glanced) {
+        return glanced.error();
     }
     glance->logEnd = core::glanceLogEnd(*shared);
     glance->partition = std::move(shared);

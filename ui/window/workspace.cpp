@@ -5,6 +5,9 @@
 #include <QStyle>
 #include <QTabBar>
 
+#include <map>
+#include <tuple>
+
 #include "core/report/sheets/sheets.h"
 #include "ui/document/change_work.h"
 #include "ui/document/names.h"
@@ -30,10 +33,20 @@ public:
     QHash<QString, QString> widestTexts; // by page, of those that can get a badge
 
 protected:
+    /// QTabBar asks for every tab after each change to any of them, and measuring text is slow.
     QSize tabSizeHint(int tab) const override
     {
-        const QSize plain = QTabBar::tabSizeHint(tab);
         const QString widest = widestTexts.value(tabData(tab).toString());
+        const bool closes = tabButton(tab, LeftSide) != nullptr || tabButton(tab, RightSide) != nullptr;
+        QSize& size = sizes_[{tabText(tab), widest, tabIcon(tab).isNull(), closes, property("crowded").toBool(),
+                              iconSize().width(), font()}];
+        return size.isValid() ? size : size = measure(tab, widest);
+    }
+
+private:
+    QSize measure(int tab, const QString& widest) const
+    {
+        const QSize plain = QTabBar::tabSizeHint(tab);
         if (widest.isEmpty()) {
             return plain;
         }
@@ -43,6 +56,8 @@ protected:
         const int frame = style()->pixelMetric(QStyle::PM_TabBarTabHSpace, nullptr, this);
         return {text + iconSize().width() + kAroundIcon + frame, plain.height()};
     }
+
+    mutable std::map<std::tuple<QString, QString, bool, bool, bool, int, QFont>, QSize> sizes_;
 };
 
 } // namespace
