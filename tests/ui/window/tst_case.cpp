@@ -314,7 +314,7 @@ private Q_SLOTS:
             }
             window().explain(
                 u"WARN Found a corrupted index file corresponding to log file /data/orders-0/00000000000000000000.log"_s);
-            QTRY_VERIFY(bench_->document().jobs().empty());
+            QTRY_VERIFY(bench_->document().jobs().empty() && bench_->document().hasSettings());
             QVERIFY(ui::reportOf(ui::reportSourceOf(bench_->document(), {}), {}));
         }
         QCOMPARE(core::casesOpened.load(), 0U);
