@@ -87,7 +87,7 @@ class TestCaseWindow : public QObject {
 
     void chooseInMenu(const QString& text)
     {
-        test::chooseInOpenMenu(text);
+        test::chooseInOpenMenu(text, Qt::MatchExactly);
         QApplication::setActiveWindow(&window());
         settle();
     }
