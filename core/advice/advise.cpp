@@ -47,6 +47,12 @@ public:
 
     void run()
     {
+        for (Incident& incident : assessment_.verdict.incidents) {
+            if (leavesOnlyCorruption(incident)) {
+                incident.fix = incident.cause;
+                unrecoverable_.insert(&incident);
+            }
+        }
         for (std::size_t i = 0; i < all_.size(); ++i) {
             addCandidates(i);
         }
@@ -103,6 +109,30 @@ private:
         return !case_.brokerOf(fix.logDir).peerLogDirs.empty() && !verdict_.complete;
     }
 
+    bool isLostForGood(const Finding& fix) const
+    {
+        const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, fix);
+        return unseen && unseen->empty() && verdict_.complete && !hasDonor(fix);
+    }
+
+    /// No replica has the missing records, and the bytes in their place still stop the broker or its consumers.
+    bool leavesOnlyCorruption(const Incident& incident) const
+    {
+        const Finding& cause = findings_[incident.cause];
+        const Finding& fix = findings_[incident.fix];
+        return incident.kind == Incident::Kind::Problem && cause.has(Trait::CorruptLog) && hasRepair(cause) &&
+               !hasRepair(fix) && !fix.has(Trait::HealedByQuorum) && isLostForGood(fix);
+    }
+
+    /// Rebuilt from batches that may be foreign, the leader epochs would no longer expose them to a restore.
+    bool hidesDamage(const Finding& fix) const
+    {
+        return fix.has(Trait::LeaderEpochs) && std::ranges::any_of(findings_, [&fix](const Finding& each) {
+                   return each.has(Trait::CorruptLog) && isProblem(each) && each.logDir == fix.logDir &&
+                          each.dir == fix.dir;
+               });
+    }
+
     void addCandidates(std::size_t incident)
     {
         const Finding& first = fixOf(incident);
@@ -114,8 +144,9 @@ private:
             const Finding& fix = findings_[each->fix];
             const bool waits = fix.repair.verb == RepairVerb::Restore
                                    ? !verdict_.complete
-                                   : givesUpRecords(fix) && (mayHaveUnreadReplica(fix) || !unseenNodes(fix).empty());
-            candidates_.push_back({incident, each, !waits});
+                                   : (givesUpRecords(fix) || hidesDamage(fix)) &&
+                                         (mayHaveUnreadReplica(fix) || !unseenNodes(fix).empty());
+            candidates_.push_back({incident, each, !waits, unrecoverable_.contains(each)});
         }
     }
 
@@ -212,11 +243,10 @@ private:
             fix.has(Trait::Replicas | Trait::HealedByQuorum) || fix.evidence.find("files")) {
             return {};
         }
-        const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, fix);
-        if (unseen && unseen->empty() && verdict_.complete && !hasDonor(fix)) {
+        if (isLostForGood(fix)) {
             return {{sentence(kNoOtherReplica)}};
         }
-        if (!unseen || unseen->empty() || !canBeChanged()) {
+        if (unseenNodes(fix).empty() || !canBeChanged()) {
             return {};
         }
         return {stopOf(incident, {}), fetchStep(fix), marker(StepSpec::Check)};
@@ -356,6 +386,7 @@ private:
     const CaseCommands commands_;
     const std::optional<Error> unread_;
     const std::vector<Repeats> all_; // by index of Assessment::incidents
+    std::set<const Incident*> unrecoverable_;
     std::vector<RepairCandidate> candidates_;
 };
 

@@ -209,8 +209,9 @@ private:
         for (RepairCandidate& candidate : candidates_) {
             const Finding& fix = fixOf(candidate);
             const bool restores = fix.repair.verb == RepairVerb::Restore;
-            if (!isAutomatic(fix) && !mayBeLossless(fix) &&
-                !(state_ && hasOpen(candidate, [this](const Finding& each) { return mayBeLossless(each); }))) {
+            if (candidate.mustLose ||
+                (!isAutomatic(fix) && !mayBeLossless(fix) &&
+                 !(state_ && hasOpen(candidate, [this](const Finding& each) { return mayBeLossless(each); })))) {
                 continue;
             }
             group.push_back(&candidate);
@@ -242,7 +243,7 @@ private:
             const bool loses = hasOpen(candidate, [](const Finding& each) { return !each.repair.loses.empty(); });
             const bool byHand = hasOpen(candidate, [](const Finding& each) { return !isAutomatic(each); });
             if (byHand && !hasOpen(candidate, concernsBatches) && loses != lossless &&
-                (lossless || candidate.mayLose)) {
+                (lossless ? !candidate.mustLose : candidate.mayLose)) {
                 groups[{open.front()->id, topicIdFor(fixOf(candidate))}].push_back(&candidate);
             }
         }
@@ -269,7 +270,7 @@ private:
         request.acceptLoss = true;
         Group group;
         for (RepairCandidate& candidate : candidates_) {
-            if (candidate.mayLose && hasOpen(candidate, concernsBatches)) {
+            if (candidate.mustLose || (candidate.mayLose && hasOpen(candidate, concernsBatches))) {
                 group.push_back(&candidate);
             }
         }

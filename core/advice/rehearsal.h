@@ -13,7 +13,8 @@ namespace core {
 struct RepairCandidate {
     std::size_t incident = 0; // in Assessment::incidents
     const Incident* findings = nullptr;
-    bool mayLose = true; // false: a replica that is not here may have what it lacks
+    bool mayLose = true;   // false: a replica that is not here may have what it lacks
+    bool mustLose = false; // its corrupt bytes were acknowledged records, and no replica has them
 
     bool resolved = false;
     std::optional<Error> refusal = {}; // if it is not

@@ -184,6 +184,7 @@ public:
             comparePartitions(each.second);
         }
         reportEmptyLogDirs();
+        dropCallsForStoppedBrokers();
         takeLocalIncidents();
         std::vector<MergedCause*> causes;
         std::ranges::transform(causes_, std::back_inserter(causes), [](auto& each) { return &each.second; });
@@ -504,6 +505,20 @@ private:
         }
     }
 
+    /// A host cannot see that the brokers which its metadata misses are stopped like all the others.
+    void dropCallsForStoppedBrokers()
+    {
+        if (std::ranges::any_of(logDirs_, [](const HostedLogDir& each) { return each.shared.broker.running; }) ||
+            std::ranges::any_of(clusters_, [](const auto& each) {
+                return each.second.newest.rules == nullptr || !each.second.replicasOfUnseen.empty();
+            })) {
+            return;
+        }
+        localByPartition_.clear(); // the comparisons are over
+        std::erase_if(local_,
+                      [](const LocalIncident& each) { return kWaitsForBrokers.contains(each.findings.front().id); });
+    }
+
     /// As in a check of the files: if as many brokers are missing as hosts have only empty folders, those are theirs.
     void reportEmptyLogDirs()
     {
@@ -569,6 +584,12 @@ private:
             std::erase_if(replica.holes, [&](const ReplicaHole& hole) {
                 return hole.bytes == 0 && hole.offsets.from >= first && hole.offsets.from < cleanedTo;
             });
+        }
+        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
+            if (std::ranges::any_of(incident->findings,
+                                    [](const Finding& each) { return each.has(Trait::LeaderEpochs); })) {
+                partition.withBadEpochFile.insert(replica->place);
+            }
         }
         distrustDisplacedLogs(partition.replicas);
         distrustForeignEpochs(partition);

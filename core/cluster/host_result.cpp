@@ -115,8 +115,9 @@ Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
                           .uncleanElection = isTrue(json["uncleanElection"]),
                           .minIsr = naturalOf(json["minIsr"]).value_or(1)};
     ClusterPartition& state = assignment.state;
-    for (const auto& [key, nodes] : {std::pair("replicas", &state.replicas), std::pair("isr", &state.isr),
-                                     std::pair("elr", &state.elr), std::pair("lastKnownElr", &state.lastKnownElr)}) {
+    for (const auto& [key, nodes] :
+         {std::pair("replicas", &state.replicas), std::pair("isr", &state.isr), std::pair("elr", &state.elr),
+          std::pair("lastKnownElr", &state.lastKnownElr), std::pair("adding", &state.adding)}) {
         const std::vector<JsonNode> listed = elementsOf(json[key]);
         nodes->resize(std::min(listed.size(), kMaxNodes));
         std::ranges::transform(std::span(listed).first(nodes->size()), nodes->begin(), nodeOf);

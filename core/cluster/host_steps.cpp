@@ -6,6 +6,7 @@
 #include "core/advice/case_commands.h"
 #include "core/advice/loss_text.h"
 #include "core/base/shell_word.h"
+#include "core/health/replicas/replica_findings.h"
 
 namespace core {
 
@@ -154,7 +155,7 @@ private:
     std::set<Offset> segmentsOf(const ReplicaState& source) const
     {
         if (needsWholeWitnesses() || state_.absent || needs_.otherTopic || needs_.outdated || needs_.dropsTail ||
-            needs_.fills.front().offsets.from <= state_.start) {
+            needs_.fills.front().offsets.from <= state_.start || partition_.withBadEpochFile.contains(source.place)) {
             return {};
         }
         std::set<Offset> bases;
@@ -251,6 +252,8 @@ std::vector<Step> orderedSteps(std::vector<HostProcedure> procedures, std::span<
         }
         procedures[i] = std::move(marked);
     }
+    // A repair that gives up data would also remove what a lossless one can save.
+    std::ranges::stable_sort(repairs, {}, [](const Step& step) { return !step.loses.empty(); });
     std::vector<Step> steps = orderSteps(procedures, std::move(repairs), hosts, {});
     for (Step& step : steps) {
         std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
@@ -311,6 +314,10 @@ std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Fi
                       .partition = partition.name}}};
         }
         const ReplicaState& replica = partition.replicas[i];
+        if (replica.segments.empty() && replica.end == Offset{} && partition.comparison.needs[i].fills.empty()) {
+            all.push_back({{.text = sentence(kNoOtherReplica), .partition = partition.name}});
+            continue;
+        }
         const HostLogDir& place = places[replica.place];
         const auto own = std::ranges::find_if(findings, [&replica](const Finding& each) {
             return each.logDir == replica.place && each.repair.verb == RepairVerb::Restore && each.stepsFrom != nullptr;

@@ -19,6 +19,7 @@ struct HostedPartition : PartitionReplicas {
     ReplicaComparison comparison = {};
     std::set<Offset> markers = {};                            // of transactions, which a host lacks and can write again
     std::multimap<std::size_t, const char*> checkpoints = {}; // by place, the root files that describe the replica
+    std::set<std::size_t> withBadEpochFile = {};              // places where it may be missing
     bool allRead = true;                                      // so what none of them has is lost
 };
 

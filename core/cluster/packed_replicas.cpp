@@ -19,7 +19,7 @@ void eachField(Value& value, Field& field)
             state.segments, state.transactional, value.assignment, value.logStart, value.markers);
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
-        all(state.replicas, state.isr, state.elr, state.lastKnownElr, state.leader, value.topicId,
+        all(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
             value.uncleanElection, value.minIsr);
     } else if constexpr (std::is_same_v<Type, ReplicaHole>) {
         all(value.offsets.from, value.offsets.to, value.bytes, value.holdsBatches);

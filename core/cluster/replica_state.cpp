@@ -32,8 +32,9 @@ void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::
 {
     const ClusterPartition& state = assignment.state;
     json.key("assignment").beginObject();
-    for (const auto& [key, nodes] : {std::pair("replicas", &state.replicas), std::pair("isr", &state.isr),
-                                     std::pair("elr", &state.elr), std::pair("lastKnownElr", &state.lastKnownElr)}) {
+    for (const auto& [key, nodes] :
+         {std::pair("replicas", &state.replicas), std::pair("isr", &state.isr), std::pair("elr", &state.elr),
+          std::pair("lastKnownElr", &state.lastKnownElr), std::pair("adding", &state.adding)}) {
         if (!nodes->empty()) {
             writeNumbers(json, key, *nodes, [](std::int64_t node) { return std::array{node}; });
         }
@@ -229,11 +230,13 @@ std::vector<LogDirReplicas> ReplicaCollector::finish() &&
         }
         for (const auto& [dir, logDir] : absent.logDirs) {
             if (LogDirReplicas* const entry = entryIn(logDir)) {
+                const Settings settings =
+                    broker.settingsOf(parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
                 entry->replicas.push_back({escapeName(dir),
                                            true,
                                            {.absent = true},
                                            std::nullopt,
-                                           assignmentIn(case_, broker.cluster.get(), dir, broker.settings)});
+                                           assignmentIn(case_, broker.cluster.get(), dir, settings)});
             }
         }
     }

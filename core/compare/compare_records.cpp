@@ -109,10 +109,8 @@ void MissingLedger::add(const RecordMark& mark)
     }
 }
 
-/// Compaction also removes the records of aborted transactions.
-void MissingLedger::dropAborted(const CompareInput& copy)
+void MissingLedger::readAborts(const CompareInput& copy)
 {
-    constexpr std::int64_t kAborted = -2;
     for (const Segment& segment : copy.segments) {
         const Result<FileContent> content =
             segment.txnIndex ? openFile(*copy.partition, segment.txnIndex->name) : Error{};
@@ -121,13 +119,22 @@ void MissingLedger::dropAborted(const CompareInput& copy)
             const TxnEntry aborted = index.at(slot);
             for (auto each = std::ranges::lower_bound(open_, aborted.firstOffset, {}, &Open::offset);
                  each != open_.end() && each->offset <= aborted.lastOffset; ++each) {
-                if (each->transactionOf >= 0 && each->transactionOf == aborted.producerId) {
-                    each->transactionOf = kAborted;
-                }
+                each->aborted =
+                    each->aborted || (each->transactionOf >= 0 && each->transactionOf == aborted.producerId);
+            }
+            if (aborts_.size() < kMostLooked && !open_.empty() && aborted.lastOffset > open_.front().offset) {
+                aborts_.emplace(std::pair(aborted.producerId, aborted.lastOffset), aborted.firstOffset);
             }
         }
     }
-    std::erase_if(open_, [](const Open& each) { return each.transactionOf == kAborted; });
+    std::erase_if(open_, [](const Open& each) { return each.aborted; });
+}
+
+bool MissingLedger::isAborted(const BatchHeader& batch) const
+{
+    const auto next = aborts_.lower_bound({batch.producerId, batch.lastOffset});
+    return batch.isTransactional() && next != aborts_.end() && next->first.first == batch.producerId &&
+           next->second <= batch.baseOffset;
 }
 
 Status MissingLedger::dropSuperseded(const CompareInput& copy, Offset end, const RunContext& context)
@@ -152,7 +159,8 @@ Status MissingLedger::dropSuperseded(const CompareInput& copy, Offset end, const
                 if (context.stopRequested()) {
                     return false;
                 }
-                if (!batch.crcValid() || batch.header.isControl() || batch.header.baseOffset >= end) {
+                if (!batch.crcValid() || batch.header.isControl() || batch.header.baseOffset >= end ||
+                    isAborted(batch.header)) {
                     continue;
                 }
                 markRecords(decoder, log.value().bytes(), batch.header, [&](const RecordMark& mark) {
@@ -177,7 +185,9 @@ Result<MissingRecords> MissingLedger::explain(const std::array<CompareInput, 2>&
                                               const RunContext& context)
 {
     for (const CompareInput& copy : copies) {
-        dropAborted(copy);
+        readAborts(copy);
+    }
+    for (const CompareInput& copy : copies) {
         if (const Status done = dropSuperseded(copy, end, context); !done) {
             return done.error();
         }

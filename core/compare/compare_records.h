@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 
 #include "core/compare/compare.h"
@@ -70,12 +71,16 @@ private:
         std::uint64_t keyHash;
         bool hasKey;
         std::int64_t transactionOf;
+        bool aborted = false;
     };
-    void dropAborted(const CompareInput& copy);
+    /// Compaction also removes the records of aborted transactions, and they supersede no others.
+    void readAborts(const CompareInput& copy);
+    bool isAborted(const BatchHeader& batch) const;
     Status dropSuperseded(const CompareInput& copy, Offset end, const RunContext& context);
 
     MissingRecords found_;
-    std::vector<Open> open_; // not explained by themselves, by offset
+    std::vector<Open> open_;                                   // not explained by themselves, by offset
+    std::map<std::pair<std::int64_t, Offset>, Offset> aborts_; // their first offsets, by producer and marker
 };
 
 } // namespace core

@@ -90,6 +90,8 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
     if (!request.topicId.empty()) { // this broker's copy of the metadata may be as old as its replica
         surveyed.partition.assignment->topicId = request.topicId;
     }
+    // Whoever names the copies and accepts a loss wants their history, whether this replica can be elected or not.
+    surveyed.partition.followsCopies = request.acceptLoss;
     // A marker that other files prove needs no other replica either, and --lossless refuses to give up anything else.
     const std::vector<ReplicaState>& states = surveyed.partition.replicas;
     const bool damaged = !states.front().holes.empty() || states.front().lostItsEnd();

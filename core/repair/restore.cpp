@@ -126,7 +126,7 @@ private:
             const auto next = layout.upper_bound(from);
             Offset base = piece.run.segment;
             if (!isOwn(piece) && next == layout.begin()) {
-                base = piece.run.pos == 0 ? base : from;
+                base = piece.run.pos == 0 ? firstBaseFor(piece) : from;
             } else if (!isOwn(piece)) {
                 const auto& [current, pieces] = *std::prev(next);
                 const bool full =
@@ -142,6 +142,16 @@ private:
             return each.second.empty() && each.first != layout.rbegin()->first && old != nullptr && old->log.size > 0;
         });
         return layout;
+    }
+
+    /// If the cleaner has emptied the donor's first segments, their name is all that keeps the log start offset.
+    Offset firstBaseFor(const RestorePiece& piece) const
+    {
+        const ReplicaFiles& donor = surveyed_.files[piece.replica];
+        const Offset start = donor.files.segments.front().base;
+        const bool emptied = piece.run.segment == donor.runs.front().segment &&
+                             intactUntil(surveyed_.partition.replicas[piece.replica], start) > piece.run.segment;
+        return emptied && surveyed_.comparison.end - start <= INT32_MAX ? start : piece.run.segment;
     }
 
     /// What is done to a segment, and the proof.

@@ -317,7 +317,7 @@ private:
             }
         }
         if (!chosen) {
-            return splicedCopy();
+            return splicedCopy(records);
         }
         const Offset end = replicas_[*chosen].end;
         std::vector<ReplicaFill> fills{{{replicas_[*chosen].start, end}, *chosen}};
@@ -331,9 +331,28 @@ private:
         return fills;
     }
 
-    /// Without a complete donor: its own beginning, then only pieces from which the cleaner has removed nothing. So
-    /// every value and every transaction still meets its tombstone or marker.
-    std::vector<ReplicaFill> splicedCopy() const
+    /// Without a complete donor: the beginning of one replica, its own if that will do.
+    std::vector<ReplicaFill> splicedCopy(RecordComparisons& records) const
+    {
+        std::optional<std::vector<ReplicaFill>> fills = splicedAfter(target_);
+        for (std::size_t first = 0; first < replicas_.size() && !fills; ++first) {
+            if (first != target_ && (fills = splicedAfter(first))) {
+                const RecordComparisons::Lack lack = records.lackOf(first, target_);
+                const Offset spliced = fills->empty() ? Offset{} : fills->front().offsets.to;
+                if (!lack.known || (lack.keys && lack.keys->first < spliced)) {
+                    fills.reset();
+                }
+            }
+        }
+        if (!fills) {
+            refuse(sentence(kCompactedDifferently));
+        }
+        return std::move(*fills);
+    }
+
+    /// After the beginning of `first`, only pieces from which the cleaner has removed nothing. So every value and every
+    /// transaction still meets its tombstone or marker.
+    std::optional<std::vector<ReplicaFill>> splicedAfter(std::size_t first) const
     {
         const OffsetSet lost(needs_.lost);
         std::vector<ReplicaFill> fills;
@@ -344,9 +363,9 @@ private:
                 const bool own = i == target_;
                 const Offset until =
                     std::min({intactUntil(replicas_[i], at), end, own && needs_.dropsTail ? *needs_.divergedAt : end});
-                const bool uncleaned = surveyed_.files[i].gaplessFrom <= at;
-                const bool usable = own ? uncleaned || (fills.empty() && !state_.hasDeletedKeys())
-                                        : uncleaned && hasIntact(i, {at, until});
+                const bool begins = i == first && fills.empty() && !replicas_[i].hasDeletedKeys();
+                const bool usable =
+                    (begins || surveyed_.files[i].gaplessFrom <= at) && (own || hasIntact(i, {at, until}));
                 if (usable && until > best.offsets.to) {
                     best = {{at, until}, i};
                 }
@@ -356,7 +375,7 @@ private:
             } else if (const OffsetSet rest = lost.from(at); !rest.empty() && rest.first() == at) {
                 at = rest.spans().front().to;
             } else {
-                refuse(sentence(kCompactedDifferently));
+                return std::nullopt;
             }
         }
         return fills;

@@ -19006,8 +19006,8 @@
         <translation>broker 会在不完整的批次之后追加新批次，消费者无法读到这些批次。</translation>
     </message>
     <message>
-        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>下一个日志段之前缺少偏移量，而副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets. If there is none, remove the incomplete batch.</source>
+        <translation>下一个日志段之前缺少偏移量，而副本复制不会填补空缺。请从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请移除不完整的批次。</translation>
     </message>
     <message>
         <source>Segment ends in zeros</source>
@@ -20134,12 +20134,20 @@
         <translation>日志段缺失</translation>
     </message>
     <message>
-        <source>Index or snapshot files of a segment exist, but its .log file and its offsets are missing. The broker starts without the segment and deletes the orphaned files.</source>
-        <translation>日志段的索引或快照文件还在，但其 .log 文件和相应的偏移量已缺失。broker 会在缺少该日志段的情况下启动，并删除这些孤立文件。</translation>
+        <source>Index or snapshot files of a segment exist, but its .log file and its offsets are missing. The broker starts without the segment and deletes the orphaned files. In a compacted log, this also covers a segment that ends before its indexes do.</source>
+        <translation>日志段的索引或快照文件还在，但其 .log 文件和相应的偏移量已缺失。broker 会在缺少该日志段的情况下启动，并删除这些孤立文件。在日志压实的主题中，日志段比其索引提前结束也属于此项。</translation>
     </message>
     <message>
         <source>Orphaned files</source>
         <translation>孤立文件数</translation>
+    </message>
+    <message>
+        <source>The end of segment {segment} is missing. Its indexes show records in the offset gap {range}.</source>
+        <translation>日志段 {segment} 的末尾缺失。其索引表明，缺少的偏移量 {range} 中原本有记录。</translation>
+    </message>
+    <message>
+        <source>An incomplete copy, or a file system repair that shortened the file.</source>
+        <translation>文件复制不完整，或文件系统修复时截短了该文件。</translation>
     </message>
     <message>
         <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} has no .log file.</source>

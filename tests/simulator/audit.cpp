@@ -89,10 +89,15 @@ public:
     }
 
     /// Over every leader that can be elected, and every replica that is then in sync.
-    std::vector<Harm> harmOfStart(const Files& files) const
+    std::vector<Harm> harmOfStart(const Files& files, const Brokers& startsLast = {}) const
     {
         std::vector<Harm> all;
-        for (const int leader : possibleLeaders(files, cluster_.metadata, partition_, cluster_.running)) {
+        Brokers leaders = possibleLeaders(files, cluster_.metadata, partition_, cluster_.running);
+        const auto waits = [&startsLast](int broker) { return has(startsLast, broker); };
+        if (!std::ranges::all_of(leaders, waits)) {
+            std::erase_if(leaders, waits);
+        }
+        for (const int leader : leaders) {
             for (const StartedReplica& replica : start(files, cluster_.metadata.mode, partition_, leader)) {
                 std::vector<Harm> own = !replica.failure.empty() ? std::vector<Harm>{{"a replica does not load"}}
                                         : replica.inSync         ? harmOf(consume(replica.log))
@@ -292,8 +297,9 @@ private:
     {
         const Truth truth(healthy_, damaged_, partition);
         const std::vector<Harm> untreated = truth.harmOfStart(damaged_.files);
-        const std::vector<Harm> harms =
-            session_.files == damaged_.files ? untreated : truth.harmOfStart(session_.files);
+        const std::vector<Harm> harms = session_.files == damaged_.files && session_.startsLast.empty()
+                                            ? untreated
+                                            : truth.harmOfStart(session_.files, session_.startsLast);
         const bool warned = warningAbout(session_.reported, partition) != nullptr;
         atRisk_ = atRisk_ || !untreated.empty();
         verdict_.recoverable = verdict_.recoverable && truth.isRecoverable();

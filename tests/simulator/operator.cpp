@@ -197,7 +197,17 @@ private:
         }
         show(words);
         words.emplace_back("--json");
+        // A host with an empty disk has nothing to check, and the error says so.
+        if (const fs::path host = words[1]; host.is_absolute() && !hasSegments(host) && seglens(words).code == 3) {
+            return {{"findings", {{{"id", "nothing to check"}, {"severity", "fatal"}}}}};
+        }
         return Json::parse(run(words));
+    }
+
+    static bool hasSegments(const fs::path& dir)
+    {
+        return std::any_of(fs::recursive_directory_iterator(dir), {},
+                           [](const fs::directory_entry& entry) { return entry.path().extension() == ".log"; });
     }
 
     static std::vector<Problem> problemsOf(const Json& answer)
@@ -244,6 +254,12 @@ private:
                 std::erase_if(locks_, [&](const auto& lock) {
                     return textOf(step, "text").find(std::to_string(lock.first)) != std::string::npos;
                 });
+            }
+            for (const int broker : cluster_.brokers) {
+                if (textOf(step, "text")
+                        .ends_with(fmt::format("Keep broker {} stopped, and start the other brokers.", broker))) {
+                    session_.startsLast.push_back(broker);
+                }
             }
             if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
                 step.value("needsCluster", false) ||

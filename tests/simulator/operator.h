@@ -32,6 +32,7 @@ struct Session {
     std::vector<Problem> after = {};    // by the last one
     std::vector<Announcement> announced = {};
     std::set<std::int64_t> exported = {}; // the timestamps of those records
+    Brokers startsLast = {};              // once every partition has a leader
     Files files = {};                     // after the steps
     std::string failure = {};             // a command failed, the steps never end, or undo left a difference
 };

@@ -120,13 +120,22 @@ std::string resultOf(const Verdict& verdict)
                                                        : "";
 }
 
+/// With the words of the detail, or shrinking would drift from one refusal of a command to another.
+std::string kindOf(const Verdict& verdict)
+{
+    std::string kind = resultOf(verdict) + verdict.detail;
+    std::erase_if(kind, [](char c) { return c >= '0' && c <= '9'; });
+    return kind;
+}
+
 int showSeed(std::uint64_t seed, Workplace workplace)
 {
     Script script = scriptOfSeed(seed);
-    const std::string result = resultOf(simulate(script, workplace));
+    const Verdict whole = simulate(script, workplace);
+    const std::string result = resultOf(whole);
     if (!result.empty()) {
-        script =
-            shrink(script, [&](const Script& shorter) { return resultOf(simulate(shorter, workplace)) == result; });
+        script = shrink(script,
+                        [&](const Script& shorter) { return kindOf(simulate(shorter, workplace)) == kindOf(whole); });
     }
     say(textOf(script));
     workplace.verbose = true;

@@ -7,7 +7,8 @@ namespace core {
 namespace {
 
 constexpr Explains kEffectsOfCorruption{
-    Explains::SameSegment, {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd, "group-blocked"}};
+    Explains::SameSegment,
+    {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd, "group-blocked"}};
 constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
 constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt bytes")};
 constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
@@ -112,10 +113,10 @@ const CheckRow kLogRows[] = {
                        "core",
                        "The broker appends new batches after the incomplete one, where consumers cannot read them.")},
                   {.variant = "gap-follows",
-                   .fix = {RepairVerb::Propose, false,
+                   .fix = {RepairVerb::Salvage, false,
                            CORE_TEXT("core", "Offsets are missing before the next segment, and replication never "
                                              "fills a gap. Copy the partition from a replica that has these "
-                                             "offsets and all later ones intact."),
+                                             "offsets. If there is none, remove the incomplete batch."),
                            CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
     {.info = {"log-zero-tail", Depth::Walk, CORE_TEXT("core", "Segment ends in zeros"),
               CORE_TEXT("core", "Zeros follow the last batch. Log recovery truncates them. In the active segment after "
@@ -130,8 +131,13 @@ const CheckRow kLogRows[] = {
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
               .fix = kDamageTruncate},
-     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup, {.variant = "gap-follows", .fix = kDamageSalvage}}},
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  kLogStopsStartup,
+                  {.variant = "gap-follows", .fix = kDamageSalvage}}},
     {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
               CORE_TEXT(
                   "core",

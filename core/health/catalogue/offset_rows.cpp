@@ -202,10 +202,11 @@ const CheckRow kOffsetRows[] = {
                                                  "between segments {previous} and {segment}.")}}}},
     {.info = {"seg-missing", Depth::Walk, CORE_TEXT("core", "Missing segment"),
               CORE_TEXT("core", "Index or snapshot files of a segment exist, but its .log file and its offsets are "
-                                "missing. The broker starts without the segment and deletes the orphaned files."),
+                                "missing. The broker starts without the segment and deletes the orphaned files. In a "
+                                "compacted log, this also covers a segment that ends before its indexes do."),
               "health checks 6"},
      .traits = Trait::OffsetGap | Trait::MissingRecords | Trait::OtherFiles | Trait::TitleNamesSegment,
-     .explains = {{Explains::SameSegment, {Trait::DanglingEntry}},
+     .explains = {{Explains::SameSegment, {Trait::DanglingEntry, "tidx-last-too-high"}},
                   {Explains::SamePartition, {.ids = "pid-sequence-gap"}},
                   {Explains::SameGap, {.ids = "seg-gap batch-offset-gap"}}},
      .facts =
@@ -220,7 +221,12 @@ const CheckRow kOffsetRows[] = {
                       CORE_TEXT("core", "Replication never fills a gap. Before the broker starts, restore the "
                                         ".log file from a backup, or copy the partition from a replica that has "
                                         "these offsets and all later ones intact."),
-                      CORE_TEXT("core", "The missing records, unless another replica has them.")}}},
+                      CORE_TEXT("core", "The missing records, unless another replica has them.")}},
+     .variants = {{.variant = "cut-off",
+                   .message = {CORE_TEXT("core", "The end of segment {segment} is missing. Its indexes show records in "
+                                                 "the offset gap {range}.")},
+                   .cause = CORE_TEXT("core", "An incomplete copy, or a file system repair that shortened the file."),
+                   .effect = BrokerEffect::DoesNotNotice}}},
 };
 
 } // namespace

@@ -19,7 +19,8 @@ constexpr Explains kEffectsOnReplicas{
          Trait::BeyondLogEnd | Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot |
          Trait::LeaderEpochs | Trait::LostMarker | Trait::SkippedByRecovery,
      "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment "
-     "seg-first-missing seg-active-missing seg-gap kraft-log-gap pid-sequence-gap "
+     "seg-first-missing seg-active-missing seg-empty-middle seg-gap log-start-beyond-leo kraft-log-gap "
+     "pid-sequence-gap "
      "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
 constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,

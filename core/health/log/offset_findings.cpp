@@ -175,11 +175,27 @@ void reportHole(CheckContext& context, const SegmentHole& hole, const Traces& tr
 
 } // namespace
 
+void reportIndexedLoss(CheckContext& context, const Segment& segment, Offset end)
+{
+    const PartitionDir& partition = context.partition();
+    const bool cutOff = segment.log.size > 0 && isCutOff(partition, segment, end);
+    const NamedFile* const orphan = cutOff ? nullptr : indexOfLostSegment(partition, end, *segment.nextBase);
+    if (!cutOff && orphan == nullptr) {
+        return;
+    }
+    FindingDraft finding = context.draft("seg-missing", Severity::Loss, cutOff ? &segment : nullptr,
+                                         cutOff ? segment.log.name : orphan->entry.name);
+    addRange(finding, cutOff ? end : *orphan->name.base, *segment.nextBase);
+    if (cutOff) {
+        finding.variant("cut-off").places = {{segment.log.size, 0, end}};
+    } else {
+        finding.segment = orphan->name.base;
+    }
+    context.report(std::move(finding));
+}
+
 void reportHoles(CheckContext& context, std::span<const SegmentHole> holes)
 {
-    if (context.compacted() == Tri::Yes) {
-        return; // compaction empties and joins segments
-    }
     const Traces traces = tracesIn(context.partition());
     for (const SegmentHole& hole : holes) {
         reportHole(context, hole, traces);

@@ -41,6 +41,8 @@ void reportOverflow(CheckContext& context, const Segment& segment, OffsetFaults 
 void reportOverlap(CheckContext& context, const Segment& segment, const Segment& next, const BatchHeader& first,
                    Offset last);
 void reportGaps(CheckContext& context, const Segment& segment, OffsetFaults gaps);
+/// For a compacted log, whose batches in `segment` end before `end`, and before the next segment.
+void reportIndexedLoss(CheckContext& context, const Segment& segment, Offset end);
 void reportHoles(CheckContext& context, std::span<const SegmentHole> holes);
 
 } // namespace core

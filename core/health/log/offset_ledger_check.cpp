@@ -102,6 +102,7 @@ private:
     std::optional<Before> before_;
     std::vector<HeldGaps> gaps_;
     std::vector<SegmentHole> holes_;
+    std::vector<std::pair<const Segment*, Offset>> earlyEnds_;
 };
 
 /// The first good batch of a segment against the segment before.
@@ -248,6 +249,10 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
             gaps_.push_back({at_.segment, std::move(at_.gaps)});
         }
     }
+    const Offset end = at_.last ? *at_.last + 1 : at_.segment->base;
+    if (!at_.broken && end < at_.segment->nextBase) {
+        earlyEnds_.emplace_back(at_.segment, end);
+    }
     if (at_.last) {
         before_ = Before{at_.segment, *at_.last, at_.overlapping, at_.broken};
     } else if (at_.broken) {
@@ -260,7 +265,11 @@ void OffsetLedgerCheck::endPartition()
     for (HeldGaps& held : gaps_) {
         reportGaps(context_, *held.segment, std::move(held.gaps));
     }
-    if (!holes_.empty()) {
+    if (context_.compacted() == Tri::Yes) { // compaction empties and joins segments, so only indexes show a loss
+        for (const auto& [segment, end] : earlyEnds_) {
+            reportIndexedLoss(context_, *segment, end);
+        }
+    } else if (!holes_.empty()) {
         reportHoles(context_, holes_);
     }
 }

@@ -30,8 +30,10 @@ void reportStart(CheckContext& context)
     // An orderly stop notes a log start below the first segment for a topic in tiered storage alone.
     const bool tiered =
         context.wasClosed() && partition.logStartCheckpoint && *partition.logStartCheckpoint < first.base;
-    const bool epochs = !tiered && readable && !partition.leaderEpochs->entries.empty() && context.wasClosed() &&
-                        partition.leaderEpochs->entries.front().startOffset < first.base;
+    // After a crash, the epochs may lag behind retention, which would have deleted the indexes too.
+    const bool epochs = !tiered && readable && !partition.leaderEpochs->entries.empty() &&
+                        partition.leaderEpochs->entries.front().startOffset < first.base &&
+                        (context.wasClosed() || indexOfLostSegment(partition, {}, first.base) != nullptr);
     FindingDraft finding =
         context.draft("seg-first-missing", mark || epochs ? Severity::Loss : Severity::Info, &first, first.log.name);
     finding.fact("firstBase", first.base);

@@ -229,12 +229,14 @@ private:
         index_ = segment.txnIndex ? txnIndexOf(segment.txnIndex->name, segment.base) : TxnIndexView();
         slot_ = 0;
         withRecords_.clear();
+        explainedEntries_ = 0;
         visit_->indexIsSound = segment.index && index_.surplusBytes() == 0 && (!segment.txnIndex || index_.slots() > 0);
         for (std::size_t slot = 0; slot < index_.slots(); ++slot) {
             const TxnEntry entry = index_.at(slot);
             visit_->indexIsSound = visit_->indexIsSound && txnEntryFault(entry, segment) == TxnEntryFault::None &&
                                    entry.lastOffset > visit_->lastIndexed;
             visit_->lastIndexed = entry.lastOffset;
+            explainedEntries_ += mayBeOfLostMarker(entry) ? 1U : 0U;
         }
         const Result<WalkSummary> walked = walkLog(content.value(), {}, context_, [this](const WalkBlock& block) {
             auto damage = block.damage.begin();
@@ -250,7 +252,15 @@ private:
         if (!walked && walked.error().code == Errc::Cancelled) {
             throw Error(walked.error());
         }
-        visit_->indexIsSound = visit_->indexIsSound && walked;
+        visit_->indexIsSound = visit_->indexIsSound && walked && explainedEntries_ == index_.slots();
+    }
+
+    /// No checksum covers an entry. One that fits no marker and no transaction may be the damaged entry of any.
+    bool mayBeOfLostMarker(const TxnEntry& entry) const
+    {
+        const CutTransaction* const cut = cutBefore(entry.producerId, entry.lastOffset);
+        const bool endsCut = cut != nullptr && entry.firstOffset <= cut->last && entry.lastOffset < cut->next;
+        return cuts_.holeAt(entry.lastOffset) != nullptr && (endsCut || cuts_.holeAt(entry.firstOffset) != nullptr);
     }
 
     const LogHole* fill(Offset offset)
@@ -284,6 +294,7 @@ private:
         for (; slot_ < index_.slots() && index_.at(slot_).lastOffset < marker->offset; ++slot_) {
         }
         const bool indexed = slot_ < index_.slots() && index_.at(slot_).lastOffset == marker->offset;
+        explainedEntries_ += indexed && !mayBeOfLostMarker(index_.at(slot_)) ? 1U : 0U;
         if (withRecords_.erase(header.producerId) > 0 && indexed != marker->abort) {
             visit_->indexIsSound = false;
         }
@@ -451,6 +462,7 @@ private:
     Offset next_;
     TxnIndexView index_;
     std::size_t slot_ = 0;
+    std::size_t explainedEntries_ = 0;
     std::set<std::int64_t> withRecords_; // producers with an open transaction
 };
 

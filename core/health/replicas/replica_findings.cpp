@@ -84,7 +84,7 @@ private:
     bool keepsItsTail(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
-        return replica.tail.bytes > 0 && !replica.recoveryCut && (replica.cleanShutdown || replica.tail.holdsBatches);
+        return replica.tail.bytes > 0 && (replica.tail.holdsBatches || (!replica.recoveryCut && replica.cleanShutdown));
     }
 
     /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
@@ -92,7 +92,8 @@ private:
     {
         const ReplicaState& replica = replicas_[i];
         return firstLacked(i) >= replica.recoveryCut.value_or(replica.end) && needs(i).electable == false &&
-               !replica.extraKeys;
+               !replica.extraKeys && !keepsItsTail(i) &&
+               std::ranges::none_of(replica.holes, &ReplicaHole::holdsBatches);
     }
 
     Text keysPhrase(const ExtraKeys& keys) const
@@ -309,7 +310,9 @@ private:
     FindingDraft absence(std::size_t i) const
     {
         // Beside a damaged replica it must not lead the incident, because by itself it needs no repair.
-        const bool minor = replicas_[i].running || !damaged_.empty();
+        const bool isNew =
+            partition_.assignment && std::ranges::count(partition_.assignment->state.adding, replicas_[i].node) > 0;
+        const bool minor = replicas_[i].running || isNew || !damaged_.empty();
         FindingDraft draft = draftOf("replica-absent", minor ? Severity::Info : Severity::Degraded, i);
         draft.phrase("offsets", offsetsPhrase(lacked(i))).phrase("intact", whereIntact({i}));
         if (needs(i).otherTopic) {

@@ -253,8 +253,7 @@ private:
         const Offset others = firstOffsetOfOthers(target);
         const bool startsEmpty = replica.absent || needs.otherTopic;
         needs.outdated = !startsEmpty && replica.end < others && !needs.divergedAt && !partition_.partialCopies;
-        // Whoever names the copies and accepts a loss wants their history, whether this replica can be elected or not.
-        const bool mustFollow = needs.electable.value_or(partition_.noOtherCopies && target == 0);
+        const bool mustFollow = needs.electable.value_or(partition_.followsCopies && target == 0);
         needs.dropsTail = needs.divergedAt && mustFollow && !replica.running &&
                           *needs.divergedAt < std::min(result_.committed, result_.end);
         if (startsEmpty || needs.outdated) {

@@ -83,7 +83,8 @@ struct PartitionReplicas {
     std::optional<Assignment> assignment = {};
     std::shared_ptr<const ElectionRules> rules = {}; // may be null
     bool partialCopies = false;                      // all but the first replica may be a few of their segments
-    bool noOtherCopies = false;                      // by the user's word, nobody has what these lack
+    bool followsCopies = false; // the first replica gives up its own records where it has diverged from them
+    bool noOtherCopies = false; // by the user's word, nobody has what these lack
 
     bool isMetadataLog() const { return name == kClusterMetadataDir; }
     /// What `replicas` lack is lost, because no assigned replica is left to ask.
