@@ -44,6 +44,7 @@ struct CaseEvidence {
     std::vector<SettingsFile> settings = {};
     /// Replicas, leader and ISR as kafka-topics.sh printed them, by partition name ("orders-0").
     std::map<std::string, ClusterPartition> partitions = {};
+    std::map<std::string, std::string> topicIds = {}; // likewise, by topic
     std::vector<Error> unread = {};
     std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
     std::uint64_t bytes = 0;

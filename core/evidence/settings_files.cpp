@@ -74,6 +74,10 @@ bool readDescribedPartitions(CaseEvidence& evidence, std::string_view text)
         const auto topic = describedValue(line->text, "Topic:");
         const auto partition = describedValue(line->text, "Partition:");
         const auto leader = describedValue(line->text, "Leader:");
+        const auto id = describedValue(line->text, "TopicId:");
+        if (topic && id && isTopicId(*id) && evidence.topicIds.size() < kMostPartitions) {
+            evidence.topicIds[std::string(*topic)] = *id;
+        }
         if (!topic || !partition || !leader || !describedValue(line->text, "Isr:")) {
             continue;
         }

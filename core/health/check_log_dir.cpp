@@ -63,8 +63,8 @@ void listUnreadable(const std::string& dir, const std::vector<NamedFile>& files,
 
 class LogDirCheck {
 public:
-    LogDirCheck(const Case& subject, const Broker& broker, const AssessOptions& wanted, const ReplicaNames& refetched, const RunContext& context,
-                const AssessEvents& events)
+    LogDirCheck(const Case& subject, const Broker& broker, const AssessOptions& wanted, const ReplicaNames& refetched,
+                const RunContext& context, const AssessEvents& events)
         : case_(subject)
         , broker_(broker)
         , refetched_(refetched)
@@ -72,6 +72,7 @@ public:
         , options_{.depth = wanted.depth,
                    .settings = broker.settings,
                    .cluster = broker.cluster,
+                   .describedTopicIds = &subject.evidence().topicIds,
                    .only = wanted.only,
                    .brokerUid = subject.given().brokerUid,
                    .now = subject.given().now,
@@ -299,7 +300,8 @@ private:
                     predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
                 one.start = start.value();
                 one.outlook = startOutlook(*one.start, partition.highWatermark, isStartKnown(partition));
-                one.outlook.stray = isChanging(partition) || refetchesAllMetadata(one.logDir) ? Text{} : one.outlook.stray;
+                one.outlook.stray =
+                    isChanging(partition) || refetchesAllMetadata(one.logDir) ? Text{} : one.outlook.stray;
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
                 if (refetched_.contains({one.logDir, partition.dir}) && !one.outlook.failure) {

@@ -14132,7 +14132,7 @@
         <translation>{partition} 的重新分配尚未完成。</translation>
     </message>
     <message>
-        <source>{source} shows that the reassignment of {partition} waits for broker {needed}, which is down. Partitions in this state: {partitions}.</source>
+        <source>{source} shows that the reassignment of {partition} waits for a broker that is down: {needed}. Partitions in this state: {partitions}.</source>
         <translation>{source} 显示 {partition} 的重新分配正在等待已停机的 broker {needed}。处于此状态的分区数：{partitions}。</translation>
     </message>
     <message>
@@ -20170,6 +20170,10 @@
         <translation>启动前，用其他副本或元数据日志中的主题 ID 重新创建该文件。</translation>
     </message>
     <message>
+        <source>Before startup, recreate the file with topic ID {proposedTopicId} from the output of kafka-topics.</source>
+        <translation>启动前，用 kafka-topics 输出中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
+    </message>
+    <message>
         <source>Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.</source>
         <translation>启动前，用元数据日志中的主题 ID {proposedTopicId} 重新创建该文件。</translation>
     </message>
@@ -20296,6 +20300,14 @@
     <message>
         <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
         <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝复制。</translation>
+    </message>
+    <message>
+        <source>Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows {expectedTopicId} for topic {topic}.</source>
+        <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而 kafka-topics 显示主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>Confirm the ID with a new run of kafka-topics --describe. If the topic was recreated, move this directory out of the log dir while the broker is stopped. The replica is then empty, so start its broker after those of the other replicas.</source>
+        <translation>请重新运行 kafka-topics --describe 确认该 ID。如果主题是重新创建的，请在 broker 停止时将此目录移出日志目录。此后该副本为空，因此请先启动其他副本所在的 broker，再启动此 broker。</translation>
     </message>
     <message>
         <source>The broker can stop serving the records of {dir}.</source>

@@ -360,8 +360,8 @@ std::optional<Batch> batchAt(const ByteVector& file, std::size_t pos)
         content.producerId = -1;
     } else if ((attributes & 7U) == 0) {
         readRecords(in, count, baseTimestamp, content);
-    } else { // only real brokers compress, and of their records the offsets are enough
-        for (std::int32_t i = 0; i < count; ++i) {
+    } else { // only real brokers compress, and of their records the offsets are enough, with any that were cleaned
+        for (std::int32_t i = 0; count > 0 && i <= content.lastOffsetDelta; ++i) {
             content.records.push_back({.offsetDelta = i});
         }
     }

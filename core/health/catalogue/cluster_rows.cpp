@@ -79,8 +79,9 @@ const CheckRow kClusterRows[] = {
               .fix = {.how = CORE_TEXT("core", "If its replica does not grow, read that broker's log.")},
               .consequence = {CORE_TEXT("core", "The reassignment of {partition} has not finished.")}},
      .variants = {{.variant = "broker-down",
-                   .message = {CORE_TEXT("core", "{source} shows that the reassignment of {partition} waits for broker "
-                                                 "{needed}, which is down. Partitions in this state: {partitions}.")},
+                   .message = {CORE_TEXT("core",
+                                         "{source} shows that the reassignment of {partition} waits for a broker "
+                                         "that is down: {needed}. Partitions in this state: {partitions}.")},
                    .fix = {.how = CORE_TEXT("core", "Start that broker, or submit a reassignment without it, with "
                                                     "kafka-reassign-partitions --execute --additional.")}},
                   {.variant = "throttled",

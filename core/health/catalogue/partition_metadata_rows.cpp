@@ -28,6 +28,12 @@ constexpr FindingText kTopicIdFromReplicas = {
     .fix = {RepairVerb::PartitionMetadata, false,
             CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the other "
                               "replicas.")}};
+constexpr FindingText kTopicIdFromDescription = {
+    .variant = "id-from-description",
+    .fix = {RepairVerb::PartitionMetadata, false,
+            CORE_TEXT(
+                "core",
+                "Before startup, recreate the file with topic ID {proposedTopicId} from the output of kafka-topics.")}};
 constexpr FindingText kTopicIdStray = {
     .variant = "stray",
     .effect = BrokerEffect::MakesWorse,
@@ -54,7 +60,8 @@ const CheckRow kPartitionMetadataRows[] = {
                        CORE_TEXT("core", "The broker serves the partition, but its cleanup of stray replicas fails.")},
                   kTopicIdFromCluster,
                   kTopicIdFromSiblings,
-                  kTopicIdFromReplicas}},
+                  kTopicIdFromReplicas,
+                  kTopicIdFromDescription}},
     {.info = {"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty or incomplete"),
               CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is missing, the "
                                 "broker fails to start."),
@@ -65,7 +72,7 @@ const CheckRow kPartitionMetadataRows[] = {
               .cause = CORE_TEXT("core", "A power failure while the file was being written."),
               .effect = BrokerEffect::WillNotStart,
               .fix = kTopicIdFix},
-     .variants = {kTopicIdFromCluster, kTopicIdFromSiblings, kTopicIdFromReplicas}},
+     .variants = {kTopicIdFromCluster, kTopicIdFromSiblings, kTopicIdFromReplicas, kTopicIdFromDescription}},
     {.info = {"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "Malformed partition.metadata"),
               CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is invalid, the "
                                 "broker cannot load the partition."),
@@ -85,6 +92,7 @@ const CheckRow kPartitionMetadataRows[] = {
                                 "directory with an unknown ID to -stray; older versions delete it."),
               kPartitionMetadataSection},
      .traits = Trait::ForeignTopicId | Trait::BeyondPrediction,
+     .explains = {{Explains::SamePartition, {.ids = "replica-diverged"}}},
      .facts = {{"topicId", FactKind::Name, CORE_TEXT("core", "Topic ID")},
                {"expectedTopicId", FactKind::Name, CORE_TEXT("core", "Expected topic ID")},
                {"topic", FactKind::Name},
@@ -119,7 +127,14 @@ const CheckRow kPartitionMetadataRows[] = {
            .effect = BrokerEffect::LeavesIt,
            .inService = CORE_TEXT("core", "If the cluster does not know this ID, the broker renames the directory to "
                                           "-stray. Older versions delete it or refuse to replicate it."),
-           .consequence = {CORE_TEXT("core", "The broker can stop serving the records of {dir}.")}}}},
+           .consequence = {CORE_TEXT("core", "The broker can stop serving the records of {dir}.")}},
+          {.variant = "described",
+           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
+                                         "{expectedTopicId} for topic {topic}.")},
+           .fix = {.how = CORE_TEXT(
+                       "core", "Confirm the ID with a new run of kafka-topics --describe. If the topic was recreated, "
+                               "move this directory out of the log dir while the broker is stopped. The replica is "
+                               "then empty, so start its broker after those of the other replicas.")}}}},
     {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
               CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
                                 "leftover temporary file is harmless."),

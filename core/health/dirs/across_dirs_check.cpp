@@ -270,7 +270,7 @@ private:
         forEachLive([&](const Where& here) {
             if (options_.cluster != nullptr && options_.cluster->skippedCount == 0) {
                 againstCluster(here);
-            } else if (!here.partition->topicId.empty()) {
+            } else if (!here.partition->topicId.empty() && !againstDescription(here)) {
                 topics[here.partition->name->topic][here.partition->topicId].push_back(here);
             }
         });
@@ -317,6 +317,24 @@ private:
             finding.variant("deleted-topic");
         }
         sink_(here.logDir, std::move(finding).finish());
+    }
+
+    /// False if the case has no description of the topic.
+    bool againstDescription(const Where& here)
+    {
+        const PartitionFacts& partition = *here.partition;
+        if (options_.describedTopicIds == nullptr || !options_.describedTopicIds->contains(partition.name->topic)) {
+            return false;
+        }
+        const std::string& described = options_.describedTopicIds->at(partition.name->topic);
+        if (partition.topicId != described && isChecked(here)) {
+            FindingDraft finding =
+                draftOfLogDir("pmeta-id-mismatch", Severity::Wrong, partition.dir, kPartitionMetadataFile);
+            finding.variant("sibling").variant("described").fact("topic", escapeName(partition.name->topic));
+            finding.fact("topicId", partition.topicId).fact("expectedTopicId", described);
+            sink_(here.logDir, std::move(finding).finish());
+        }
+        return true;
     }
 
     void reportOddId(const Where& odd, const std::string& usual, const Where& sibling)

@@ -25,6 +25,8 @@ struct CheckOptions {
     /// What the cluster's metadata says (payload/cluster_state.h), for what is checked and predicted across partitions;
     /// null: not known. The settings above are those of the partition already, where one alone is checked.
     std::shared_ptr<const ClusterState> cluster = {};
+    /// By topic, as kafka-topics.sh has printed them; null: not known. It outlives the check.
+    const std::map<std::string, std::string>* describedTopicIds = nullptr;
     /// Shared by the partitions of one run; null: read from the log dir of the partition.
     std::shared_ptr<TransactionLog> transactionLog = {};
     std::shared_ptr<RemoteUploads> uploads = {};

@@ -2,6 +2,7 @@
 
 #include <bit>
 #include <deque>
+#include <utility>
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
@@ -103,6 +104,8 @@ private:
     std::optional<Offset> previousLast_;
     std::optional<Suspect> suspect_;
     bool firstIsDamaged_ = false;
+    bool broken_ = false;           // corrupt bytes since the last batch in sequence
+    bool lastFollowsBreak_ = false; // so they may have held the offsets before it
     std::optional<EpochPoint> epochBefore_;
     std::optional<EpochPoint> epochHere_;
     std::deque<HeaderFaults> faults_; // of segments whose last epoch is still to be judged
@@ -120,6 +123,7 @@ void LogHeaderCheck::startSegment(const Segment& segment)
     lastOffset_.reset();
     suspect_.reset();
     firstIsDamaged_ = false;
+    broken_ = false;
 }
 
 void LogHeaderCheck::run(std::span<const SequencedBatch> batches)
@@ -136,6 +140,7 @@ void LogHeaderCheck::run(std::span<const SequencedBatch> batches)
 void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
 {
     if (!batch.crcValid()) {
+        broken_ = true;
         return;
     }
     const BatchHeader& header = batch.header;
@@ -149,6 +154,7 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
         beforeLast_ = lastOffset_;
         lastOffset_ = header.lastOffset;
         lastOfRun_ = &header;
+        lastFollowsBreak_ = std::exchange(broken_, false);
     } else {
         suspect_ = Suspect{header, lastOffset_.value_or(segment_->base + -1) + 1};
     }
@@ -159,6 +165,7 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
 void LogHeaderCheck::damage(const DamagedRange&)
 {
     resolveSuspect(std::nullopt);
+    broken_ = true;
 }
 
 /// The base offset that the batch must have had: the only value that fills the hole, or the only one in the hole that
@@ -299,7 +306,7 @@ void LogHeaderCheck::endSegment(const WalkSummary&)
 /// have no other reason.
 void LogHeaderCheck::checkLastBatch()
 {
-    if (!segment_->isActive() || !last_ || isWrapper(*last_) || context_.compacted() != Tri::No) {
+    if (!segment_->isActive() || !last_ || lastFollowsBreak_ || isWrapper(*last_) || context_.compacted() != Tri::No) {
         return;
     }
     const Offset expected = beforeLast_.value_or(segment_->base + -1) + 1;

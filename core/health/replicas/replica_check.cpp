@@ -55,15 +55,15 @@ bool hasPartition(const Broker& broker, const Listings& listings, const std::str
     return std::ranges::any_of(broker.logDirs, [&](std::size_t i) { return listings.at(i).has(dir); });
 }
 
-std::vector<std::string> expectedPartitions(const RootState& root, const ClusterState* cluster)
+std::vector<std::string> expectedPartitions(const Case& subject, const RootState& root, const ClusterState* cluster)
 {
     std::set<std::string> dirs;
     const std::int32_t node = root.meta ? nodeIdOf(*root.meta).value_or(-1) : -1;
     for (const PartitionOffset& entry : root.highWatermarks.entries) {
-        const ClusterTopic* const topic = cluster != nullptr ? cluster->topicNamed(entry.topic) : nullptr;
-        const ClusterPartition* const state = topic ? cluster->partitionOf(topic->id, entry.partition) : nullptr;
-        if (cluster == nullptr ? entry.offset > Offset{0} : state != nullptr && state->hasReplica(node)) {
-            dirs.insert(entry.topic + '-' + std::to_string(entry.partition));
+        std::string dir = entry.topic + '-' + std::to_string(entry.partition);
+        const std::optional<Assignment> assignment = assignmentIn(subject, cluster, dir, {});
+        if ((assignment && assignment->state.hasReplica(node)) || (cluster == nullptr && entry.offset > Offset{0})) {
+            dirs.insert(std::move(dir));
         }
     }
     const std::string* const directoryId = root.meta ? root.meta->find("directory.id") : nullptr;
@@ -128,7 +128,7 @@ AbsentReplicas absentOn(const Case& subject, const Broker& broker, const Listing
         if (listed.root == nullptr) {
             return {};
         }
-        for (const std::string& dir : expectedPartitions(*listed.root, cluster)) {
+        for (const std::string& dir : expectedPartitions(subject, *listed.root, cluster)) {
             absent.emplace(dir, i);
         }
         unused = unused && isUnused(listed, *broker.nodeId, cluster);
@@ -613,10 +613,15 @@ void proposeTopicIdOfReplicas(Finding& finding, const Case& subject)
             ids.insert(files.value().metadata->topicId);
         }
     }
+    const auto described = subject.evidence().topicIds.find(
+        parsePartitionDirName(lastName(finding.partition())).value_or(PartitionDirName()).topic);
+    FindingDraft draft(std::move(finding));
     if (ids.size() == 1) {
-        FindingDraft draft(std::move(finding));
-        finding = std::move(draft.variant("id-from-replicas").fact("proposedTopicId", *ids.begin())).finish();
+        draft.variant("id-from-replicas").fact("proposedTopicId", *ids.begin());
+    } else if (described != subject.evidence().topicIds.end()) {
+        draft.variant("id-from-description").fact("proposedTopicId", described->second);
     }
+    finding = std::move(draft).finish();
 }
 
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster)

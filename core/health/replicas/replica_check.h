@@ -34,7 +34,8 @@ std::optional<Assignment> assignmentIn(const Case& subject, const ClusterState* 
 /// The other brokers that have the finding's partition and are not in the case. Nothing if that is unknown.
 std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, const Finding& finding);
 
-/// Without cluster metadata, a replica that has lost its topic ID gets the one on which the other replicas agree.
+/// Without cluster metadata, a replica that has lost its topic ID gets the one on which the other replicas agree, or
+/// else the one that kafka-topics.sh has printed.
 void proposeTopicIdOfReplicas(Finding& finding, const Case& subject);
 
 struct AbsentReplicas {

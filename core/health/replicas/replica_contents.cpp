@@ -156,7 +156,9 @@ private:
         RecordComparisons records(surveyed_, context_);
         std::vector<std::pair<std::size_t, OffsetSpan>> missing;
         for (const std::size_t i : compared) {
-            if (surveyed_.files[i].digest == surveyed_.files[pivot].digest) {
+            // A third replica that is far behind ends the digests before what the cleaners may have changed.
+            const Offset cleaned = std::min({replicas_[i].end, replicas_[pivot].end, furthestCleaned(surveyed_)});
+            if (surveyed_.files[i].digest == surveyed_.files[pivot].digest && cleaned <= options_.digested.to) {
                 continue;
             }
             if (const std::optional<Offset> conflict = records.conflictOf(i, pivot)) {

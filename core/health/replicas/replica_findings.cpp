@@ -84,7 +84,8 @@ private:
     bool keepsItsTail(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
-        return replica.tail.bytes > 0 && (replica.tail.holdsBatches || (!replica.recoveryCut && replica.cleanShutdown));
+        return replica.tail.bytes > 0 &&
+               (replica.tail.survivesRecovery() || (!replica.recoveryCut && replica.cleanShutdown));
     }
 
     /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
@@ -93,7 +94,7 @@ private:
         const ReplicaState& replica = replicas_[i];
         return firstLacked(i) >= replica.recoveryCut.value_or(replica.end) && needs(i).electable == false &&
                !replica.extraKeys && !keepsItsTail(i) &&
-               std::ranges::none_of(replica.holes, &ReplicaHole::holdsBatches);
+               std::ranges::none_of(replica.holes, &ReplicaHole::survivesRecovery);
     }
 
     Text keysPhrase(const ExtraKeys& keys) const
@@ -399,7 +400,8 @@ private:
         // A running broker may be about to truncate what is above its high watermark.
         const bool settled = (!replica.running || at < acknowledged) &&
                              (!reference.running || at < reference.highWatermark.value_or(at));
-        if (needs(i).otherTopic ? !needs(i).fills.empty() : at >= replica.end || !settled) {
+        const bool knowsTopic = partition_.assignment && !partition_.assignment->topicId.empty();
+        if (needs(i).otherTopic ? knowsTopic || !needs(i).fills.empty() : at >= replica.end || !settled) {
             return std::nullopt;
         }
         FindingDraft draft = draftOf("replica-diverged", Severity::Wrong, i);

@@ -20,6 +20,8 @@ struct ReplicaHole {
     std::uint64_t bytes = 0;   // that stand in their place
     bool holdsBatches = false; // with a valid CRC and a wrong header, which a local repair can save
     bool foreign = false;      // with valid batches that the other replicas prove not to belong here
+
+    bool survivesRecovery() const { return holdsBatches || foreign; }
 };
 
 /// Keys that have a value on one replica of a compacted log, and no record on another.

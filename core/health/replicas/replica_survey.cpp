@@ -224,11 +224,13 @@ private:
              segment != files_.segments.end() && segment->base <= to.first; ++segment) {
             const std::uint64_t bytes = (segment->base == to.first ? to.second : segment->log.size) -
                                         (segment->base == from.first ? from.second : 0);
-            const bool recovered =
-                !segment->index || (!files_.root->cleanMarker && segment->nextBase.value_or(Offset{INT64_MAX}) >
-                                                                     files_.recoveryPoint.value_or(Offset{}));
+            // A segment without an index is recovered first, and on its own: the later ones stay.
+            const bool recovered = !segment->index
+                                       ? segment->isActive()
+                                       : !files_.root->cleanMarker && segment->nextBase.value_or(Offset{INT64_MAX}) >
+                                                                          files_.recoveryPoint.value_or(Offset{});
             if (bytes > 0 && recovered && files_.root->known && !state_.running && !state_.recoveryCut) {
-                state_.recoveryCut = offsets.from;
+                state_.recoveryCut = std::max(offsets.from, segment->base);
             }
             hole.bytes += bytes;
         }
