@@ -249,7 +249,7 @@ void ClusterChanges::removeTopic(const std::string& file, FilePos pos, const std
 void ClusterChanges::applyTopic(const std::string& file, Offset offset, const MetadataRecord& record)
 {
     const std::string name = record.text("Name");
-    const TopicCreation creation{record.text("TopicId"), offset, leader_};
+    const TopicCreation creation{record.text("TopicId"), offset, state_.quorum.leader};
     const ClusterTopic* const existing = state_.topicNamed(name);
     // An unreadable part of the log could hold the deletion.
     if (existing != nullptr && existing->id != creation.id && state_.skippedCount == 0 &&
@@ -333,7 +333,7 @@ void ClusterChanges::applyControl(Bytes key, Bytes value)
         return;
     }
     if (election) {
-        leader_ = static_cast<std::int32_t>(message.root.at("LeaderId").number);
+        state_.quorum.leader = static_cast<std::int32_t>(message.root.at("LeaderId").number);
     }
     std::map<std::int32_t, std::string> voters;
     for (const PayloadValue& voter : message.root.at("Voters").of) {

@@ -43,7 +43,6 @@ private:
     void end();
 
     ClusterState& state_;
-    std::optional<std::int32_t> leader_;
     std::map<std::string, TopicCreation> creations_; // by topic name
     std::optional<Offset> openSince_;
     std::vector<Held> held_; // of the open transaction

@@ -62,7 +62,7 @@ struct AssignedPartition {
 struct NodeRegistration {
     int newestLevel = 0; // of metadata.version that the node supports; 0: not stated
     bool fenced = false;
-    std::int64_t epoch = -1; // of a broker; a clean shutdown file counts only if it names this one
+    std::int64_t epoch = -1;                    // of a broker; a clean shutdown file counts only if it names this one
     std::vector<std::string> cordonedDirs = {}; // IDs of log dirs that accept no new replicas
     bool leaving = false;                       // in controlled shutdown
     TimestampMs since = {};                     // at the latest, it has been up or down from then on
@@ -91,12 +91,13 @@ struct QuorumFacts {
     std::map<std::int32_t, std::string> voters = {}; // node id to directory id, which is empty in a static quorum
     std::map<std::int32_t, NodeRegistration> brokers = {};
     std::map<std::int32_t, NodeRegistration> controllers = {};
-    std::set<std::string> deletedTopicIds = {};        // since the snapshot
+    std::set<std::string> deletedTopicIds = {};             // since the snapshot
     std::map<std::string, std::int16_t> highestLevels = {}; // of each feature, in the snapshot or since
-    std::optional<DuplicateTopic> duplicateTopic = {}; // the first one
-    std::optional<Offset> gap = {};                    // the first offset after the snapshot that the log skips
-    std::optional<int> bootstrapLevel = {};            // 0: bootstrap.checkpoint is corrupt or lacks metadata.version
-    std::string corruptSnapshot = {};                  // the name of the newest snapshot, if it is corrupt
+    std::optional<DuplicateTopic> duplicateTopic = {};      // the first one
+    std::optional<Offset> gap = {};                         // the first offset after the snapshot that the log skips
+    std::optional<int> bootstrapLevel = {};  // 0: bootstrap.checkpoint is corrupt or lacks metadata.version
+    std::string corruptSnapshot = {};        // the name of the newest snapshot, if it is corrupt
+    std::optional<std::int32_t> leader = {}; // by the last election since the snapshot
     bool corruptQuorumState = false;
     std::string topicId = {}; // in partition.metadata
 };

@@ -141,6 +141,14 @@ private:
             const Segment* const old = before_.segment(each.first);
             return each.second.empty() && each.first != layout.rbegin()->first && old != nullptr && old->log.size > 0;
         });
+        // After the cleaner has removed the donor's last batches, only its empty active segment keeps the log end.
+        if (!needs_.fills.empty() && !log_.pieces.empty()) {
+            const ReplicaFill& last = needs_.fills.back();
+            if (log_.pieces.back().run.offsets.to < last.offsets.to && layout.rbegin()->first < last.offsets.to &&
+                surveyed_.partition.replicas[last.donor].segments.back() == last.offsets.to) {
+                layout[last.offsets.to];
+            }
+        }
         return layout;
     }
 
@@ -240,6 +248,11 @@ private:
         }
         rewritten_.insert(base);
         const std::string path = work_.in(old != nullptr ? old->log.name : segmentFileName(base, ".log"));
+        if (old == nullptr && pieces.empty()) {
+            work_.write(path, std::vector<std::byte>(), sentence(CORE_TEXT("core", "Create an empty segment")),
+                        sentence(CORE_TEXT("core", "The other replica's log ends at this offset.")));
+            return;
+        }
         auto [what, why] = describe(pieces);
         const RestorePiece first = pieces.empty() ? RestorePiece{request_.replica} : pieces.front();
         const bool contiguous = std::ranges::all_of(pieces, [&](const RestorePiece& each) {

@@ -4740,6 +4740,30 @@
         <translation>仅当其他控制器仍保有元数据时才启动此节点。否则请先恢复原来的 __cluster_metadata-0。</translation>
     </message>
     <message>
+        <source>Last quorum leader has no quorum-state</source>
+        <translation>quorum 最后的 leader 缺少 quorum-state</translation>
+    </message>
+    <message>
+        <source>The other voters may still know this node as their leader. If it hears that before they have elected another, it ends with an IllegalStateException.</source>
+        <translation>其他投票者可能仍把该节点当作 leader。如果它在其他投票者选出新 leader 之前得知这一点，就会因 IllegalStateException 而退出。</translation>
+    </message>
+    <message>
+        <source>Node {node} was the last leader of the metadata quorum, but has no quorum-state file.</source>
+        <translation>节点 {node} 是元数据 quorum 最后的 leader，但没有 quorum-state 文件。</translation>
+    </message>
+    <message>
+        <source>The metadata log was restored from another node, or the file was removed.</source>
+        <translation>元数据日志是从其他节点恢复的，或该文件已被删除。</translation>
+    </message>
+    <message>
+        <source>Start the other voters first, and node {node} when they have elected a leader. If it ends all the same, start it again.</source>
+        <translation>请先启动其他投票者，待其选出 leader 后再启动节点 {node}。如果它仍然退出，请再次启动。</translation>
+    </message>
+    <message>
+        <source>Node {node} can fail to start if it starts before the other voters.</source>
+        <translation>如果节点 {node} 先于其他投票者启动，可能会启动失败。</translation>
+    </message>
+    <message>
         <source>Controller is no longer a voter</source>
         <translation>控制器不再是投票者</translation>
     </message>
@@ -11022,6 +11046,14 @@
     <message>
         <source>none of these replicas belongs to %1</source>
         <translation>这些副本都不属于 %1</translation>
+    </message>
+    <message>
+        <source>Create an empty segment</source>
+        <translation>创建一个空日志段</translation>
+    </message>
+    <message>
+        <source>The other replica&apos;s log ends at this offset.</source>
+        <translation>另一个副本的日志在此偏移量结束。</translation>
     </message>
     <message>
         <source>The restored log has no such segment.</source>
@@ -20147,7 +20179,7 @@
     </message>
     <message>
         <source>An incomplete copy, or a file system repair that shortened the file.</source>
-        <translation>文件复制不完整，或文件系统修复时截短了该文件。</translation>
+        <translation>文件复制不完整，或文件系统修复时截断了该文件。</translation>
     </message>
     <message>
         <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} has no .log file.</source>

@@ -60,7 +60,7 @@ private Q_SLOTS:
         row("transaction-timeout-fences", "info transaction-timed-out", "transaction.timeout.ms");
         row("offsets-on-removed-broker", "offline described-unavailable", "Start broker 10");
         row("last-in-sync-replica-stopped", "offline described-unavailable", "--describe --topic images");
-        row("reassignment-waits-for-dead-broker", "info cluster-reassignment-open", "broker 3, which is down");
+        row("reassignment-waits-for-dead-broker", "info cluster-reassignment-open", "a broker that is down: 3");
         row("throttled-reassignment", "info cluster-reassignment-open", "throttled to 10,000 bytes per second");
         row("same-advertised-address", "degraded cluster-address-shared", "Brokers 1 and 2");
         row("advertised-port-unreachable", "degraded no-broker-alive", "advertised.listeners");

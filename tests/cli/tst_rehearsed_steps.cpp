@@ -346,11 +346,10 @@ private Q_SLOTS:
         removeSegments(replicaOf(2, "comp-0"), 440, 440);
         removeSegments(replicaOf(3, "comp-0"), 440, 9999);
         overwrite(logOf(replicaOf(1, "comp-0"), 1140), 4315, "\x10"); // in a base offset
-        QCOMPARE(bench.followAll(), "");
-        for (const int node : {1, 2, 3}) {
-            QVERIFY(test::readFile(logOf(replicaOf(node, "comp-0"), 440)) ==
-                    test::readFile(logOf(replicaOf(1, "comp-0", "healthy-base"), 440)));
-        }
+        VERIFY_SAYS(bench.screen(), "nothing shows whether they were deleted or lost");
+        QCOMPARE(bench.run("repair kafka-1 kafka-2 kafka-3 --lossless --yes").exitCode, 0);
+        QVERIFY(logBytes(replicaOf(1, "comp-0")) == healthyBytes(1, "comp-0"));
+        QVERIFY(!fs::exists(logOf(replicaOf(3, "comp-0"), 440)) && !fs::exists(logOf(replicaOf(3, "comp-0"), 720)));
     }
 
     void aCopyDoesNotCastTheDecidingVoteOnBatches()

@@ -306,6 +306,19 @@ const CheckRow kStartupRows[] = {
               .cause = CORE_TEXT("core", "The disk was replaced or formatted again."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "If that happens, restart broker {node} once.")}}},
+    {.info = {"kraft-quorum-state-missing", Depth::Glance, CORE_TEXT("core", "Last quorum leader has no quorum-state"),
+              CORE_TEXT("core", "The other voters may still know this node as their leader. If it hears that before "
+                                "they have elected another, it ends with an IllegalStateException."),
+              kNodeSection},
+     .facts = {{"node"}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Node {node} was the last leader of the metadata quorum, but has no quorum-state file.")},
+              .cause = CORE_TEXT("core", "The metadata log was restored from another node, or the file was removed."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {.how = CORE_TEXT("core", "Start the other voters first, and node {node} when they have elected a "
+                                               "leader. If it ends all the same, start it again.")},
+              .consequence = {CORE_TEXT("core",
+                                        "Node {node} can fail to start if it starts before the other voters.")}}},
     {.info = {"kraft-voter-replaced", Depth::Glance, CORE_TEXT("core", "Controller is no longer a voter"),
               CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. With another "
                                 "directory ID the controller is only an observer."),

@@ -128,6 +128,21 @@ public:
         }
     }
 
+    /// A voter that hears of itself as the leader of an epoch, and does not remember that, ends with an exception.
+    void forgottenLeadership(const StartIdentity& identity) const
+    {
+        const LogDirFacts& logDir = logDirs_[metadataDir_];
+        if (!identity.nodeId || quorum_.leader != identity.nodeId || quorum_.voters.size() < 3 ||
+            logDir.root->lock == LockState::Held) {
+            return;
+        }
+        const auto file = logDir.directory->find(std::string(kClusterMetadataDir) + '/' + kQuorumStateFile);
+        if (file && !file.value()) {
+            FindingDraft finding = draftOfLogDir("kraft-quorum-state-missing", Severity::Degraded, {}, {});
+            report(std::move(finding.fact("node", *identity.nodeId)));
+        }
+    }
+
     void registrations(const ReleaseRules& rules) const
     {
         int newest = 0;
@@ -248,6 +263,7 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
             check.reset(now);
             check.voter(identity);
             check.replacedLogDir(identity);
+            check.forgottenLeadership(identity);
             check.registrations(rules);
         }
     }

@@ -179,6 +179,17 @@ private Q_SLOTS:
         QVERIFY(Node(files).check.has("kraft-voter-replaced"));
     }
 
+    /// Without the file, the last leader ended on Kafka 3.9.2 and 4.4.0 when it started beside one other voter.
+    void lastLeaderWithoutQuorumState()
+    {
+        for (const std::string node : {"1", "2", "3"}) { // their quorum-state files name node 1
+            FileMap files = loadTree(test::fixture("drills/healthy") + "/kafka-" + node);
+            QVERIFY(!Node(files).check.has("kraft-quorum-state-missing"));
+            files.erase(kMetadata + "quorum-state");
+            QCOMPARE(Node(files).check.has("kraft-quorum-state-missing"), node == "1");
+        }
+    }
+
     void zooKeeperLogDir()
     {
         FileMap files = withZooKeeper(test::orders(true));
