@@ -54,8 +54,11 @@ endif()
 # Three nodes, with the first release that the test can run.
 foreach(release IN LISTS SEGLENS_LIVING_RELEASES)
   if(release VERSION_GREATER_EQUAL 3.9)
+    if(TARGET seglens_simulator)
+      set(simulator --simulator $<TARGET_FILE:seglens_simulator>)
+    endif()
     add_test(NAME ${SEGLENS_TEST_PREFIX}living.cluster COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/run
-      $<TARGET_FILE:seglens> --release ${release} --rounds ${SEGLENS_LIVING_ROUNDS})
+      $<TARGET_FILE:seglens> --release ${release} --rounds ${SEGLENS_LIVING_ROUNDS} ${simulator})
     math(EXPR seconds "900 + 300 * ${SEGLENS_LIVING_ROUNDS}")
     set_tests_properties(${SEGLENS_TEST_PREFIX}living.cluster PROPERTIES TIMEOUT ${seconds} RUN_SERIAL ON COST 1000
       ENVIRONMENT "KAFKA_DIST=${SEGLENS_KAFKA_DIST};LC_ALL=C.UTF-8")

@@ -281,6 +281,7 @@ void Log::truncateTo(std::int64_t offset)
     if (active.misleadsAt >= end) {
         active.misleadsAt.reset();
     }
+    active.isIndexAhead = false;
     std::erase_if(epochs, [&](const auto& entry) { return entry.second >= end; });
     for (std::int64_t* mark : {&start, &highWatermark, &flushed, &cleanedTo}) {
         *mark = std::min(*mark, end);
@@ -373,14 +374,17 @@ bool Log::follow(const Log& leader)
         if (batch->first() < end && start == end) {
             restartAt(batch->first());
         }
-        if (!batch->intact || batch->first() < end || batch->content.leaderEpoch > leader.epochs.rbegin()->first) {
+        if (!batch->intact || batch->first() < end || batch->content.leaderEpoch > leader.epochs.rbegin()->first ||
+            segments.back().isIndexAhead) {
             return false;
         }
         append(batch);
     }
     highWatermark = std::clamp(leader.highWatermark, start, end);
     advanceStart(std::min(leader.start, end));
-    return true;
+    // A leader that has lost the epoch of its last batches tells the follower to truncate them, again and again.
+    const auto theirs = epochs.empty() ? std::nullopt : endOfEpoch(leader, epochs.rbegin()->first);
+    return !theirs || theirs->epoch == epochs.rbegin()->first;
 }
 
 } // namespace sim

@@ -38,6 +38,7 @@ struct Segment {
     std::vector<BatchPtr> batches = {};
     std::vector<AbortedTransaction> aborted = {};
     std::optional<std::int64_t> misleadsAt = {}; // the first offset whose index entry makes a fetch skip or fail
+    bool isIndexAhead = false;                   // the last entry of its offset index points beyond its bytes
 
     std::size_t bytes() const;
     std::int64_t newestTime() const;
@@ -77,7 +78,7 @@ struct Log {
     void retain(std::int64_t oldestKept);
     /// One pass of the cleaner.
     void compact(std::int64_t now, std::int64_t deleteRetentionMs);
-    /// Truncates by leader epoch and fetches the rest. False if it is stuck at a batch that it can't append.
+    /// Truncates by leader epoch and fetches the rest. False if it can't catch up.
     bool follow(const Log& leader);
 };
 

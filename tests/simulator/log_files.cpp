@@ -197,6 +197,10 @@ public:
                 log_.segments.resize(i + 1);
             }
         }
+        if (!log_.segments.empty() && log_.segments.back().isIndexAhead) { // the broker finds no batch from there on
+            log_.segments.back().batches.clear();
+            log_.segments.back().misleadsAt = log_.segments.back().base;
+        }
         if (log_.segments.empty() || endOf(log_.segments.back()) < log_.start) {
             log_.restartAt(log_.start);
         }
@@ -258,6 +262,10 @@ private:
         } else {
             segment.misleadsAt =
                 firstMisleadingEntry(index->second.bytes, segment, path == pathsOf(files_, dir_, ".log").back());
+            const ByteVector& entries = index->second.bytes;
+            segment.isIndexAhead =
+                entries.size() >= 8 && Reader{entries, entries.size() / 8 * 8 - 4}.take<std::int32_t>() >=
+                                           std::max<std::int64_t>(1, std::ssize(files_.at(path).bytes));
         }
     }
 
@@ -270,6 +278,7 @@ private:
         segment.batches.erase(bad, segment.batches.end());
         segment.aborted.clear();
         segment.misleadsAt.reset();
+        segment.isIndexAhead = false;
         for (const BatchPtr& batch : segment.batches) {
             if (batch->last() < segment.base ||
                 batch->last() - segment.base > std::numeric_limits<std::int32_t>::max()) {

@@ -4,7 +4,6 @@ import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Holds every replica of a partition in a running cluster against the ledger. */
 record Audit(Cluster cluster, TopicPartition partition) {
@@ -13,6 +12,9 @@ record Audit(Cluster cluster, TopicPartition partition) {
     /** `lost` are the offsets that no replica had any more. */
     void verify(Ledger ledger, Set<Long> lost) throws Exception {
         boolean whole = lost.isEmpty();
+        boolean compacted = partition.equals(History.PROFILES);
+        Map<String, Ledger.Entry> latest = new HashMap<>();
+        ledger.of(partition).stream().filter(each -> !each.aborted()).forEach(each -> latest.put(each.key(), each));
         cluster.waitInSync(List.of(partition));
         long end = append();
         for (int node : Cluster.NODES) {
@@ -30,8 +32,8 @@ record Audit(Cluster cluster, TopicPartition partition) {
                 if (whole && entry.aborted()) {
                     continue;
                 }
-                if (!read.remove(entry.offset(), Ledger.value(entry.number())) && !entry.aborted()
-                        && !lost.contains(entry.offset())) {
+                if (!read.remove(entry.offset(), entry.value()) && !entry.aborted() && !lost.contains(entry.offset())
+                        && (!compacted || latest.get(entry.key()).equals(entry))) {
                     missing.add(entry.offset());
                 }
             }
@@ -39,7 +41,8 @@ record Audit(Cluster cluster, TopicPartition partition) {
                 Support.ranges(missing));
             Support.require(read.isEmpty(), "%s on node %d serves wrong or aborted records at %s", partition, node,
                 Support.ranges(read.keySet()));
-            Support.require(content(node).equals(content(1)), "%s differs between nodes 1 and %d", partition, node);
+            Support.require(compacted || content(node).equals(content(1)), "%s differs between nodes 1 and %d", partition,
+                node);
         }
     }
 
@@ -59,17 +62,11 @@ record Audit(Cluster cluster, TopicPartition partition) {
         return batches(node).stream().map(Batch::bytes).toList();
     }
 
-    /** The leader sends a consumer to the replica in its rack, but answers by itself while that one is not in sync. */
     private Map<Long, String> read(int node, long end, boolean committed) throws InterruptedException {
-        Map<String, Object> settings = cluster.clientSettings();
-        settings.putAll(Map.of("client.rack", "rack-" + node, "fetch.max.wait.ms", 50, "auto.offset.reset", "none",
-            "isolation.level", committed ? "read_committed" : "read_uncommitted"));
         Map<Long, String> read = new TreeMap<>();
         Support.waitFor("node " + node + " to serve " + partition, () -> {
             read.clear();
-            try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-                consumer.assign(List.of(partition));
-                consumer.seekToBeginning(List.of(partition));
+            try (var consumer = cluster.consumer(partition, node, committed)) {
                 for (int idle = 0; !read.containsKey(end) && idle < 100; ) {
                     var records = consumer.poll(Duration.ofMillis(100));
                     idle = records.isEmpty() ? idle + 1 : 0;

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 record Batch(Path segment, int position, long first, long last, ByteBuffer bytes) {
     static final int HEADER_BYTES = 61;
     private static final int LENGTH_AT = 8;
+    private static final int ATTRIBUTES_AT = 21;
     private static final int LAST_OFFSET_DELTA_AT = 23;
 
     /** All batches of a replica, which must consist of nothing else. */
@@ -34,6 +35,10 @@ record Batch(Path segment, int position, long first, long last, ByteBuffer bytes
 
     int size() {
         return bytes.limit();
+    }
+
+    boolean isMarker() {
+        return (bytes.getShort(ATTRIBUTES_AT) & 0x20) != 0;
     }
 
     /** Whether the file still has these bytes in this place. */

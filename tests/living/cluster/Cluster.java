@@ -6,7 +6,9 @@ import java.util.concurrent.*;
 import java.util.stream.*;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.*;
+import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Three combined KRaft nodes on 127.0.0.1. Node N has the log dir HOME/case/kafka-N and writes HOME/server-N.log. */
 final class Cluster implements AutoCloseable {
@@ -86,6 +88,22 @@ final class Cluster implements AutoCloseable {
 
     /** Returns when all of them serve clients. */
     void start(List<Integer> nodes) throws Exception {
+        launch(nodes);
+        for (int node : nodes) {
+            Support.waitFor("the start of node " + node, () -> {
+                processes.forEach((n, each) -> Support.require(each.isAlive(), "node %d has ended: see %s", n, output(n)));
+                return new String(Files.readAllBytes(output(node))).contains("Kafka Server started");
+            });
+        }
+    }
+
+    /** Starts all nodes, and returns when these have ended. */
+    void startInVain(Set<Integer> failing) throws Exception {
+        launch(NODES);
+        Support.waitFor("the end of nodes " + failing, () -> failing.stream().noneMatch(n -> processes.get(n).isAlive()));
+    }
+
+    private void launch(List<Integer> nodes) throws IOException {
         for (int node : nodes) {
             List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-Xmn96m", "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xlog:disable", "-Dlevel=INFO",
@@ -101,12 +119,6 @@ final class Cluster implements AutoCloseable {
             command.addAll(List.of("-cp", kafka.libs + "/*", "kafka.Kafka", settings(node).toString()));
             processes.put(node, new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true)
                 .redirectOutput(output(node).toFile()).start());
-        }
-        for (int node : nodes) {
-            Support.waitFor("the start of node " + node, () -> {
-                processes.forEach((n, each) -> Support.require(each.isAlive(), "node %d has ended: see %s", n, output(n)));
-                return new String(Files.readAllBytes(output(node))).contains("Kafka Server started");
-            });
         }
     }
 
@@ -153,6 +165,17 @@ final class Cluster implements AutoCloseable {
         String servers = NODES.stream().map(this::broker).collect(Collectors.joining(","));
         return new HashMap<>(Map.of("bootstrap.servers", servers, "reconnect.backoff.max.ms", 200,
             "retry.backoff.max.ms", 200, "enable.metrics.push", false));
+    }
+
+    /** At the log start. The leader sends it to `node`, but answers by itself while that one is not in sync. */
+    Consumer<String, String> consumer(TopicPartition partition, int node, boolean committed) {
+        Map<String, Object> settings = clientSettings();
+        settings.putAll(Map.of("client.rack", "rack-" + node, "fetch.max.wait.ms", 50, "auto.offset.reset", "none",
+            "isolation.level", committed ? "read_committed" : "read_uncommitted"));
+        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        consumer.assign(List.of(partition));
+        consumer.seekToBeginning(List.of(partition));
+        return consumer;
     }
 
     Admin admin() {

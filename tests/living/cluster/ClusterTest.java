@@ -5,17 +5,17 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A healthy cluster must raise no alarm. Then each round damages a copy of its files, follows the steps of `check`,
  * starts the nodes, and requires every replica to serve each acknowledged record that had survived anywhere. Even
- * seeds follow the steps of merged results, multiples of 3 damage all replicas, and multiples of 7 replace a disk. At
- * last, a new cluster adopts the partitions.
+ * seeds follow the steps of merged results, multiples of 3 damage all replicas, and multiples of 7 replace a disk. Each
+ * start is compared with the one of `simulator`, unless that is null. At last, a new cluster adopts the partitions.
  */
-record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
-    private static final List<TopicPartition> DAMAGED = List.of(History.ORDERS, History.PAYMENTS);
+record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home) {
+    private static final List<TopicPartition> DAMAGED = List.of(History.ORDERS, History.PAYMENTS, History.PROFILES);
     private static final List<String> INTERNAL = List.of("__cluster_metadata-0", "__consumer_offsets-0",
         "__consumer_offsets-1", "__transaction_state-0", "__transaction_state-1");
 
     public static void main(String[] arguments) throws Exception {
         Map<String, String> options = new HashMap<>(Map.of("--release", "", "--seed", "1", "--rounds", "1", "--home", "",
-            "--adopt", "yes"));
+            "--adopt", "yes", "--simulator", "", "--steps", "yes"));
         for (int i = 3; i < arguments.length; i += 2) {
             Support.require(i + 1 < arguments.length && options.replace(arguments[i], arguments[i + 1]) != null,
                 "wrong option %s", arguments[i]);
@@ -29,13 +29,17 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
         // Writing the class archive costs about as much as it saves in one round.
         Path archive = temporary && rounds <= 1 ? null : home.resolve("classes.jsa");
         ClusterTest test = new ClusterTest(new Cluster.Kafka(libs, Path.of(arguments[1]), archive),
-            Path.of(arguments[2]).toAbsolutePath(), home);
+            Path.of(arguments[2]).toAbsolutePath(),
+            options.get("--simulator").isEmpty() ? null : Path.of(options.get("--simulator")), home);
+        boolean repairs = options.get("--steps").equals("yes");
+        Support.require(repairs || test.simulator != null, "--steps no needs --simulator");
 
         boolean passed = Files.exists(home.resolve("ledger")) || test.attempt("healthy", test::liveHealthily);
         List<Integer> failed = new ArrayList<>();
         for (int seed = firstSeed; passed && seed < firstSeed + rounds; seed++) {
             int each = seed;
-            if (!test.attempt("seed-" + seed, cluster -> test.damageAndRepair(cluster, each))) {
+            Trial round = repairs ? cluster -> test.damageAndRepair(cluster, each) : cluster -> test.damageAndStart(cluster, each);
+            if (!test.attempt("seed-" + seed, round)) {
                 failed.add(seed);
             }
         }
@@ -73,7 +77,7 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
     private void liveHealthily(Cluster cluster) throws Exception {
         Operator operator = new Operator(seglens, cluster.files());
         History history = new History(cluster);
-        history.live(operator);
+        history.live(operator, home.resolve("backup"));
         cluster.copyAsIfKilled(home.resolve("killed"));
         cluster.stop();
         Support.copy(cluster.files(), home.resolve("stopped"));
@@ -81,21 +85,54 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
         history.ledger.save(home.resolve("ledger"));
     }
 
-    private void damageAndRepair(Cluster cluster, int seed) throws Exception {
+    /** Gives the cluster a copy of the healthy files. */
+    private Random begin(Cluster cluster, int seed) throws Exception {
         // Small seeds would give Random nearly the same first number.
         Random random = new Random(new SplittableRandom(seed).nextLong());
         String state = random.nextBoolean() ? "killed" : "stopped";
         Support.say("the nodes were %s", state);
         Support.copy(home.resolve(state), cluster.files());
+        return random;
+    }
+
+    /** Without the steps, where the replicas differ most, only the simulator says what to expect. */
+    private void damageAndStart(Cluster cluster, int seed) throws Exception {
+        damageFiles(cluster, begin(cluster, seed), 1);
+        Prediction prediction = Prediction.of(simulator, cluster);
+        if (!prediction.failingNodes().isEmpty()) {
+            cluster.startInVain(prediction.failingNodes());
+            Support.say("nodes %s do not start, as simulated", prediction.failingNodes());
+            return;
+        }
+        cluster.start(Cluster.NODES);
+        compare(prediction);
+    }
+
+    private static void compare(Prediction prediction) throws Exception {
+        for (TopicPartition partition : DAMAGED) {
+            prediction.verify(partition);
+        }
+        Support.say("the start is as simulated");
+    }
+
+    private void damageAndRepair(Cluster cluster, int seed) throws Exception {
+        Random random = begin(cluster, seed);
         Operator operator = new Operator(seglens, cluster.files());
         Map<TopicPartition, Set<Long>> lost = seed % 7 == 0 ? replaceDisk(cluster, operator, random)
             : damageFiles(cluster, random, seed % 3 == 0 ? 3 : 1); // otherwise, few rounds would lose records
+        if (seed % 7 != 0) { // one replica stays intact, because the ledger does not say what a loss of these would cost
+            damage(random).apply(cluster.files(), INTERNAL.get(random.nextInt(INTERNAL.size())), 1, 2);
+        }
         Support.copy(cluster.files(), cluster.home.resolve("damaged"));
         operator.followSteps(seed % 2 == 0);
-        List<Integer> toRestart = operator.nodesToRestart();
+        List<Integer> toRestart = operator.nodesWith("kraft-log-dir-replaced");
+        Prediction prediction = simulator == null ? null : Prediction.of(simulator, cluster);
 
         List<Integer> order = new ArrayList<>(Cluster.NODES);
         Collections.shuffle(order, random);
+        for (int node : operator.nodesWith("kraft-quorum-state-missing")) {
+            Collections.swap(order, order.indexOf(node), 2);
+        }
         Support.say("starting nodes %s, then node %d", order.subList(0, 2), order.get(2));
         cluster.start(order.subList(0, 2)); // one alone has no quorum
         cluster.start(order.subList(2, 3));
@@ -104,6 +141,9 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
             cluster.stop(List.of(node));
             cluster.start(List.of(node));
         }
+        if (prediction != null) {
+            compare(prediction);
+        }
         audit(cluster, lost);
     }
 
@@ -111,14 +151,16 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path home) {
     private Map<TopicPartition, Set<Long>> damageFiles(Cluster cluster, Random random, int leastReplicas) throws Exception {
         Map<TopicPartition, Set<Long>> lost = new HashMap<>();
         for (TopicPartition partition : DAMAGED) {
-            lost.put(partition, new Damage(random).apply(cluster.files(), partition.toString(), leastReplicas, 3));
+            lost.put(partition, damage(random).apply(cluster.files(), partition.toString(), leastReplicas, 3));
             if (!lost.get(partition).isEmpty()) {
                 Support.say("no replica of %s has the offsets %s", partition, Support.ranges(lost.get(partition)));
             }
         }
-        // One replica stays intact, because the ledger does not say what a loss of these would cost.
-        new Damage(random).apply(cluster.files(), INTERNAL.get(random.nextInt(INTERNAL.size())), 1, 2);
         return lost;
+    }
+
+    private Damage damage(Random random) {
+        return new Damage(random, home.resolve("backup"));
     }
 
     private Map<TopicPartition, Set<Long>> replaceDisk(Cluster cluster, Operator operator, Random random) throws Exception {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class History {
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     static final TopicPartition PAYMENTS = new TopicPartition("payments", 0); // transactional
-    private static final TopicPartition PROFILES = new TopicPartition("profiles", 0); // transactional and compacted
+    static final TopicPartition PROFILES = new TopicPartition("profiles", 0); // transactional and compacted
     private static final TopicPartition MOVED = new TopicPartition("moved", 0);
     private static final List<TopicPartition> ALL = List.of(ORDERS, PAYMENTS, PROFILES, MOVED);
     private static final int RECORDS_PER_BATCH = 25;
@@ -33,7 +33,8 @@ final class History {
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    void live(Operator operator) throws Exception {
+    /** Leaves a copy of all files from halfway through in `backup`. */
+    void live(Operator operator, Path backup) throws Exception {
         cluster.format();
         cluster.start(Cluster.NODES);
         create(ORDERS, List.of(3, 1, 2), Map.of());
@@ -49,6 +50,7 @@ final class History {
         cluster.start(List.of(3));
         cluster.waitInSync(ALL);
         operator.requireHealthy("recovered");
+        cluster.copyAsIfKilled(backup);
 
         cluster.reassign(ORDERS, List.of(2, 3, 1));
         cluster.reassign(PAYMENTS, List.of(3, 1, 2));
@@ -111,7 +113,7 @@ final class History {
             Map<Integer, Future<RecordMetadata>> sent = new TreeMap<>();
             for (; sent.size() < RECORDS_PER_BATCH; nextNumber++) {
                 sent.put(nextNumber, producer.send(new ProducerRecord<>(to.topic(), to.partition(),
-                    "key-" + nextNumber % 200, Ledger.value(nextNumber))));
+                    Ledger.key(nextNumber), Ledger.value(to, nextNumber))));
             }
             producer.flush();
             for (var each : sent.entrySet()) {

@@ -3,14 +3,29 @@ import java.nio.file.*;
 import java.util.*;
 import org.apache.kafka.common.TopicPartition;
 
-/** The records that the cluster acknowledged. A record's value follows from its number. */
+/** The records that the cluster acknowledged. A record's key and value follow from its number. */
 final class Ledger {
-    record Entry(TopicPartition partition, long offset, int number, boolean aborted) {}
+    record Entry(TopicPartition partition, long offset, int number, boolean aborted) {
+        String key() {
+            return Ledger.key(number);
+        }
+
+        String value() {
+            return Ledger.value(partition, number);
+        }
+    }
 
     final List<Entry> entries = new ArrayList<>();
 
-    /** Random letters, so that segments fill up with every codec. */
-    static String value(int number) {
+    static String key(int number) {
+        return "key-" + number % 200;
+    }
+
+    /** Random letters, so that segments fill up with every codec, or a tombstone. */
+    static String value(TopicPartition partition, int number) {
+        if (partition.equals(History.PROFILES) && number % 23 == 0) {
+            return null;
+        }
         StringBuilder value = new StringBuilder(number + " ");
         new Random(number).ints(1000, '0', 'z').forEach(letter -> value.append((char) letter));
         return value.toString();

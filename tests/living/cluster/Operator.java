@@ -31,11 +31,11 @@ record Operator(Path seglens, Path files) {
         }
     }
 
-    /** Those that need a second start, by the last check. */
-    List<Integer> nodesToRestart() throws Exception {
+    /** Those of which a check reports this finding. */
+    List<Integer> nodesWith(String id) throws Exception {
         List<Integer> nodes = new ArrayList<>();
         for (JsonNode finding : check().get("findings")) {
-            if (finding.get("id").asText().equals("kraft-log-dir-replaced")) {
+            if (finding.get("id").asText().equals(id)) {
                 nodes.add(Integer.parseInt(finding.get("file").asText().replaceAll("\\D", ""))); // kafka-1/meta.properties
             }
         }

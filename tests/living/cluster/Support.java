@@ -4,8 +4,8 @@ import java.util.*;
 import java.util.concurrent.*;
 
 final class Support {
-    /** Only a failing run waits this long. */
-    static final int PATIENCE_SECONDS = 180;
+    /** Only a failing run waits this long. JAVA_TOOL_OPTIONS=-Dpatience=60 shortens it. */
+    static final int PATIENCE_SECONDS = Integer.getInteger("patience", 180);
     private static final long BEGAN = System.nanoTime();
 
     static void say(String format, Object... arguments) {
