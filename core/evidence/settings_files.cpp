@@ -9,6 +9,7 @@
 #include "core/format/file_name.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
+#include "core/io/read_failures.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
