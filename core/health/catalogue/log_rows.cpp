@@ -333,8 +333,13 @@ const CheckRow kLogRows[] = {
                                         "ones intact. If there is none, truncate the segment after its last valid "
                                         "batch."),
                       CORE_TEXT("core", "Any records in the unreadable bytes.")}},
-     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup}},
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  kLogStopsStartup,
+                  {.variant = "gap-follows", .fix = kDamageSalvage}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),

@@ -328,6 +328,9 @@ void LogDamageCheck::reportGarbage(RangeFault& fault)
     if (walkedByClean) {
         finding.variant("stops-startup");
     }
+    if (losesWithNext(fault)) {
+        finding.variant("gap-follows");
+    }
     context_.report(std::move(finding));
 }
 
