@@ -15,6 +15,13 @@ bool isIn(const GroupMember& member, ChangeRecord::State state)
     return member.journal && member.journal.value().state == state;
 }
 
+/// Such as a fetched copy that was repaired with the others, and deleted since. It must not keep them from being
+/// undone.
+bool isGone(const Journal& journal)
+{
+    return journal.state == ChangeRecord::State::Done && !stampOf(journal.rootPath).exists;
+}
+
 GroupStates statesOf(const std::vector<GroupMember>& members)
 {
     GroupStates states;
@@ -39,7 +46,7 @@ void GroupStates::add(const Journal& journal)
     group.started = group.started || journal.state == State::Started;
     group.preparing = group.preparing || (journal.state == State::Started && journal.step < 0);
     group.goingBack = group.goingBack || journal.state == State::Undoing || journal.state == State::Undone;
-    group.inEffect = group.inEffect || journal.state != State::Undone;
+    group.inEffect = group.inEffect || (journal.state != State::Undone && !isGone(journal));
 }
 
 void GroupStates::apply(const std::string& group, ChangeRecord& record) const
@@ -90,6 +97,12 @@ std::vector<GroupMember> membersOf(const std::string& journalPath)
     const auto isUnreadable = [](const GroupMember& member) { return !member.journal; };
     if (std::ssize(members) - std::ranges::count_if(members, isUnreadable) == named.groupSize) {
         std::erase_if(members, isUnreadable);
+    }
+    if (std::ranges::none_of(members,
+                             [](const GroupMember& each) { return isIn(each, ChangeRecord::State::Started); })) {
+        std::erase_if(members, [&](const GroupMember& each) {
+            return each.path != journalPath && each.journal && isGone(each.journal.value());
+        });
     }
     return members;
 }

@@ -320,9 +320,10 @@ private:
             }
             std::vector<Step> steps = std::move(incident.steps);
             // The host planned such a repair together with those that the comparison has replaced.
+            const bool rewritten = rewritten_.contains({finding.input, lastName(finding.partition())});
             const bool outdated = restored.contains(finding.input) && isProblem(finding) &&
-                                  (steps.empty() || std::ranges::any_of(steps, [](const Step& step) {
-                                       return step.kind == StepSpec::Repair && !step.loses.empty();
+                                  (steps.empty() || std::ranges::any_of(steps, [rewritten](const Step& step) {
+                                       return step.kind == StepSpec::Repair && (rewritten || !step.loses.empty());
                                    }));
             if (steps.empty() && !finding.repair.how.empty()) {
                 steps = {{finding.repair.how}};
@@ -579,10 +580,10 @@ private:
         }
         const Offset cleanedTo = std::ranges::max_element(partition.replicas, {}, &ReplicaState::cleanedTo)->cleanedTo;
         for (ReplicaState& replica : partition.replicas) { // a follower copies the gaps of its leader
-            replica.cleanedTo = cleanedTo;
             const Offset first = replica.segments.empty() ? replica.start : replica.segments.front();
+            const Offset own = std::exchange(replica.cleanedTo, cleanedTo); // below it, only an index shows a hole
             std::erase_if(replica.holes, [&](const ReplicaHole& hole) {
-                return hole.bytes == 0 && hole.offsets.from >= first && hole.offsets.from < cleanedTo;
+                return hole.bytes == 0 && hole.offsets.from >= std::max(first, own) && hole.offsets.from < cleanedTo;
             });
         }
         for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
@@ -783,6 +784,11 @@ private:
             for (HostProcedure& steps :
                  restores ? restoresOf(partition, finding, std::span(findings).first(compared), places_, restores_)
                           : std::vector<HostProcedure>{adviceFor(finding, places_[finding.logDir])}) {
+                for (const Step& step : steps) {
+                    if (restores && step.kind == StepSpec::Stop) {
+                        rewritten_.emplace(step.brokers.front(), partition.name);
+                    }
+                }
                 advise(cause, std::move(steps));
             }
         }
@@ -808,8 +814,9 @@ private:
     std::map<std::string, HostedCluster> clusters_;
     std::map<std::pair<std::string, std::int64_t>, std::size_t> nodes_; // the first host of each
     std::vector<HostLogDir> places_;
-    std::vector<HostedLogDir> logDirs_; // by place
-    std::set<std::size_t> stopped_;     // hosts, by some step
+    std::vector<HostedLogDir> logDirs_;                       // by place
+    std::set<std::size_t> stopped_;                           // hosts, by some step
+    std::set<std::pair<std::size_t, std::string>> rewritten_; // host and partition, by a restore
     std::size_t procedures_ = 0;
     std::size_t restores_ = 0;
     bool waits_ = false; // a host has a problem whose steps decide what is still to be restored

@@ -103,7 +103,8 @@ std::vector<ReplicaHole> readHoles(std::span<const JsonNode> numbers)
             std::max(offsetOf(numbers[0]).value_or(Offset{}), holes.empty() ? Offset{} : holes.back().offsets.to);
         holes.push_back({{from, std::max(from, offsetOf(numbers[1]).value_or(from))},
                          static_cast<std::uint64_t>(naturalOf(numbers[2]).value_or(0)),
-                         naturalOf(numbers[3]) == 1});
+                         naturalOf(numbers[3]) == 1,
+                         naturalOf(numbers[3]) == 2});
     }
     return holes;
 }

@@ -5,6 +5,7 @@
 
 #include "core/advice/case_commands.h"
 #include "core/advice/loss_text.h"
+#include "core/base/hash.h"
 #include "core/base/shell_word.h"
 #include "core/health/replicas/replica_findings.h"
 
@@ -44,6 +45,11 @@ HostProcedure confirmationOf(const Finding& cause, const HostLogDir& place)
     return steps;
 }
 
+bool isDamaged(const ReplicaState& replica)
+{
+    return !replica.holes.empty() || replica.lostItsEnd();
+}
+
 /// What one replica fetches, and the repair that its host then runs.
 class HostRestore {
 public:
@@ -72,10 +78,8 @@ public:
         command += shellPath(state_.absent ? logDirOf(place_) : joinPath(logDirOf(place_), dir));
         const std::vector<std::size_t> sources = sourcesToFetch();
         for (const std::size_t source : sources) {
-            std::string folder =
-                fmt::format("from-{}-{}", rawName(places_[partition_.replicas[source].place].name), number);
-            std::ranges::replace(folder, '/', '-');
-            steps.push_back(fetchStep(source, folder));
+            const std::string folder = folderFor(source, number);
+            steps.push_back(fetchForRestore(source, folder));
             command.append(" --replica ").append(shellPath(joinPath(folder, dir)));
         }
         if (needs_.otherTopic && partition_.assignment) {
@@ -106,7 +110,95 @@ public:
         return steps;
     }
 
+    /// The fetches of all other replicas with their root files, then a check that compares them and rehearses.
+    std::vector<Step> stepsOfJointCheck(std::size_t number) const
+    {
+        std::vector<Step> steps;
+        const std::string dir = rawName(partition_.name);
+        std::string command = "seglens check " + shellPath(joinPath(logDirOf(place_), dir));
+        for (std::size_t i = 0; i < partition_.replicas.size(); ++i) {
+            const ReplicaState& source = partition_.replicas[i];
+            if (i == target_ || source.absent) {
+                continue;
+            }
+            // An earlier step may delete the clean shutdown file. Without it, the copy only seems less electable.
+            std::vector<std::string> paths{dir};
+            for (const auto& [file, exists] :
+                 {std::pair(kMetaPropertiesFile, source.node.has_value()),
+                  std::pair("*-offset-checkpoint",
+                            source.highWatermark || partition_.checkpoints.contains(source.place))}) {
+                if (exists) {
+                    paths.emplace_back(file);
+                }
+            }
+            // The repair changes the copies too, and its undo must not take a later copy for this one.
+            const std::string folder = fmt::format("{}-{:04x}", folderFor(i, number), stateHash() & 0xffff);
+            steps.push_back(fetchStep(i, paths, folder, true));
+            command.append(" ").append(shellPath(joinPath(folder, dir)));
+        }
+        const Text text = sentence(CORE_TEXT("core", "The results do not show which repair of %1 is safe. Check it "
+                                                     "together with these copies, and follow the steps that you get."),
+                                   {arg::name(partition_.name)});
+        steps.push_back({onHost(place_.name, text), command, {}, StepSpec::Hold});
+        for (Step& step : steps) {
+            step.partition = partition_.name;
+            step.brokers = {place_.host};
+        }
+        return steps;
+    }
+
+    /// What the restore can do depends on the bytes of the other replicas.
+    bool needsJointCheck() const
+    {
+        const auto holdsBatches = [](const ReplicaState& each) {
+            return each.tail.survivesRecovery() || std::ranges::any_of(each.holes, &ReplicaHole::survivesRecovery);
+        };
+        std::size_t whole = 0;
+        for (std::size_t i = 0; i < partition_.replicas.size(); ++i) {
+            const ReplicaState& other = partition_.replicas[i];
+            const bool reaches = intactUntil(other, other.start) >= partition_.comparison.end &&
+                                 !partition_.comparison.needs[i].otherTopic;
+            whole += i != target_ && other.holes.empty() && other.tail.bytes == 0 && reaches ? 1U : 0U;
+        }
+        const std::vector<std::size_t> sources = sourcesToFetch();
+        const auto anySource = [&](const auto& test) {
+            return std::ranges::any_of(sources, [&](std::size_t i) { return test(partition_.replicas[i]); });
+        };
+        // A replica that stopped before the others were compacted may have keys that they have deleted.
+        const auto mayKeepKeys = [this](const ReplicaState& each) { return each.end < state_.cleanedTo; };
+        const auto lacksId = [](const ReplicaState& each) { return !each.absent && each.topicId.empty(); };
+        const bool compacted =
+            state_.cleanedTo > Offset{} &&
+            (whole == 0 || anySource(mayKeepKeys) || (whole == 1 && state_.end > state_.start && mayKeepKeys(state_)));
+        const bool idsMissing =
+            (anySource(lacksId) || lacksId(state_)) && !std::ranges::all_of(partition_.replicas, lacksId);
+        const bool misplaced = std::ranges::any_of(partition_.replicas, holdsBatches) && whole < 2 &&
+                               (whole == 0 || anySource(isDamaged) || sources.size() < 2);
+        const bool markersAtEnd = !partition_.markers.empty() && state_.lostItsEnd();
+        return !partition_.isMetadataLog() && (compacted || idsMissing || misplaced || markersAtEnd);
+    }
+
 private:
+    std::string folderFor(std::size_t source, std::size_t number) const
+    {
+        std::string folder =
+            fmt::format("from-{}-{}", rawName(places_[partition_.replicas[source].place].name), number);
+        std::ranges::replace(folder, '/', '-');
+        return folder;
+    }
+
+    std::uint64_t stateHash() const
+    {
+        std::uint64_t hash = 0;
+        for (const ReplicaState& each : partition_.replicas) {
+            hash = hashOf(hash + each.tail.bytes, static_cast<std::uint64_t>(each.end.value));
+            for (const ReplicaHole& hole : each.holes) {
+                hash = hashOf(hash + hole.bytes, static_cast<std::uint64_t>(hole.offsets.to.value));
+            }
+        }
+        return hash;
+    }
+
     bool mayLackMarkers() const
     {
         return !needs_.lost.empty() && std::ranges::any_of(partition_.replicas, &ReplicaState::transactional);
@@ -169,40 +261,47 @@ private:
         return bases.size() > kMostFetchedSegments ? std::set<Offset>() : bases;
     }
 
-    /// Into a new folder, because the segments of an earlier copy could mix with these.
-    Step fetchStep(std::size_t replica, const std::string& folder) const
+    Step fetchForRestore(std::size_t replica, const std::string& folder) const
     {
         const ReplicaState& source = partition_.replicas[replica];
-        const HostLogDir& from = places_[source.place];
         const std::string dir = rawName(partition_.name);
-        std::string words;
-        const auto add = [&](const std::string& path) {
-            words += shellWord(fmt::format("{}:{}", rawName(from.name), joinPath(logDirOf(from), path))) + ' ';
-        };
-        const std::set<Offset> segments = segmentsOf(source);
-        for (const Offset base : segments) {
-            add(joinPath(dir, segmentFileName(base, ".log")));
+        std::vector<std::string> paths;
+        for (const Offset base : segmentsOf(source)) {
+            paths.push_back(joinPath(dir, segmentFileName(base, ".log")));
         }
+        const bool whole = paths.empty();
         for (const auto& [file, exists] : {std::pair(kLeaderEpochFile, !source.epochs.empty()),
                                            std::pair(kPartitionMetadataFile, !source.topicId.empty())}) {
-            if (exists && !segments.empty()) {
-                add(joinPath(dir, file));
+            if (exists && !whole) {
+                paths.push_back(joinPath(dir, file));
             }
         }
-        if (segments.empty()) {
-            add(dir);
+        if (whole) {
+            paths.push_back(dir);
             for (auto [each, end] = partition_.checkpoints.equal_range(source.place); each != end; ++each) {
-                add(each->second);
+                paths.emplace_back(each->second);
             }
+        }
+        return fetchStep(replica, paths, folder, whole);
+    }
+
+    /// Into a new folder, because the segments of an earlier copy could mix with these. Unless `whole`, the paths are
+    /// files of the partition.
+    Step fetchStep(std::size_t replica, std::span<const std::string> paths, const std::string& folder, bool whole) const
+    {
+        const HostLogDir& from = places_[partition_.replicas[replica].place];
+        std::string words;
+        for (const std::string& path : paths) {
+            words += shellWord(fmt::format("{}:{}", rawName(from.name), joinPath(logDirOf(from), path))) + ' ';
         }
         const Text text = sentence(CORE_TEXT("core", "Fetch %1 from %2 into a new folder outside the log dir."),
                                    {arg::name(partition_.name), arg::name(from.name)});
-        return {onHost(place_.name, text),
-                fmt::format(fmt::runtime(segments.empty() ? "mkdir {0} && scp -pr -- {1}{0}"
-                                                          : "mkdir {0} {2} && scp -p -- {1}{2}"),
-                            shellPath(folder), words, shellPath(joinPath(folder, dir))),
-                {},
-                StepSpec::Fetch};
+        return {
+            onHost(place_.name, text),
+            fmt::format(fmt::runtime(whole ? "mkdir {0} && scp -pr -- {1}{0}" : "mkdir {0} {2} && scp -p -- {1}{2}"),
+                        shellPath(folder), words, shellPath(joinPath(folder, rawName(partition_.name)))),
+            {},
+            StepSpec::Fetch};
     }
 
     Text lossOfRepair() const
@@ -253,7 +352,10 @@ std::vector<Step> orderedSteps(std::vector<HostProcedure> procedures, std::span<
         procedures[i] = std::move(marked);
     }
     // A repair that gives up data would also remove what a lossless one can save.
-    std::ranges::stable_sort(repairs, {}, [](const Step& step) { return !step.loses.empty(); });
+    // Each host has rehearsed its repairs of single findings after its general one.
+    std::ranges::stable_sort(repairs, {}, [](const Step& step) {
+        return std::pair(!step.loses.empty(), step.command.find(" --finding ") != std::string::npos);
+    });
     std::vector<Step> steps = orderSteps(procedures, std::move(repairs), hosts, {});
     for (Step& step : steps) {
         std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
@@ -314,7 +416,9 @@ std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Fi
                       .partition = partition.name}}};
         }
         const ReplicaState& replica = partition.replicas[i];
-        if (replica.segments.empty() && replica.end == Offset{} && partition.comparison.needs[i].fills.empty()) {
+        const bool hasRemains = !replica.holes.empty() || replica.tail.bytes > 0 || replica.highWatermark > replica.end;
+        if (((replica.segments.empty() && replica.end == Offset{}) || !hasRemains) &&
+            !partition.comparison.needs[i].dropsTail && partition.comparison.needs[i].fills.empty()) {
             all.push_back({{.text = sentence(kNoOtherReplica), .partition = partition.name}});
             continue;
         }
@@ -322,11 +426,18 @@ std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Fi
         const auto own = std::ranges::find_if(findings, [&replica](const Finding& each) {
             return each.logDir == replica.place && each.repair.verb == RepairVerb::Restore && each.stepsFrom != nullptr;
         });
+        const bool joint = restore.needsJointCheck();
+        if (joint && replica.absent && std::ranges::any_of(partition.replicas, isDamaged)) {
+            continue; // the next merge finds a repaired donor
+        }
         HostProcedure& steps = all.emplace_back(confirmationOf(cause, places[cause.logDir]));
         constexpr StepList kRestore{kStopStep, kRepairStep, kCheckStep};
         for (const StepSpec& spec : own == findings.end() ? kRestore : own->stepsFrom->steps) {
             if (spec.kind == StepSpec::Repair) {
-                std::ranges::move(restore.steps(++restores), std::back_inserter(steps));
+                ++restores;
+                std::ranges::move(joint && !replica.absent ? restore.stepsOfJointCheck(restores)
+                                                           : restore.steps(restores),
+                                  std::back_inserter(steps));
             } else {
                 addFromRow(steps, spec, own == findings.end() ? cause : *own, place);
             }

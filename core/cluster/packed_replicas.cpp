@@ -22,7 +22,7 @@ void eachField(Value& value, Field& field)
         all(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
             value.uncleanElection, value.minIsr);
     } else if constexpr (std::is_same_v<Type, ReplicaHole>) {
-        all(value.offsets.from, value.offsets.to, value.bytes, value.holdsBatches);
+        all(value.offsets.from, value.offsets.to, value.bytes, value.holdsBatches, value.foreign);
     } else if constexpr (std::is_same_v<Type, EpochEntry>) {
         all(value.epoch, value.startOffset);
     } else {

@@ -50,11 +50,14 @@ void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::
     json.endObject();
 }
 
-/// Four numbers each: first offset, offset after the last, corrupt bytes, and 1 if valid batches are among those.
+/// Four numbers each: first offset, offset after the last, corrupt bytes, and whether valid batches are among
+/// those: 1 if they may be its own, or 2 if they are foreign.
 std::array<std::int64_t, 4> numbersOfHole(const ReplicaHole& hole)
 {
     return {hole.offsets.from.value, hole.offsets.to.value, static_cast<std::int64_t>(hole.bytes),
-            hole.holdsBatches ? 1 : 0};
+            hole.holdsBatches ? 1
+            : hole.foreign    ? 2
+                              : 0};
 }
 
 void writeDamage(JsonWriter& json, const NamedReplica& replica)
@@ -156,7 +159,9 @@ void ReplicaCollector::add(const Finding& finding)
 {
     constexpr Traits kOfBatches = Trait::CorruptLog | Trait::CorruptHeader | Trait::LeaderEpochs | Trait::OffsetGap |
                                   Trait::MissingRecords | Trait::BeyondLogEnd | Trait::DanglingEntry;
-    if (isProblem(finding) && (finding.has(kOfBatches) || finding.severity == Severity::Loss)) {
+    // In a compacted log, only the time index shows that a segment has lost its end.
+    const bool cutOff = finding.has(Trait::TimeIndex) && !finding.has(Trait::Preallocated | Trait::MissingIndex);
+    if (isProblem(finding) && (finding.has(kOfBatches) || cutOff || finding.severity == Severity::Loss)) {
         damaged_.emplace(finding.logDir, finding.partition());
     }
 }

@@ -91,6 +91,7 @@ bool readDescribedPartitions(CaseEvidence& evidence, std::string_view text)
                                          .directories = {},
                                          .leader = numberAtStart(*leader).value_or(-1),
                                          .elr = nodes("Elr:")};
+            evidence.partitions[name].adding = nodes("Adding Replicas:");
         }
     }
     return true;

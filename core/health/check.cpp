@@ -30,7 +30,7 @@ public:
         , recoveries_(recoveries)
     {
         checks_.push_back(makeReadingCheck(context));
-        checks_.push_back(makeLogDamageCheck(context));
+        checks_.push_back(makeLogDamageCheck(context, run));
         checks_.push_back(makeLogHeaderCheck(context));
         checks_.push_back(makeOffsetIndexCheck(context));
         checks_.push_back(makeTimeIndexCheck(context));

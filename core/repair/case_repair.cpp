@@ -27,6 +27,16 @@ bool isAboutEveryPartition(const Finding& ofRoot)
     return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
 }
 
+bool isMisdirected(const Finding& finding)
+{
+    return finding.has(Trait::Misdirected);
+}
+
+bool awaitsPatch(const Finding& finding)
+{
+    return finding.has(Trait::CorruptHeader) && finding.repair.verb == RepairVerb::PatchHeader;
+}
+
 bool needsRemoving(const Finding& finding)
 {
     return isProblem(finding) && finding.repair.verb == RepairVerb::Salvage;
@@ -417,6 +427,15 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
         const Replica replica{logDir, dir};
         if ((!dir.empty() && !isAsked(logDir, dir)) || !isFirstTry(replica, Way::Findings)) {
             continue;
+        }
+        // Files that are derived from wrong batches would confirm them. The repair of the batches rebuilds those.
+        if (std::ranges::any_of(findings, isMisdirected)) {
+            std::erase_if(findings, [](const Finding& each) {
+                return each.has(kOfDerivedFiles | Trait::CorruptLog | Trait::CorruptHeader | Trait::BeyondLogEnd) &&
+                       !isMisdirected(each);
+            });
+        } else if (request_.ids.empty() && findingRequest().lossless && std::ranges::any_of(findings, awaitsPatch)) {
+            std::erase_if(findings, [](const Finding& each) { return each.has(Trait::Snapshot); });
         }
         if (awaitsRestore(replica)) {
             std::erase_if(findings, [this](const Finding& each) {

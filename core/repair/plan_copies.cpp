@@ -120,10 +120,11 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
 }
 
 /// A log dir that was just formatted has no checkpoints that list its partitions, and perhaps no metadata either.
-bool mayBelongInNewLogDir(const std::string& dir, const RootState& root, const Broker& broker)
+bool mayBelongIn(const std::string& dir, const RootState& root, const Broker& broker)
 {
     const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-    if (!root.meta || !root.highWatermarks.entries.empty() || !name || name->state != PartitionDirState::Live) {
+    if (!root.meta || !name || name->state != PartitionDirState::Live ||
+        !(root.highWatermarks.entries.empty() || root.highWatermarks.find(name->topic, name->partition))) {
         return false;
     }
     if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
@@ -187,7 +188,7 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         if (broker.kraft) { // among other partitions, it may belong in a metadata.log.dir
             expected.emplace(kClusterMetadataDir, logDir);
         }
-        if (const std::string& dir = copies.begin()->first; mayBelongInNewLogDir(dir, *root.value(), broker)) {
+        if (const std::string& dir = copies.begin()->first; mayBelongIn(dir, *root.value(), broker)) {
             expected.emplace(dir, logDir);
         }
     }
@@ -223,8 +224,9 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         if (one.comparison.needs.empty() || !needsRestoring(one.partition, one.comparison, 0)) {
             nothing = nothing.value_or(nothingToRestore(one));
             lostInCopies =
-                lostInCopies || (!one.comparison.needs.empty() && !one.comparison.needs.front().lost.empty() &&
-                                 !one.comparison.needs.back().otherTopic);
+                lostInCopies ||
+                (!one.comparison.needs.empty() && !one.comparison.needs.back().otherTopic &&
+                 (!one.comparison.needs.front().lost.empty() || one.partition.replicas.front().tail.bytes > 0));
             continue;
         }
         Result<RepairOutcome> outcome =

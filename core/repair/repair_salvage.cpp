@@ -14,7 +14,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/segment/decode.h"
 #include "core/segment/emptied_log.h"
-#include "core/segment/walk.h"
+#include "core/segment/misdirected.h"
 
 namespace core {
 
@@ -28,7 +28,8 @@ bool stopsReplay(BatchDecoder& decoder, Bytes log, const BatchHeader& header)
 
 /// The positions of valid batches whose base offset, which no CRC covers, is too high: such a batch leaves a gap that
 /// it would fit into, and what follows it lies below its end. Keeping it would cost all batches up to its offset.
-std::set<std::int64_t> batchesAhead(const FileContent& log, const Segment& segment, const RunContext& context)
+std::set<std::int64_t> batchesAhead(const FileContent& log, const Segment& segment, MisdirectedFinder& misdirected,
+                                    const RunContext& context)
 {
     std::set<std::int64_t> ahead;
     Offset next = segment.base;
@@ -47,6 +48,7 @@ std::set<std::int64_t> batchesAhead(const FileContent& log, const Segment& segme
         }
     };
     orThrow(walkLog(log, {}, context.withoutProgress(), [&](const WalkBlock& block) {
+        misdirected.take(block);
         for (const WalkedBatch& batch : block.batches) {
             if (batch.crcValid() && batch.header.baseOffset >= next) {
                 judge(batch.header.baseOffset);
@@ -134,7 +136,8 @@ private:
         segment_ = &segment;
         parts_ = {};
         anyBackwards_ = false;
-        ahead_ = batchesAhead(*log_, segment, work_.run());
+        ahead_ = batchesAhead(*log_, segment, finder_, work_.run());
+        misdirected_ = finder_.endSegment(segment);
         const Result<WalkSummary> walked = walkLog(*log_, {}, work_.run(), [this](const WalkBlock& block) {
             take(block);
             return true;
@@ -182,6 +185,10 @@ private:
                 const Offset byCount = header.count > 0 ? header.baseOffset + header.count : header.nextOffset();
                 leaveOut(header.size, std::min(header.nextOffset(), byCount));
             }
+            return;
+        }
+        if (std::ranges::any_of(misdirected_, [pos](const auto& each) { return each.pos <= pos && pos < each.end; })) {
+            leaveOut(header.size, Offset{0});
             return;
         }
         const bool backwards = header.baseOffset < (anyBatch_ ? kept_ : segment_->base);
@@ -380,6 +387,8 @@ private:
     RepairWork& work_;
     const SalvageRequest& request_;
     const PartitionDir partition_;
+    MisdirectedFinder finder_{partition_, work_.run()};
+    std::vector<MisdirectedBatches> misdirected_; // in this segment
     BatchDecoder decoder_;
     const FileContent* log_ = nullptr;
     const Segment* segment_ = nullptr;

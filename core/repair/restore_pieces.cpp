@@ -430,11 +430,14 @@ private:
         // The partitions of a topic share its ID, and can have the same epochs.
         const bool sameName = surveyed_.files[donor].files.dir == surveyed_.files[target_].files.dir;
         const bool empty = surveyed_.files[target_].runs.empty();
-        const Offset last = std::min(state_.end, other.end) + -1;
+        const Offset last =
+            std::min({state_.end, other.end, firstEpochConflict(state_, other).value_or(other.end)}) + -1;
+        // Retention has removed the epochs that would compare the two, so a broker would not compare them either.
+        const bool adjoins = state_.end == other.start && !other.epochs.empty() && !surveyed_.partition.partialCopies;
         if (sameName && sameId &&
-            (empty || needs_.outdated || needs_.dropsTail ||
+            (empty || needs_.outdated || adjoins || needs_.dropsTail ||
              (state_.epochAt(last) && state_.epochAt(last) == other.epochAt(last)))) {
-            return sentence(empty || needs_.outdated
+            return sentence(empty || needs_.outdated || adjoins
                                 ? CORE_TEXT("core", "%2 is the same partition, with the topic ID %1.")
                                 : CORE_TEXT("core",
                                             "%2 is the same partition, with the topic ID %1 and the same leader "

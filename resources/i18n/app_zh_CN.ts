@@ -19220,6 +19220,64 @@
         </translation>
     </message>
     <message>
+        <source>Batches of another log</source>
+        <translation>来自其他日志的批次</translation>
+    </message>
+    <message>
+        <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir. Log recovery can keep them, and consumers then read them.</source>
+        <translation>损坏字节旁边的有效批次与该日志目录中另一个日志段里的批次完全相同。日志恢复可能保留它们，消费者随后会读到它们。</translation>
+    </message>
+    <message>
+        <source>Segment with the same batches</source>
+        <translation>含有相同批次的日志段</translation>
+    </message>
+    <message>
+        <source>The valid batches at position {position} of segment {segment} are an exact copy of batches in {original}.</source>
+        <translation>日志段 {segment} 中位置 {position} 处的有效批次与 {original} 中的批次完全相同。</translation>
+    </message>
+    <message>
+        <source>The disk wrote a page to the wrong file.</source>
+        <translation>磁盘把某一页写进了错误的文件。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from an intact replica. If there is none, remove these batches and the corrupt bytes.</source>
+        <translation>从完好的副本复制该分区。如果没有完好的副本，请删除这些批次和损坏的字节。</translation>
+    </message>
+    <message>
+        <source>The records that the page has overwritten. They leave an offset gap.</source>
+        <translation>被该页覆盖的记录。它们会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>A page of another log has overwritten records of {dir}.</source>
+        <translation>其他日志的某一页覆盖了 {dir} 的记录。</translation>
+    </message>
+    <message>
+        <source>The results do not show which repair of %1 is safe. Check it together with these copies, and follow the steps that you get.</source>
+        <translation>仅凭这些结果无法判断 %1 的哪种修复是安全的。请把它和这些副本文件一起检查，并按给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Move the earlier topic&apos;s directory into the backup, so that the replica can start anew.</source>
+        <translation>把先前主题的目录移入备份，使该副本可以重新开始。</translation>
+    </message>
+    <message>
+        <source>The records of the earlier topic, which stay in the backup.</source>
+        <translation>先前主题的记录，它们保留在备份中。</translation>
+    </message>
+    <message>
+        <source>Confirm with a new run of kafka-topics --describe that {topic} has the ID {expectedTopicId}.</source>
+        <translation>请重新运行 kafka-topics --describe，确认 {topic} 的 ID 是 {expectedTopicId}。</translation>
+    </message>
+    <message>
+        <source>The leader failed, and the topic allows unclean elections.</source>
+        <translation>leader 发生了故障，而该主题允许 unclean 选举。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting {broker} discards the only copy of %n records of {dir} that may have been acknowledged.</source>
+        <translation>
+            <numerusform>启动 {broker} 会丢弃 {dir} 中 %n 条可能已确认记录的唯一一份数据。</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>Segment ends in unreadable data</source>
         <translation>日志段末尾的数据无法读取</translation>
     </message>

@@ -2,6 +2,7 @@
 // the brokers wrote, and the offsets are those of tests/data/README.md.
 
 #include <QTest>
+#include <QtEndian>
 
 #include <filesystem>
 #include <fmt/format.h>
@@ -59,6 +60,18 @@ void overwrite(const std::string& file, std::size_t pos, std::string_view bytes)
 {
     std::string content(test::asText(test::readFile(file)));
     test::writeFile(file, test::ofText(content.replace(pos, bytes.size(), bytes)));
+}
+
+/// The batches that do not reach into the page.
+std::string withoutPage(const std::string& log, std::size_t page, std::size_t pageBytes = 4096)
+{
+    std::string kept;
+    for (std::size_t pos = 0; pos < log.size();) {
+        const std::size_t size = 12 + qFromBigEndian<quint32>(log.data() + pos + 8);
+        kept += pos + size <= page || pos >= page + pageBytes ? log.substr(pos, size) : "";
+        pos += size;
+    }
+    return kept;
 }
 
 void replaceInFile(const std::string& file, const std::string& from, const std::string& to)
@@ -380,9 +393,30 @@ private Q_SLOTS:
         overwrite(logOf(replicaOf(2, "zs-0"), 0), 8192, next.substr(8192, 4096));
         fs::remove_all(replicaOf(1, "zs-0"));
         removeSegments(replicaOf(3, "zs-0"), 0, 0);
-        const std::string before = logBytes(replicaOf(2, "zs-0"));
-        QCOMPARE(bench.run(std::string("repair --yes --accept-loss ") + kPaths).exitCode, 4);
-        QVERIFY(logBytes(replicaOf(2, "zs-0")) == before);
+        QCOMPARE(bench.run(std::string("repair --yes --accept-loss ") + kPaths).exitCode, 0);
+        QVERIFY(logBytes(replicaOf(2, "zs-0")) == withoutPage(healthyBytes(2, "zs-0"), 8192));
+    }
+
+    /// Both logs begin at offset 0, so the foreign batches fit.
+    void aPageOfAnotherPartitionLeavesTheOnlyCopy()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0", "zs-0"});
+        overwrite(logOf(replicaOf(2, "plain-0"), 0), 0, healthyBytes(2, "zs-0").substr(0, 8192));
+        QVERIFY2(mentions(bench.screen("kafka-2"), "exact copy of batches in zs-0/"), bench.screen("kafka-2").c_str());
+        QCOMPARE(bench.run("repair --yes --accept-loss kafka-2 --partition plain-0").exitCode, 0);
+        QVERIFY(logBytes(replicaOf(2, "plain-0")) == withoutPage(healthyBytes(2, "plain-0"), 0, 8192));
+    }
+
+    void aPartitionThatWasCopiedIsNoOriginal()
+    {
+        const ClusterBench bench("healthy-base", {"tx-0", "tx-3"});
+        fs::remove_all(replicaOf(2, "tx-3"));
+        fs::copy(replicaOf(2, "tx-0"), replicaOf(2, "tx-3"));
+        const std::string log = logOf(replicaOf(2, "tx-0"), 0);
+        overwrite(log, 4096, std::string(4096, '\0'));
+        fs::resize_file(log, fs::file_size(log) - 1);
+        const std::string findings = bench.run("check --json kafka-2").out;
+        QVERIFY(mentions(findings, "log-zero-hole") && !mentions(findings, "batch-misdirected"));
     }
 
     void aWrongHeaderIsCorrectedBeforeAnythingIsGivenUp()

@@ -375,6 +375,18 @@ private Q_SLOTS:
         QCOMPARE(test::differences(before, test::deepTreeOf(copy.path)), "");
     }
 
+    void aDeletedCopyDoesNotBlockTheUndo()
+    {
+        const DrillCopy copy("c-all-three-flipped", {"orders-0"});
+        const test::Tree before = test::deepTreeOf(copy.node(1));
+        QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk"}).exitCode, 0);
+        fs::remove_all(copy.node(2));
+        QCOMPARE(copy.change({"undo", copy.node(1)}).exitCode, 0);
+        QCOMPARE(test::differences(before, test::deepTreeOf(copy.node(1))), "");
+        QVERIFY(!mentions(runCli({"check", copy.node(1), "--json", "--backup", copy.beside("backup")}).out,
+                          "change-interrupted"));
+    }
+
     void whatNoReplicaHasIsStatedAsLost()
     {
         const DrillCopy copy("l-followers-stuck", {"events-0"});

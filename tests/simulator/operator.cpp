@@ -261,6 +261,9 @@ private:
                     session_.startsLast.push_back(broker);
                 }
             }
+            if (command.starts_with("seglens check") && step.value("kind", "") == "hold") {
+                any = followOwnCheck(commandsOf(command)[0]) || any;
+            }
             if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
                 step.value("needsCluster", false) ||
                 (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
@@ -275,12 +278,33 @@ private:
                     words.back() = copyOfAnotherReplica(textOf(step, "text"), command);
                     any = tryCopy(words) || any;
                 } else {
-                    any = true;
+                    any = any || step.value("kind", "") != "fetch";
                     type(words, !textOf(step, "loses").empty());
                 }
             }
         }
         return any;
+    }
+
+    /// A step that leads to further steps. Whether they have changed a file of the cluster.
+    bool followOwnCheck(const Words& command)
+    {
+        Words words(command.begin() + 1, command.end());
+        words.insert(words.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
+        const Files before = readTree(case_);
+        for (int checks = 1;; ++checks) {
+            show(words);
+            words.emplace_back("--json");
+            const Json answer = Json::parse(run(words));
+            words.pop_back();
+            std::ranges::copy(problemsOf(answer), std::back_inserter(session_.reported));
+            if (!follow(answer)) {
+                return readTree(case_) != before;
+            }
+            if (checks == kMostChecks) {
+                throw Failed("the steps never end");
+            }
+        }
     }
 
     /// Of the partition that the step names, from its leader if that is another broker.
@@ -404,7 +428,9 @@ private:
         for (const Json& changes : journals_) {
             // One undo reverts a change on all brokers, so a later one may find nothing left to do.
             for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
-                if (Json::parse(std::ifstream(textOf(*change, "journal")))["change"]["state"] != "undone") {
+                const Json journal = Json::parse(std::ifstream(textOf(*change, "journal")));
+                const bool ofCopy = !textOf(journal["change"], "root").starts_with(case_.string());
+                if (journal["change"]["state"] != "undone" && !ofCopy) {
                     run({"undo", textOf(*change, "journal"), "--yes"});
                 }
             }

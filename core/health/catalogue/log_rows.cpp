@@ -340,6 +340,27 @@ const CheckRow kLogRows[] = {
                   kDamageTailMaybeRecovered,
                   kLogStopsStartup,
                   {.variant = "gap-follows", .fix = kDamageSalvage}}},
+    {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches of another log"),
+              CORE_TEXT("core", "Valid batches next to corrupt bytes are an exact copy of batches in another segment "
+                                "of the log dir. Log recovery can keep them, and consumers then read them."),
+              "health checks 4"},
+     .traits = Trait::CorruptLog | Trait::Misdirected,
+     .explains = {{Explains::SameSegment,
+                   {Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex |
+                        Trait::OffsetGap,
+                    "batch-offset-backwards batch-offset-below-base batch-overlaps-next-segment"}},
+                  {Explains::SamePartition,
+                   {Trait::LeaderEpochs | Trait::Snapshot | Trait::BeyondLogEnd | Trait::LostMarker}}},
+     .facts = {kLogPosition, {"original", FactKind::Name, CORE_TEXT("core", "Segment with the same batches")}},
+     .text = {.message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are an "
+                                            "exact copy of batches in {original}.")},
+              .cause = CORE_TEXT("core", "The disk wrote a page to the wrong file."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .fix = {RepairVerb::Salvage, false,
+                      CORE_TEXT("core", "Copy the partition from an intact replica. If there is none, remove these "
+                                        "batches and the corrupt bytes."),
+                      CORE_TEXT("core", "The records that the page has overwritten. They leave an offset gap.")},
+              .consequence = {CORE_TEXT("core", "A page of another log has overwritten records of {dir}.")}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),

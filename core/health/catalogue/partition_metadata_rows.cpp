@@ -134,7 +134,14 @@ const CheckRow kPartitionMetadataRows[] = {
            .fix = {.how = CORE_TEXT(
                        "core", "Confirm the ID with a new run of kafka-topics --describe. If the topic was recreated, "
                                "move this directory out of the log dir while the broker is stopped. The replica is "
-                               "then empty, so start its broker after those of the other replicas.")}}}},
+                               "then empty, so start its broker after those of the other replicas.")}},
+          {.variant = "replicated",
+           .fix = {RepairVerb::Clean, false,
+                   CORE_TEXT("core",
+                             "Move the earlier topic's directory into the backup, so that the replica can start anew."),
+                   CORE_TEXT("core", "The records of the earlier topic, which stay in the backup.")},
+           .confirm = {CORE_TEXT("core", "Confirm with a new run of kafka-topics --describe that {topic} has the ID "
+                                         "{expectedTopicId}.")}}}},
     {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
               CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
                                 "leftover temporary file is harmless."),

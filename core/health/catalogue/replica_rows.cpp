@@ -385,6 +385,13 @@ const CheckRow kReplicaRows[] = {
                                "were acknowledged."),
                            "Starting {broker} discards the only copy of %n record of {dir} that was acknowledged."},
            .steps = {kStopStep, kExportTail, kProduceAgain}},
+          {.variant = "only-copy-unconfirmed",
+           .cause = CORE_TEXT("core", "The leader failed, and the topic allows unclean elections."),
+           .consequence =
+               {CORE_TEXT_N(
+                    "core",
+                    "Starting {broker} discards the only copy of %n records of {dir} that may have been acknowledged."),
+                "Starting {broker} discards the only copy of %n record of {dir} that may have been acknowledged."}},
           kDiscardVariant,
           kUnconfirmedVariant,
           kElectableVariant,

@@ -23,6 +23,7 @@ enum class Trait : std::uint8_t {
     CorruptTail,   // only after the last valid batch, so the log end offset is still known
     CorruptHeader, // a field that no checksum covers
     WrongCrc,
+    Misdirected, // valid batches of another log, which no repair may take for this one's
     OffsetGap,
     MissingRecords, // as a loss, it shows that only another replica or a backup can supply them
     DanglingEntry,  // an index refers to something that the log does not have

@@ -180,6 +180,12 @@ std::vector<Offset> CheckContext::knownLogEnds() const
             ends.push_back(*end);
         }
     }
+    for (const NamedFile& file : partition_.files) {
+        if (file.name.kind == FileKind::ProducerSnapshot && file.name.base && !partition_.segments.empty() &&
+            *file.name.base > partition_.segments.back().base) {
+            ends.push_back(*file.name.base);
+        }
+    }
     return ends;
 }
 

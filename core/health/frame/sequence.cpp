@@ -115,7 +115,7 @@ bool OffsetSequence::lastOneFits() const
         return header.lastOffset < *nextBase_;
     }
     const Offset endWithoutGap = last_ + 1 + (header.lastOffset - header.baseOffset) + 1;
-    return std::ranges::find(ends_, endWithoutGap) == ends_.end();
+    return std::ranges::count(ends_, header.nextOffset()) > 0 || std::ranges::count(ends_, endWithoutGap) == 0;
 }
 
 void OffsetSequence::flush(bool atEnd)

@@ -40,7 +40,7 @@ public:
 
 std::unique_ptr<WalkCheck> makeOffsetIndexCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeTimeIndexCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context);
+std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context, const RunContext& run);
 std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeReadingCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeCheckpointCheck(CheckContext& context);

@@ -4,10 +4,12 @@
 #include <array>
 #include <utility>
 
+#include "core/base/escape.h"
 #include "core/format/batch_layout.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/bit_flip.h"
 #include "core/health/log/log_damage.h"
+#include "core/segment/misdirected.h"
 
 namespace core {
 
@@ -58,8 +60,9 @@ std::optional<std::int64_t> countBetween(const std::optional<Offset>& from, cons
 
 class LogDamageCheck : public BatchCheck<LogDamageCheck> {
 public:
-    explicit LogDamageCheck(CheckContext& context)
+    LogDamageCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , misdirected_(context.partition(), run)
     {
     }
 
@@ -77,6 +80,7 @@ public:
     void batch(const WalkedBatch& batch, bool inSequence);
     void damage(const DamagedRange& range) override;
     void endSegment(const WalkSummary& summary) override;
+    void unreadable(const Segment& segment) override { misdirected_.endSegment(segment); }
 
 private:
     struct State {
@@ -99,6 +103,7 @@ private:
     void reportZeroHole(RangeFault& fault);
     void reportHeader(const char* id, RangeFault& fault, bool lengthOnly);
     void reportGarbage(RangeFault& fault);
+    void reportMisdirected();
     void reportBadCrc();
     void reportBadMagic();
     bool losesWithNext(const RangeFault& fault) const;
@@ -114,6 +119,7 @@ private:
     }
 
     CheckContext& context_;
+    MisdirectedFinder misdirected_;
     State at_;
 };
 
@@ -137,6 +143,7 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
         at_.lastGood = header.end();
         return;
     }
+    misdirected_.take(batch);
     // Without its magic byte a batch is taken for a message of another format, or its records are unreadable.
     if (batch.crcValid() || (header.magic != 2 && isV2ButMagic(log(), header))) {
         at_.badMagic.add(batch, pos + kMagicAt, 1);
@@ -150,6 +157,7 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
 
 void LogDamageCheck::damage(const DamagedRange& range)
 {
+    misdirected_.take(range);
     const bool header = range.kind == DamageKind::LengthInvalid || range.kind == DamageKind::LengthHuge ||
                         range.kind == DamageKind::Garbage || range.kind == DamageKind::TornTail;
     if (header && range.bytes > kSmallTail) {
@@ -178,6 +186,7 @@ void LogDamageCheck::damage(const DamagedRange& range)
 
 void LogDamageCheck::endSegment(const WalkSummary&)
 {
+    reportMisdirected();
     reportBadCrc();
     reportBadMagic();
     if (!at_.lengthOnly.places.empty()) {
@@ -334,6 +343,23 @@ void LogDamageCheck::reportGarbage(RangeFault& fault)
     context_.report(std::move(finding));
 }
 
+void LogDamageCheck::reportMisdirected()
+{
+    const std::vector<MisdirectedBatches> all = misdirected_.endSegment(*at_.segment);
+    if (all.empty()) {
+        return;
+    }
+    PlaceList places;
+    for (const MisdirectedBatches& each : all) {
+        places.add({each.pos, each.end - each.pos, std::nullopt});
+    }
+    FindingDraft finding = draft("batch-misdirected", Severity::Loss);
+    finding.fact("position", FilePos{static_cast<std::int64_t>(all.front().pos)});
+    finding.fact("original", escapeName(all.front().original));
+    addPlaces(finding, std::move(places));
+    context_.report(std::move(finding));
+}
+
 void LogDamageCheck::reportBadCrc()
 {
     BatchFault& fault = at_.badCrc;
@@ -379,9 +405,9 @@ void LogDamageCheck::reportBadMagic()
 
 } // namespace
 
-std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context)
+std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context, const RunContext& run)
 {
-    return std::make_unique<LogDamageCheck>(context);
+    return std::make_unique<LogDamageCheck>(context, run);
 }
 
 } // namespace core

@@ -1,6 +1,5 @@
 // What batch headers say against each other: fields that no checksum covers, formats, and the segment's name.
 
-#include <bit>
 #include <deque>
 #include <utility>
 
@@ -8,6 +7,7 @@
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/log_damage.h"
+#include "core/health/log/offset_jump.h"
 
 namespace core {
 
@@ -302,17 +302,12 @@ void LogHeaderCheck::endSegment(const WalkSummary&)
     previousLast_ = lastOffset_;
 }
 
-/// Nothing follows the last batch of the active segment, so a base offset that jumps ahead is damage only where gaps
-/// have no other reason.
 void LogHeaderCheck::checkLastBatch()
 {
-    if (!segment_->isActive() || !last_ || lastFollowsBreak_ || isWrapper(*last_) || context_.compacted() != Tri::No) {
-        return;
-    }
     const Offset expected = beforeLast_.value_or(segment_->base + -1) + 1;
-    const auto difference =
-        static_cast<std::uint64_t>(last_->baseOffset.value) ^ static_cast<std::uint64_t>(expected.value);
-    if (std::popcount(difference) == 1) {
+    if (segment_->isActive() && last_ && !lastFollowsBreak_ && !isWrapper(*last_) &&
+        jumpsByOneBit(*last_, expected, context_.partition(), context_.knownLogEnds(),
+                      context_.compacted() != Tri::No)) {
         addFault(*segment_, HeaderFaults::Field::BaseOffset, *last_, expected.value, expected.value);
     }
 }

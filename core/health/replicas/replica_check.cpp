@@ -208,7 +208,7 @@ public:
             SurveyedPartition surveyed = survey(dir, places, options.surveyedBefore);
             report(surveyed, options);
             const auto differs = [](const ReplicaNeeds& needs) {
-                return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt;
+                return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt || needs.otherTopic;
             };
             if (std::ranges::any_of(surveyed.comparison.needs, differs) || options.kept.contains(dir) ||
                 std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::hasDeletedKeys)) {
@@ -598,8 +598,10 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
 
 void proposeTopicIdOfReplicas(Finding& finding, const Case& subject)
 {
+    const bool outdated = finding.has(Trait::ForeignTopicId) && finding.repair.verb == RepairVerb::None;
     if (!finding.has(Trait::PartitionMetadata) || finding.harmless || finding.severity == Severity::Info ||
-        !offersVariant(finding, "id-from-replicas") || finding.evidence.find("proposedTopicId")) {
+        !offersVariant(finding, outdated ? "replicated" : "id-from-replicas") ||
+        finding.evidence.find("proposedTopicId")) {
         return;
     }
     const Broker& own = subject.brokerOf(finding.logDir);
@@ -615,8 +617,16 @@ void proposeTopicIdOfReplicas(Finding& finding, const Case& subject)
     }
     const auto described = subject.evidence().topicIds.find(
         parsePartitionDirName(lastName(finding.partition())).value_or(PartitionDirName()).topic);
+    // Unless another replica has the described ID, the description may be what is outdated.
+    const bool replicated = outdated && described != subject.evidence().topicIds.end() &&
+                            (ids.contains(described->second) ||
+                             !unseenReplicasOf(subject, finding).value_or(std::vector<std::int32_t>()).empty());
     FindingDraft draft(std::move(finding));
-    if (ids.size() == 1) {
+    if (outdated) {
+        if (replicated) {
+            draft.variant("replicated").file.clear();
+        }
+    } else if (ids.size() == 1) {
         draft.variant("id-from-replicas").fact("proposedTopicId", *ids.begin());
     } else if (described != subject.evidence().topicIds.end()) {
         draft.variant("id-from-description").fact("proposedTopicId", described->second);

@@ -96,6 +96,12 @@ private:
     bool isCompacted() const { return options_.compacted || furthestCleaned(surveyed_) > Offset{}; }
     bool isWhole(std::size_t i) const { return replicas_[i].holes.empty() && !replicas_[i].lostItsEnd(); }
 
+    /// What it has from here on, it discards as a follower.
+    Offset sharedUntil(std::size_t i) const
+    {
+        return surveyed_.comparison.needs[i].divergedAt.value_or(Offset{INT64_MAX});
+    }
+
     bool digestsDiffer() const
     {
         const std::uint64_t digest = surveyed_.files[surveyed_.comparison.reference].digest;
@@ -141,7 +147,8 @@ private:
     {
         std::vector<std::size_t> compared;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            if (sharesTheHistory(surveyed_, i) && (isWhole(i) || isCompacted())) {
+            const bool sharesKeys = !surveyed_.comparison.needs[i].otherTopic && !surveyed_.files[i].runs.empty();
+            if (isCompacted() ? sharesKeys : sharesTheHistory(surveyed_, i) && isWhole(i)) {
                 compared.push_back(i);
             }
         }
@@ -151,7 +158,8 @@ private:
         }
         const std::size_t pivot = std::ranges::min(compared, {}, [this](std::size_t i) {
             const bool reaches = replicas_[i].end >= std::min(furthestCleaned(surveyed_), surveyed_.comparison.end);
-            return std::tuple(!reaches, !isWhole(i), surveyed_.files[i].files.logBytes());
+            return std::tuple(!sharesTheHistory(surveyed_, i), !reaches, !isWhole(i),
+                              surveyed_.files[i].files.logBytes());
         });
         RecordComparisons records(surveyed_, context_);
         std::vector<std::pair<std::size_t, OffsetSpan>> missing;
@@ -161,7 +169,8 @@ private:
             if (surveyed_.files[i].digest == surveyed_.files[pivot].digest && cleaned <= options_.digested.to) {
                 continue;
             }
-            if (const std::optional<Offset> conflict = records.conflictOf(i, pivot)) {
+            if (const std::optional<Offset> conflict = records.conflictOf(i, pivot);
+                conflict && *conflict < std::min(sharedUntil(i), sharedUntil(pivot))) {
                 if (isWhole(i) && isWhole(pivot)) {
                     conflicts.push_back({i, pivot, *conflict});
                 }
@@ -202,21 +211,20 @@ private:
     std::optional<Offset> judgeKeys(RecordComparisons& records, std::size_t with, std::size_t without)
     {
         std::optional<ExtraKeys> keys = records.lackOf(without, with).keys;
-        if (!keys || !canTestify(surveyed_, without, keys->first)) {
+        if (!keys || !canTestify(surveyed_, without, keys->first) || keys->first >= sharedUntil(with)) {
             return std::nullopt;
         }
-        const bool running = replicas_[with].running || replicas_[without].running;
         const bool sawEverything = canTestify(surveyed_, with, keys->first) && replicas_[with].holes.empty();
         const bool hasNoGap = sawEverything && surveyed_.files[with].gaplessFrom <= keys->first;
         if (records.isSeconded(without, with, keys->first)) {
             keys->deleted = !hasNoGap;
         } else if (hasNoGap || (sawEverything && records.isSeconded(with, without, keys->first))) {
-            return running || (surveyed_.partition.partialCopies && without > 0) ? std::nullopt
-                                                                                 : std::optional(keys->first);
+            return replicas_[without].running || (surveyed_.partition.partialCopies && without > 0)
+                       ? std::nullopt
+                       : std::optional(keys->first);
         }
-        // A running replica may be about to clean them. One that stopped before the other's tombstones never will.
-        const bool missedTombstones = !replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo;
-        if (keys->deleted || ((!running || missedTombstones) && !replicas_[with].hasDeletedKeys())) {
+        const bool mayFetchTombstones = replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo;
+        if (keys->deleted || (!mayFetchTombstones && !replicas_[with].hasDeletedKeys())) {
             replicas_[with].extraKeys = std::move(keys);
         }
         return std::nullopt;

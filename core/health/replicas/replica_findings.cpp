@@ -68,6 +68,16 @@ private:
                (!needs(i).outdated && firstLacked(i) < replica.end);
     }
 
+    /// Then records above the checkpointed high watermarks can be acknowledged and still be discarded.
+    bool electsUncleanly() const { return partition_.assignment && partition_.assignment->uncleanElection; }
+
+    bool isOutOfSync(std::size_t i) const
+    {
+        const bool checkpointsLag =
+            std::ranges::any_of(replicas_, [](const ReplicaState& each) { return !each.cleanShutdown; });
+        return checkpointsLag && std::ranges::count(partition_.assignment->state.isr, replicas_[i].node) == 0;
+    }
+
     bool startsEmpty(std::size_t i) const { return replicas_[i].absent || needs(i).otherTopic; }
 
     OffsetSet lacked(std::size_t i) const
@@ -358,7 +368,7 @@ private:
                    (replica.end > replica.start || replica.end >= comparison_.committed)) {
             warnOfDiscard(draft, i, replica.end);
             draft.variant("power-loss");
-        } else if (replica.end >= comparison_.committed) {
+        } else if (replica.end >= comparison_.committed && !(electsUncleanly() && isOutOfSync(i))) {
             draft.variant("uncommitted");
         } else if (!needs(i).electable) {
             draft.severity = Severity::Degraded;
@@ -398,8 +408,9 @@ private:
         const Offset at = needs(i).divergedAt.value_or(replica.end);
         const Offset acknowledged = std::min(replica.highWatermark.value_or(replica.end), replica.end);
         // A running broker may be about to truncate what is above its high watermark.
+        const bool leads = partition_.assignment && reference.node == partition_.assignment->state.leader;
         const bool settled = (!replica.running || at < acknowledged) &&
-                             (!reference.running || at < reference.highWatermark.value_or(at));
+                             (!reference.running || leads || at < reference.highWatermark.value_or(at));
         const bool knowsTopic = partition_.assignment && !partition_.assignment->topicId.empty();
         if (needs(i).otherTopic ? knowsTopic || !needs(i).fills.empty() : at >= replica.end || !settled) {
             return std::nullopt;
@@ -413,6 +424,10 @@ private:
         if (needs(i).dropsTail && outcome_.cutIfElected(i)) {
             warnOfDiscard(draft, i, *outcome_.cutIfElected(i));
             return std::move(draft.variant("follow"));
+        }
+        if (at >= acknowledged && !replica.cleanShutdown && electsUncleanly()) {
+            draft.severity = Severity::Loss;
+            return std::move(draft.variant("only-copy").variant("only-copy-unconfirmed").plural(replica.end - at));
         }
         if (partition_.isMetadataLog() || at >= acknowledged) {
             draft.severity = Severity::Info;

@@ -373,7 +373,10 @@ bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& com
     }
     const ReplicaNeeds& needs = comparison.needs[static_cast<std::size_t>(&replica - partition.replicas.data())];
     const ReplicaState& reference = partition.replicas[comparison.reference];
-    return !needs.otherTopic && !needs.divergedAt && reference.holes.empty() && reference.end > replica.end;
+    if (needs.otherTopic) {
+        return partition.assignment && !partition.assignment->topicId.empty();
+    }
+    return !needs.divergedAt && reference.holes.empty() && reference.end > replica.end;
 }
 
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica)
@@ -392,7 +395,8 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     }
     if (needs.fills.empty()) { // corrupt bytes are only given up once every replica was read
         const bool corrupt = state.lostItsEnd() || std::ranges::any_of(state.holes, &ReplicaHole::bytes);
-        return corrupt && !needs.lost.empty() && partition.isComplete();
+        const bool foreign = state.tail.foreign || std::ranges::any_of(state.holes, &ReplicaHole::foreign);
+        return corrupt && (foreign || !needs.lost.empty()) && partition.isComplete();
     }
     const bool damaged = state.lostItsEnd() || (!needs.outdated && needs.fills.front().offsets.from < state.end);
     const bool emptyVoter = partition.isMetadataLog() && state.end == state.start;

@@ -19,7 +19,7 @@ struct ReplicaHole {
     OffsetSpan offsets = {};
     std::uint64_t bytes = 0;   // that stand in their place
     bool holdsBatches = false; // with a valid CRC and a wrong header, which a local repair can save
-    bool foreign = false;      // with valid batches that the other replicas prove not to belong here
+    bool foreign = false;      // with valid batches that are proven not to belong here
 
     bool survivesRecovery() const { return holdsBatches || foreign; }
 };

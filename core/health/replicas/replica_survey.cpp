@@ -4,9 +4,11 @@
 
 #include "core/base/hash.h"
 #include "core/health/frame/sequence.h"
+#include "core/health/log/offset_jump.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/decode.h"
+#include "core/segment/misdirected.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
@@ -44,6 +46,12 @@ public:
             !walk()) {
             return std::nullopt;
         }
+        std::erase_if(found_, [this](const SegmentSpan& each) { return isForeign(each.segment, each.pos); });
+        if (!found_.empty()) { // they have already taken part in the sequence of offsets
+            replica_.foreign.insert(replica_.foreign.end(), found_.begin(), found_.end());
+            std::ranges::sort(replica_.foreign);
+            return ReplicaSurveyor(replica_, options_, context_).run();
+        }
         std::ranges::sort(misplaced_);
         settleEpochs();
         findHoles();
@@ -64,9 +72,9 @@ private:
             files_, files_.segments, context_,
             [&](const Segment& segment, const WalkBlock& block) {
                 if (std::exchange(current, &segment) != &segment) {
-                    sequence_.start(segment,
-                                    {files_.highWatermark.value_or(Offset{}), files_.recoveryPoint.value_or(Offset{})});
+                    sequence_.start(segment, ends_);
                 }
+                misdirected_.take(block);
                 for (const WalkedBatch& batch : block.batches) {
                     if (!isStray(segment, batch)) {
                         sequence_.add(batch);
@@ -79,6 +87,9 @@ private:
             [&](const Segment& segment, const Result<WalkSummary>& summary) {
                 sequence_.flush(true);
                 takeJudged(segment);
+                for (const MisdirectedBatches& each : misdirected_.endSegment(segment)) {
+                    found_.push_back({segment.base, each.pos, each.end});
+                }
                 return whole = whole && summary && !summary.value().fileChanged;
             });
         return walked && whole;
@@ -93,28 +104,34 @@ private:
         return closed || outdated ? std::optional(checkpointedEnd_) : std::nullopt;
     }
 
+    bool isForeign(Offset segment, std::uint64_t pos) const
+    {
+        const auto next = std::ranges::upper_bound(replica_.foreign, SegmentSpan{segment, pos, UINT64_MAX});
+        return next != replica_.foreign.begin() && std::prev(next)->segment == segment && pos < std::prev(next)->end;
+    }
+
     /// Batches that must not take part in the sequence of offsets, because they would displace the log's own.
     bool isStray(const Segment& segment, const WalkedBatch& batch)
     {
         const BatchHeader& header = batch.header;
         const auto pos = static_cast<std::uint64_t>(header.pos.value);
-        if (!replica_.foreign.empty()) {
-            const auto next = std::ranges::upper_bound(replica_.foreign, SegmentSpan{segment.base, pos, UINT64_MAX});
-            if (next != replica_.foreign.begin() && std::prev(next)->segment == segment.base &&
-                pos < std::prev(next)->end) {
-                return true;
-            }
+        if (isForeign(segment.base, pos)) {
+            return true;
         }
         if (!batch.crcValid()) {
             return false;
         }
         const std::optional<Offset> end = segment.nextBase ? segment.nextBase : provenEnd(header);
-        if (end && header.baseOffset >= *end && header.baseOffset != std::max(expected_, segment.base) &&
-            !header.isLegacy()) {
+        const Offset expected = std::max(expected_, segment.base);
+        const bool jumps = segment.isActive() && header.end() == segment.log.size &&
+                           (pos == 0 || afterValid_ == Place(segment.base, pos)) &&
+                           jumpsByOneBit(header, expected, files_, ends_, isCompacted());
+        if (((end && header.baseOffset >= *end && header.baseOffset != expected) || jumps) && !header.isLegacy()) {
             misplaced_.emplace_back(segment.base, pos);
             return true;
         }
         expected_ = header.nextOffset();
+        afterValid_ = {segment.base, header.end()};
         return false;
     }
 
@@ -338,7 +355,12 @@ private:
     const RunContext& context_;
     ReplicaState state_;
     OffsetSequence sequence_;
+    MisdirectedFinder misdirected_{files_, context_};
+    std::vector<SegmentSpan> found_; // by it
     const Offset checkpointedEnd_ = checkpointedEnd(files_);
+    const std::vector<Offset> ends_{files_.highWatermark.value_or(Offset{}), files_.recoveryPoint.value_or(Offset{}),
+                                    checkpointedEnd_};
+    Place afterValid_;
     Offset expected_ = {-1};       // after the last valid batch
     std::vector<Place> misplaced_; // batches with a valid CRC whose header does not fit
 };

@@ -59,8 +59,8 @@ record Operator(Path seglens, Path files) {
             List<String> commands = new ArrayList<>();
             for (JsonNode step : incident.get("steps")) {
                 // Kafka's other tools need a running cluster.
-                if (step.hasNonNull("command")
-                        && !step.get("command").asText().matches("(?s)(kafka-(?!storage)|seglens check).*")) {
+                if (step.hasNonNull("command") && (step.get("kind").asText().equals("hold")
+                        || !step.get("command").asText().matches("(?s)(kafka-(?!storage)|seglens check).*"))) {
                     commands.add(step.get("command").asText());
                 }
             }
@@ -73,7 +73,15 @@ record Operator(Path seglens, Path files) {
             advice.add(title);
             if (!commands.isEmpty() && followed.add(advice)) {
                 for (String command : commands) {
-                    type(command);
+                    if (!command.startsWith("seglens check")) {
+                        type(command);
+                        continue;
+                    }
+                    Support.say("$ %s", command); // it has steps of its own
+                    Set<List<String>> inner = new HashSet<>();
+                    while (followNext(json(command).get("incidents"), inner)) {
+                        Support.require(inner.size() < MOST_CHECKS, "the steps never end");
+                    }
                 }
                 return true;
             }

@@ -1,0 +1,201 @@
+#include "core/segment/misdirected.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/kafka_names.h"
+#include "core/segment/lookup.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kMostIslandBytes = std::uint64_t{64} << 10;
+constexpr std::size_t kMostCorruptSpans = 64; // of a segment
+constexpr int kMostIslands = 8;               // of a partition
+constexpr std::size_t kMostCandidates = 64;
+
+std::optional<BatchHeader> validBatchAt(const FileContent& log, std::uint64_t pos)
+{
+    const bool whole = pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole;
+    const std::optional<BatchHeader> header = whole ? readBatchHeader(log.bytes(), pos) : std::nullopt;
+    return header && computeBatchCrc(log.bytes(pos, header->size), header->magic) == header->crc ? header
+                                                                                                 : std::nullopt;
+}
+
+/// To its end, or further than an island reaches.
+bool isIntactFrom(const FileContent& log, std::uint64_t pos)
+{
+    const std::uint64_t end = std::min<std::uint64_t>(log.size(), pos + kMostIslandBytes);
+    for (std::optional<BatchHeader> batch; pos < end && (batch = validBatchAt(log, pos));) {
+        pos = batch->end();
+    }
+    return pos >= end;
+}
+
+std::optional<RecordPlace> twinOf(const BatchHeader& batch, const PartitionDir& other, const RunContext& context)
+{
+    const Result<LookupResult> found = findOffset(other, batch.lastOffset, context, {.withTruth = false});
+    const std::optional<RecordPlace> place = found ? found.value().broker : std::nullopt;
+    return place && place->batch.crc == batch.crc && place->batch.size == batch.size ? place : std::nullopt;
+}
+
+bool areDifferentTopics(const PartitionDir& a, const PartitionDir& b)
+{
+    return a.metadata && b.metadata && !a.metadata->topicId.empty() && !b.metadata->topicId.empty() &&
+           a.metadata->topicId != b.metadata->topicId;
+}
+
+} // namespace
+
+MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, const RunContext& context)
+    : partition_(partition)
+    , context_(context.withoutProgress())
+{
+}
+
+void MisdirectedFinder::take(const WalkedBatch& batch)
+{
+    if (!batch.crcValid() && corrupt_.size() < kMostCorruptSpans) {
+        corrupt_.emplace_back(batch.header.pos.value, batch.header.end());
+    }
+}
+
+void MisdirectedFinder::take(const DamagedRange& range)
+{
+    if (corrupt_.size() < kMostCorruptSpans) {
+        corrupt_.emplace_back(range.from.value, range.end());
+    }
+}
+
+void MisdirectedFinder::take(const WalkBlock& block)
+{
+    std::ranges::for_each(block.batches, [this](const WalkedBatch& batch) { take(batch); });
+    std::ranges::for_each(block.damage, [this](const DamagedRange& range) { take(range); });
+}
+
+/// The partition itself, then the others of its topic, which are the likeliest to have similar offsets. A checkpoint
+/// names them without the directories that are being moved or deleted, which are honest copies.
+std::vector<std::string> MisdirectedFinder::candidates() const
+{
+    std::vector<std::string> dirs{partition_.dir};
+    if (!partition_.root->known || !partition_.name || partition_.name->state != PartitionDirState::Live) {
+        return dirs;
+    }
+    for (const bool sameTopic : {true, false}) {
+        for (const OffsetCheckpoint* const checkpoint :
+             {&partition_.root->highWatermarks, &partition_.root->recoveryPoints}) {
+            for (auto entry = checkpoint->entries.begin();
+                 entry != checkpoint->entries.end() && dirs.size() <= kMostCandidates; ++entry) {
+                if ((entry->topic == partition_.name->topic) != sameTopic) {
+                    continue;
+                }
+                std::string dir = entry->topic + '-' + std::to_string(entry->partition);
+                if (dir.find('/') == std::string::npos && std::ranges::count(dirs, dir) == 0) {
+                    dirs.push_back(std::move(dir));
+                }
+            }
+        }
+    }
+    dirs.emplace_back(kClusterMetadataDir);
+    return dirs;
+}
+
+/// Nothing if it can't have the original of `first`.
+std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir, const Segment& segment,
+                                                         const BatchHeader& first) const
+{
+    // After a crash, many short segments have a torn end. If such a one begins with a foreign batch that fits its
+    // name, the original begins a file of the same name, so there is no need to list a directory.
+    if (first.pos.value == 0 && first.baseOffset == segment.base) {
+        const Result<FileContent> log =
+            dir == partition_.dir ? Error{} : partition_.directory->open(joinPath(dir, segment.log.name));
+        const std::optional<BatchHeader> theirs = log ? validBatchAt(log.value(), 0) : std::nullopt;
+        if (!theirs || theirs->crc != first.crc || log.value().size() == segment.log.size) {
+            return std::nullopt;
+        }
+    }
+    Result<PartitionDir> source =
+        dir == partition_.dir ? partition_ : glancePartition(partition_.directory, dir, partition_.root);
+    if (!source) {
+        return std::nullopt;
+    }
+    source.value().logStartCheckpoint.reset(); // deleted records are still on the disk
+    return std::move(source).value();
+}
+
+/// `own` is a batch of the segment from outside the island.
+std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segment, const FileContent& log, Span island,
+                                                           const std::optional<BatchHeader>& own)
+{
+    const std::optional<BatchHeader> first = validBatchAt(log, island.first);
+    if (!first || island.second - island.first > kMostIslandBytes || judged_++ >= kMostIslands) {
+        return std::nullopt;
+    }
+    for (const std::string& dir : candidates()) {
+        const std::optional<PartitionDir> candidate = sourceFor(dir, segment, *first);
+        if (!candidate) {
+            continue;
+        }
+        const PartitionDir& other = *candidate;
+        const bool sameLog = other.dir == partition_.dir;
+        const std::optional<RecordPlace> twin = twinOf(*first, other, context_);
+        const Segment* const source = twin ? other.segment(twin->segment) : nullptr;
+        const Result<FileContent> original = source != nullptr ? openFile(other, source->log.name) : Error{};
+        if (!original || (source->base == segment.base && (sameLog || source->log.size == segment.log.size))) {
+            continue;
+        }
+        // Somebody may have copied the partition under another name.
+        if (!sameLog && (own ? twinOf(*own, other, context_).has_value() : !areDifferentTopics(partition_, other))) {
+            continue;
+        }
+        MisdirectedBatches found{island.first, island.first, joinPath(other.dir, source->log.name)};
+        auto at = static_cast<std::uint64_t>(twin->batch.pos.value);
+        for (std::optional<BatchHeader> batch = first;
+             batch && batch->end() <= island.second && at + batch->size <= original.value().size() &&
+             std::ranges::equal(log.bytes(found.end, batch->size), original.value().bytes(at, batch->size));
+             batch = validBatchAt(log, found.end)) {
+            at += batch->size;
+            found.end = batch->end();
+        }
+        // If corrupt bytes follow there too, either side may be the copy.
+        if (found.end == island.second && isIntactFrom(original.value(), at)) {
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
+{
+    std::vector<Span> corrupt = std::exchange(corrupt_, {});
+    const bool growing = segment.isActive() && partition_.root->lock == LockState::Held;
+    const Result<FileContent> log = corrupt.empty() || growing || partition_.dir == kClusterMetadataDir
+                                        ? Error{}
+                                        : openFile(partition_, segment.log.name);
+    if (!log) {
+        return {};
+    }
+    std::ranges::sort(corrupt);
+    corrupt.emplace_back(log.value().size(), 0);
+    std::vector<Span> islands;
+    std::uint64_t from = 0;
+    for (const Span& next : corrupt) {
+        if (next.first > from) {
+            islands.emplace_back(from, next.first);
+        }
+        from = next.second;
+    }
+    std::vector<MisdirectedBatches> all;
+    for (const Span& island : islands) {
+        const Span& another = &island == islands.data() ? islands.back() : islands.front();
+        if (std::optional<MisdirectedBatches> found =
+                judge(segment, log.value(), island,
+                      &another == &island ? std::nullopt : validBatchAt(log.value(), another.first))) {
+            all.push_back(std::move(*found));
+        }
+    }
+    return all;
+}
+
+} // namespace core
