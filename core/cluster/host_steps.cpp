@@ -82,7 +82,8 @@ public:
             steps.push_back(fetchForRestore(source, folder));
             command.append(" --replica ").append(shellPath(joinPath(folder, dir)));
         }
-        if (needs_.otherTopic && partition_.assignment) {
+        // The host's own metadata may be older than the topic.
+        if ((needs_.otherTopic || state_.absent) && partition_.assignment && !partition_.assignment->topicId.empty()) {
             command.append(" --topic-id=").append(shellWord(rawName(partition_.assignment->topicId)));
         }
         const Text loses = lossOfRepair();

@@ -116,7 +116,7 @@ private:
                     continue;
                 }
                 if (const Finding& root = findings_[rootCauseOf(cause->second)];
-                    root.severity <= findings_[i].severity ||
+                    root.severity <= findings_[i].severity || root.has(Trait::Misdirected) ||
                     (rule.scope == Explains::AllReplicas && root.has(Trait::Replicas) &&
                      root.repair.verb != RepairVerb::None && !findings_[i].has(Trait::Replicas))) {
                     causes_[i] = rootCauseOf(cause->second);

@@ -5,35 +5,11 @@
 #include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_findings.h"
-#include "core/io/pages_behind.h"
 #include "core/start/start_loss.h"
 
 namespace core {
 
 namespace {
-
-/// The ranges of an outcome also span the gaps that compaction leaves.
-bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
-{
-    for (auto run = std::ranges::upper_bound(replica.runs, offsets.from, {},
-                                             [](const BatchRun& each) { return each.offsets.to; });
-         run != replica.runs.end() && run->offsets.from < offsets.to; ++run) {
-        const Result<FileContent> log = openFile(replica.files, replica.files.segment(run->segment)->log.name);
-        if (!log) {
-            return true;
-        }
-        PagesBehind pages(log.value(), run->pos);
-        std::optional<BatchHeader> header = wholeBatchAt(log.value(), run->pos);
-        while (header && header->lastOffset < offsets.from) {
-            pages.reached(header->end());
-            header = wholeBatchAt(log.value(), header->end());
-        }
-        if (!header || header->baseOffset < offsets.to) {
-            return true;
-        }
-    }
-    return false;
-}
 
 SurveyedPartition surveyAlone(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
                               const Broker& broker, const RunContext& context)

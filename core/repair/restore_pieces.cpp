@@ -433,7 +433,8 @@ private:
         const Offset last =
             std::min({state_.end, other.end, firstEpochConflict(state_, other).value_or(other.end)}) + -1;
         // Retention has removed the epochs that would compare the two, so a broker would not compare them either.
-        const bool adjoins = state_.end == other.start && !other.epochs.empty() && !surveyed_.partition.partialCopies;
+        const bool adjoins = state_.end <= other.start && surveyed_.files[donor].files.leaderEpochs &&
+                             !other.epochs.empty() && other.epochs.front().startOffset >= other.start;
         if (sameName && sameId &&
             (empty || needs_.outdated || adjoins || needs_.dropsTail ||
              (state_.epochAt(last) && state_.epochAt(last) == other.epochAt(last)))) {

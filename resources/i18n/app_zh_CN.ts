@@ -19278,6 +19278,14 @@
         </translation>
     </message>
     <message>
+        <source>Offset gap {range} between segments {previous} and {segment}. The topic is compacted, but nothing shows that this part of the log was cleaned.</source>
+        <translation>日志段 {previous} 与 {segment} 之间有偏移量空缺（{range}）。该主题启用了日志压实，但没有迹象表明这部分日志被清理过。</translation>
+    </message>
+    <message>
+        <source>Confirm on another replica that this gap has records. A follower also copies the gaps of its leader.</source>
+        <translation>请在另一个副本上确认这段空缺中有记录。follower 也会复制 leader 的空缺。</translation>
+    </message>
+    <message>
         <source>Segment ends in unreadable data</source>
         <translation>日志段末尾的数据无法读取</translation>
     </message>

@@ -35,11 +35,14 @@ struct Broker {
     Checkpoint logStarts = {};
     Log metadataLog = {}; // as it was when the broker went down
     std::int64_t downAt = 0;
+    Checkpoint createdAt = {};
+    std::int64_t highWatermarksAt = 0;
 
     bool runs() const { return state == State::Running; }
 
-    void saveHighWatermarks()
+    void saveHighWatermarks(std::int64_t now)
     {
+        highWatermarksAt = now;
         highWatermarks.clear();
         for (const auto& [dir, log] : logs) {
             highWatermarks[dir] = log.highWatermark;
@@ -157,7 +160,7 @@ private:
         now_ = second * 1000;
         for (Broker& each : brokers_) {
             if (each.runs() && (second + each.id) % 5 == 0) {
-                each.saveHighWatermarks();
+                each.saveHighWatermarks(now_);
             }
             if (each.runs() && (second + std::int64_t{17} * each.id) % 60 == 0) {
                 each.saveRecoveryPoints();
@@ -178,8 +181,9 @@ private:
                     each.logs.erase(log);
                     each.saveRecoveryPoints();
                 }
-                if (each.runs() && assigned) {
-                    each.logs.try_emplace(partition.dir(), Log{partition.topicId, topics_[i].segmentBytes});
+                if (each.runs() && assigned &&
+                    each.logs.try_emplace(partition.dir(), Log{partition.topicId, topics_[i].segmentBytes}).second) {
+                    each.createdAt[partition.dir()] = now_ + 1;
                 }
             }
             Log* leader = logOf(i, partition.leader);
@@ -426,7 +430,7 @@ private:
         controller_.commit(now_);
         for (Broker& each : brokers_) {
             if (each.runs()) {
-                each.saveHighWatermarks();
+                each.saveHighWatermarks(now_);
                 each.saveRecoveryPoints();
             }
         }
@@ -487,7 +491,7 @@ private:
                 log.flushed = log.end;
                 log.snapshots[log.end] = log.producers;
             }
-            leaving.saveHighWatermarks();
+            leaving.saveHighWatermarks(now_);
             leaving.saveRecoveryPoints();
         }
         if (noticed && ids_.size() > 1) {
@@ -534,12 +538,17 @@ private:
         Checkpoint cleaned;
         for (const auto& [dir, log] : source.logs) {
             writeLog(files, root + dir + "/", log, {kIndexInterval, stopped ? 0 : kIndexBytes}, time);
+            if (source.runs()) {
+                files.at(root + dir + "/partition.metadata").modifiedMs = source.createdAt.at(dir);
+            }
             if (log.cleanedTo > 0) {
                 cleaned[dir] = log.cleanedTo;
             }
         }
         files[root + "cleaner-offset-checkpoint"] = {checkpointFile(cleaned), time};
-        files[root + "replication-offset-checkpoint"] = {checkpointFile(source.highWatermarks), time};
+        files[root + "replication-offset-checkpoint"] = {checkpointFile(source.highWatermarks),
+                                                         source.runs() ? std::max(source.highWatermarksAt, kBeginning)
+                                                                       : time};
         files[root + "recovery-point-offset-checkpoint"] = {checkpointFile(source.recoveryPoints), time};
         files[root + "log-start-offset-checkpoint"] = {checkpointFile(source.logStarts), time};
         if (stopped) {

@@ -199,7 +199,13 @@ const CheckRow kOffsetRows[] = {
                   kGapNotOverridden,
                   {.variant = "lost",
                    .message = {CORE_TEXT("core", "Lost records: offset gap {range} "
-                                                 "between segments {previous} and {segment}.")}}}},
+                                                 "between segments {previous} and {segment}.")}},
+                  {.variant = "not-cleaned",
+                   .message = {CORE_TEXT("core",
+                                         "Offset gap {range} between segments {previous} and {segment}. The topic is "
+                                         "compacted, but nothing shows that this part of the log was cleaned.")},
+                   .confirm = {CORE_TEXT("core", "Confirm on another replica that this gap has records. A follower "
+                                                 "also copies the gaps of its leader.")}}}},
     {.info = {"seg-missing", Depth::Walk, CORE_TEXT("core", "Missing segment"),
               CORE_TEXT("core", "Index or snapshot files of a segment exist, but its .log file and its offsets are "
                                 "missing. The broker starts without the segment and deletes the orphaned files. In a "

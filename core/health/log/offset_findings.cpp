@@ -194,6 +194,20 @@ void reportIndexedLoss(CheckContext& context, const Segment& segment, Offset end
     context.report(std::move(finding));
 }
 
+void reportUncleanedHole(CheckContext& context, const SegmentHole& hole)
+{
+    const PartitionDir& partition = context.partition();
+    if (isCutOff(partition, *hole.before, hole.from) || indexOfLostSegment(partition, hole.from, hole.to) != nullptr ||
+        !tracesIn(partition).swaps.empty()) {
+        return;
+    }
+    FindingDraft finding = context.draft("seg-gap", Severity::Loss, hole.after, hole.after->log.name);
+    addRange(finding, hole.from, hole.to);
+    finding.places = {{static_cast<std::uint64_t>(hole.firstBatch.value), 0, hole.to}};
+    finding.fact("previous", hole.before->base).variant("not-cleaned");
+    context.report(std::move(finding));
+}
+
 void reportHoles(CheckContext& context, std::span<const SegmentHole> holes)
 {
     const Traces traces = tracesIn(context.partition());

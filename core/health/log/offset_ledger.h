@@ -43,6 +43,8 @@ void reportOverlap(CheckContext& context, const Segment& segment, const Segment&
 void reportGaps(CheckContext& context, const Segment& segment, OffsetFaults gaps);
 /// For a compacted log, whose batches in `segment` end before `end`, and before the next segment.
 void reportIndexedLoss(CheckContext& context, const Segment& segment, Offset end);
+/// In a compacted log, unless its indexes have already shown the loss.
+void reportUncleanedHole(CheckContext& context, const SegmentHole& hole);
 void reportHoles(CheckContext& context, std::span<const SegmentHole> holes);
 
 } // namespace core

@@ -102,6 +102,7 @@ private:
     std::optional<Before> before_;
     std::vector<HeldGaps> gaps_;
     std::vector<SegmentHole> holes_;
+    Offset thinnedTo_; // after the last batch that compaction may have touched
     std::vector<std::pair<const Segment*, Offset>> earlyEnds_;
 };
 
@@ -162,6 +163,11 @@ void OffsetLedgerCheck::batch(const WalkedBatch& batch, bool inSequence)
     if (!batch.crcValid() || header.lastOffset < header.baseOffset) { // told by other rows
         breakOff();
         return;
+    }
+    const Offset follows = at_.last ? *at_.last + 1 : at_.segment->base;
+    if (header.isLegacy() || header.baseOffset != follows || header.count != std::int64_t{header.lastOffsetDelta} + 1 ||
+        header.hasDeleteHorizon()) {
+        thinnedTo_ = std::max(thinnedTo_, header.nextOffset());
     }
     if (inSequence && goesOn(header)) {
         at_.previous->pos = header.pos;
@@ -268,6 +274,16 @@ void OffsetLedgerCheck::endPartition()
     if (context_.compacted() == Tri::Yes) { // compaction empties and joins segments, so only indexes show a loss
         for (const auto& [segment, end] : earlyEnds_) {
             reportIndexedLoss(context_, *segment, end);
+        }
+        // A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
+        const PartitionDir& partition = context_.partition();
+        const Offset cleanedTo = partition.cleanerPoint.value_or(Offset{});
+        const bool untouched =
+            partition.root->known && partition.root->lock != LockState::Held && thinnedTo_ <= cleanedTo;
+        for (const SegmentHole& hole : holes_) {
+            if (untouched && hole.from >= cleanedTo && hole.after == hole.before + 1) {
+                reportUncleanedHole(context_, hole);
+            }
         }
     } else if (!holes_.empty()) {
         reportHoles(context_, holes_);

@@ -58,6 +58,15 @@ bool canTestify(const SurveyedPartition& surveyed, std::size_t i, Offset offset)
            replica.end >= std::min(furthestCleaned(surveyed), surveyed.comparison.end);
 }
 
+/// The segment that would hold `offset` has no batch from there on, or none up to there. It may have been lost rather
+/// than cleaned.
+bool liesBetweenSegments(const ReplicaFiles& replica, Offset offset)
+{
+    const Segment* const segment = replica.files.segmentOf(offset);
+    return segment != nullptr && (!hasBatchIn(replica, {segment->base, offset + 1}) ||
+                                  (segment->nextBase && !hasBatchIn(replica, {offset, *segment->nextBase})));
+}
+
 class ContentJudge {
 public:
     ContentJudge(SurveyedPartition& surveyed, const SurveyOptions& options, const RunContext& context)
@@ -73,6 +82,9 @@ public:
         surveyed_.comparison = compareReplicas(surveyed_.partition);
         if (surveyed_.comparison.needs.size() < 2) {
             return {};
+        }
+        if (isCompacted()) {
+            dropCommonGaps();
         }
         const bool damaged =
             std::ranges::any_of(replicas_, [](const ReplicaState& each) { return !each.holes.empty(); });
@@ -100,6 +112,28 @@ private:
     Offset sharedUntil(std::size_t i) const
     {
         return surveyed_.comparison.needs[i].divergedAt.value_or(Offset{INT64_MAX});
+    }
+
+    /// Whether a gap counts as a hole depends on the segments around it. No replica can fill one that all have.
+    void dropCommonGaps()
+    {
+        for (ReplicaState& replica : replicas_) {
+            std::vector<ReplicaHole> holes = replica.holes;
+            std::erase_if(holes, [this](const ReplicaHole& hole) {
+                const auto spans = [&](const ReplicaState& each) {
+                    return intactUntil(each, hole.offsets.from) >= hole.offsets.to;
+                };
+                const auto fills = [&](const ReplicaFiles& each) { return hasBatchIn(each, hole.offsets); };
+                const auto isCorrupt = [](const ReplicaState& each) {
+                    return std::ranges::any_of(each.holes, &ReplicaHole::bytes);
+                };
+                return hole.bytes == 0 && hole.offsets.from >= furthestCleaned(surveyed_) &&
+                       std::ranges::any_of(replicas_, spans) && std::ranges::none_of(surveyed_.files, fills) &&
+                       std::ranges::none_of(replicas_, isCorrupt);
+            });
+            replica.holes = std::move(holes);
+        }
+        surveyed_.comparison = compareReplicas(surveyed_.partition);
     }
 
     bool digestsDiffer() const
@@ -261,7 +295,9 @@ const RecordComparisons::Pair& RecordComparisons::pairOf(std::size_t a, std::siz
     }
     for (std::size_t side = 0; side < sides.size(); ++side) {
         const MissingRecords& missing = result.missing[side];
-        pair.lack[side].known = missing.looked == missing.records;
+        // The comparison skips batches that are out of order, and counts nothing after a conflict.
+        pair.lack[side].known =
+            missing.looked == missing.records && result.copies[1 - side].outOfOrder == 0 && !pair.conflict;
         const std::optional<Offset> first = missing.firstUnexplained;
         if (auto key = first ? keyOfRecord(surveyed_.files[sides[1 - side]].files, *first, context_) : std::nullopt) {
             pair.lack[side].keys = ExtraKeys{missing.unexplained, *first, std::move(*key), sides[side]};
@@ -282,6 +318,11 @@ std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b
 
 bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Offset offset)
 {
+    // Two replicas can lose the same segment, so that does not overrule one that has kept up with them.
+    const std::vector<ReplicaState>& replicas = surveyed_.partition.replicas;
+    if (replicas[against].end >= replicas[replica].cleanedTo && liesBetweenSegments(surveyed_.files[replica], offset)) {
+        return false;
+    }
     for (std::size_t third = 0; third < surveyed_.files.size(); ++third) {
         if (third == replica || third == against || !canTestify(surveyed_, third, offset) ||
             conflictOf(replica, third)) {

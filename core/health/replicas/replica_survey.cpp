@@ -5,6 +5,7 @@
 #include "core/base/hash.h"
 #include "core/health/frame/sequence.h"
 #include "core/health/log/offset_jump.h"
+#include "core/io/pages_behind.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/decode.h"
@@ -396,6 +397,28 @@ std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t po
     return pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole
                ? readBatchHeader(log.bytes(), pos)
                : std::nullopt;
+}
+
+bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
+{
+    for (auto run = std::ranges::upper_bound(replica.runs, offsets.from, {},
+                                             [](const BatchRun& each) { return each.offsets.to; });
+         run != replica.runs.end() && run->offsets.from < offsets.to; ++run) {
+        const Result<FileContent> log = openFile(replica.files, replica.files.segment(run->segment)->log.name);
+        if (!log) {
+            return true;
+        }
+        PagesBehind pages(log.value(), run->pos);
+        std::optional<BatchHeader> header = wholeBatchAt(log.value(), run->pos);
+        while (header && header->lastOffset < offsets.from) {
+            pages.reached(header->end());
+            header = wholeBatchAt(log.value(), header->end());
+        }
+        if (!header || header->baseOffset < offsets.to) {
+            return true;
+        }
+    }
+    return false;
 }
 
 PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std::string& dir,

@@ -62,6 +62,8 @@ std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition);
 Offset checkpointedEnd(const PartitionDir& partition);
 /// The header at a position of a BatchRun; nothing if the file has changed since.
 std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos);
+/// A run also spans the gaps that compaction leaves. True if the file cannot be read.
+bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
 /// ReplicaState::indexAhead of a log that ends at `end`.
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 /// Takes every batch for intact, and reads none.

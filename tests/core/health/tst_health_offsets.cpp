@@ -284,6 +284,8 @@ void TestHealthOffsets::gapBetweenSegments()
     QCOMPARE(text(english(result.findings[0].sentence)),
              text("Lost records: offset gap from 20 to 39 between segments 0 and 40."));
     QCOMPARE(result.findings[0].segment->value, std::int64_t{40});
+    QVERIFY(run(logs, policy("compact")).only("seg-gap").inferred);
+    logs.files[core::kCleanerPointFile] = core::writeOffsetCheckpoint({{"orders", 0, core::Offset{40}}});
     QCOMPARE(run(logs, policy("compact")).findings.size(), std::size_t{0});
     // The first batch of a segment alone.
     Logs inside;
