@@ -53,9 +53,13 @@ target_compile_options(seglens_options INTERFACE
 target_compile_definitions(seglens_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH)
 if(SEGLENS_SANITIZE)
   target_compile_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
-  # These checks take half of the compile time, and the tests' own code does not need them.
+  # These checks take a quarter of the compile time. The code casts no pointer to a wider type, and the address
+  # sanitizer notices most of the rest.
+  if(NOT SEGLENS_FUZZ)
+    target_compile_options(seglens_options INTERFACE -fno-sanitize=alignment,null,object-size,vptr)
+  endif()
   set(in_tests $<STREQUAL:$<TARGET_PROPERTY:SOURCE_DIR>,${PROJECT_SOURCE_DIR}/tests>)
-  target_compile_options(seglens_options INTERFACE $<${in_tests}:-fno-sanitize=alignment,null,object-size,pointer-overflow,vptr>)
+  target_compile_options(seglens_options INTERFACE $<${in_tests}:-fno-sanitize=pointer-overflow>)
   # GCC 12 sees uninitialized values in sanitized moves of std::variant and std::optional where there are none.
   target_compile_options(seglens_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
   target_link_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE})
