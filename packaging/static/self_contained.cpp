@@ -7,7 +7,7 @@
 #include <langinfo.h>
 #include <pwd.h>
 
-// NOLINTBEGIN(bugprone-reserved-identifier): the linker dictates these names
+// The linker dictates these names.
 extern "C" {
 
 const char* __real_nl_langinfo(nl_item item);
@@ -44,4 +44,3 @@ passwd* __wrap_getpwuid(uid_t uid)
     return user;
 }
 }
-// NOLINTEND(bugprone-reserved-identifier)
