@@ -19256,8 +19256,8 @@
         <translation>仅凭这些结果无法判断 %1 的哪种修复是安全的。请把它和这些副本文件一起检查，并按给出的步骤操作。</translation>
     </message>
     <message>
-        <source>Move the earlier topic&apos;s directory into the backup, so that the replica can start anew.</source>
-        <translation>把先前主题的目录移入备份，使该副本可以重新开始。</translation>
+        <source>Move the earlier topic&apos;s directory into the backup, so that the replica can be filled again.</source>
+        <translation>把先前主题的目录移入备份，以便重新填充该副本。</translation>
     </message>
     <message>
         <source>The records of the earlier topic, which stay in the backup.</source>

@@ -38,6 +38,10 @@ protected:
     {
         const QString widest = widestTexts.value(tabData(tab).toString());
         const bool closes = tabButton(tab, LeftSide) != nullptr || tabButton(tab, RightSide) != nullptr;
+        constexpr std::size_t kMostSizes = 256; // the counts in a tab's text keep changing
+        if (sizes_.size() > kMostSizes) {
+            sizes_.clear();
+        }
         QSize& size = sizes_[{tabText(tab), widest, tabIcon(tab).isNull(), closes, property("crowded").toBool(),
                               iconSize().width(), font()}];
         return size.isValid() ? size : size = measure(tab, widest);

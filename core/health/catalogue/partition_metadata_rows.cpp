@@ -137,8 +137,9 @@ const CheckRow kPartitionMetadataRows[] = {
                                "then empty, so start its broker after those of the other replicas.")}},
           {.variant = "replicated",
            .fix = {RepairVerb::Clean, false,
-                   CORE_TEXT("core",
-                             "Move the earlier topic's directory into the backup, so that the replica can start anew."),
+                   CORE_TEXT(
+                       "core",
+                       "Move the earlier topic's directory into the backup, so that the replica can be filled again."),
                    CORE_TEXT("core", "The records of the earlier topic, which stay in the backup.")},
            .confirm = {CORE_TEXT("core", "Confirm with a new run of kafka-topics --describe that {topic} has the ID "
                                          "{expectedTopicId}.")}}}},

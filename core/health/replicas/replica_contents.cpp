@@ -58,13 +58,11 @@ bool canTestify(const SurveyedPartition& surveyed, std::size_t i, Offset offset)
            replica.end >= std::min(furthestCleaned(surveyed), surveyed.comparison.end);
 }
 
-/// The segment that would hold `offset` has no batch from there on, or none up to there. It may have been lost rather
-/// than cleaned.
+/// The segment that would hold `offset` is empty, or ends before it. It may have been lost rather than cleaned.
 bool liesBetweenSegments(const ReplicaFiles& replica, Offset offset)
 {
     const Segment* const segment = replica.files.segmentOf(offset);
-    return segment != nullptr && (!hasBatchIn(replica, {segment->base, offset + 1}) ||
-                                  (segment->nextBase && !hasBatchIn(replica, {offset, *segment->nextBase})));
+    return segment != nullptr && segment->nextBase && !hasBatchIn(replica, {offset, *segment->nextBase});
 }
 
 class ContentJudge {
