@@ -64,6 +64,7 @@ record Operator(Path seglens, Path files) {
                     commands.add(step.get("command").asText());
                 }
             }
+            commands.removeIf(command -> command.endsWith(" COPY")); // the next merge names the host to copy from
             if (!isProblem(incident)) {
                 continue;
             }
