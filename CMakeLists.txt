@@ -53,8 +53,8 @@ target_compile_options(seglens_options INTERFACE
 target_compile_definitions(seglens_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH)
 if(SEGLENS_SANITIZE)
   target_compile_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
-  # These checks take a quarter of the compile time. The code casts no pointer to a wider type, and the address
-  # sanitizer notices most of the rest.
+  # These checks take a quarter of the compile time. The code makes no aligned access through a cast pointer, and
+  # the address sanitizer notices most of the rest.
   if(NOT SEGLENS_FUZZ)
     target_compile_options(seglens_options INTERFACE -fno-sanitize=alignment,null,object-size,vptr)
   endif()

@@ -104,11 +104,7 @@ public:
                 : CORE_TEXT("core", "%1 Read the plan that the command shows before you confirm. This can be undone."),
             {arg::text(sentence(what, {arg::name(partition_.name)}))});
         steps.push_back({onHost(place_.name, text), command, loses, StepSpec::Repair});
-        for (Step& step : steps) {
-            step.partition = partition_.name;
-            step.brokers = {place_.host};
-        }
-        return steps;
+        return onItsHost(std::move(steps));
     }
 
     /// The fetches of all other replicas with their root files, then a check that compares them and rehearses.
@@ -141,11 +137,7 @@ public:
                                                      "together with these copies, and follow the steps that you get."),
                                    {arg::name(partition_.name)});
         steps.push_back({onHost(place_.name, text), command, {}, StepSpec::Hold});
-        for (Step& step : steps) {
-            step.partition = partition_.name;
-            step.brokers = {place_.host};
-        }
-        return steps;
+        return onItsHost(std::move(steps));
     }
 
     /// What the restore can do depends on the bytes of the other replicas.
@@ -180,6 +172,15 @@ public:
     }
 
 private:
+    std::vector<Step> onItsHost(std::vector<Step> steps) const
+    {
+        for (Step& step : steps) {
+            step.partition = partition_.name;
+            step.brokers = {place_.host};
+        }
+        return steps;
+    }
+
     std::string folderFor(std::size_t source, std::size_t number) const
     {
         std::string folder =

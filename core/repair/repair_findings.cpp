@@ -241,8 +241,8 @@ private:
                 attempt(*finding, [&] {
                     moveOutStep(work_, finding->dir, finding->sentence);
                     gone_ = true;
-                    if (finding->has(
-                            Trait::ForeignTopicId)) { // a line with 0 still shows that the replica belongs here
+                    if (finding->has(Trait::ForeignTopicId)) {
+                        // A line with 0 still shows that the replica belongs here.
                         setCheckpointLine(work_, kHighWatermarkFile, Offset{}, finding->sentence);
                         for (const char* const file : {kRecoveryPointFile, kLogStartFile, kCleanerPointFile}) {
                             setCheckpointLine(work_, file, std::nullopt, finding->sentence);

@@ -30,6 +30,7 @@ constexpr FixSpec kDamageSalvage{RepairVerb::Salvage, false,
                                                    "all later ones intact. If there is none, remove only the "
                                                    "corrupt bytes and keep the batches after them."),
                                  CORE_TEXT("core", "The records in the corrupt bytes. They leave an offset gap.")};
+constexpr FindingText kDamageGapFollows{.variant = "gap-follows", .fix = kDamageSalvage};
 constexpr FindingText kDamageNotRecovered{
     .variant = "not-recovered",
     .effect = BrokerEffect::DoesNotNotice,
@@ -131,13 +132,8 @@ const CheckRow kLogRows[] = {
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
               .fix = kDamageTruncate},
-     .variants = {kDamageNotRecovered,
-                  kDamageRecovered,
-                  kDamageTailRecovered,
-                  kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered,
-                  kLogStopsStartup,
-                  {.variant = "gap-follows", .fix = kDamageSalvage}}},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
     {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
               CORE_TEXT(
                   "core",
@@ -333,13 +329,8 @@ const CheckRow kLogRows[] = {
                                         "ones intact. If there is none, truncate the segment after its last valid "
                                         "batch."),
                       CORE_TEXT("core", "Any records in the unreadable bytes.")}},
-     .variants = {kDamageNotRecovered,
-                  kDamageRecovered,
-                  kDamageTailRecovered,
-                  kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered,
-                  kLogStopsStartup,
-                  {.variant = "gap-follows", .fix = kDamageSalvage}}},
+     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches of another log"),
               CORE_TEXT("core", "Valid batches next to corrupt bytes are an exact copy of batches in another segment "
                                 "of the log dir. Log recovery can keep them, and consumers then read them."),

@@ -138,6 +138,15 @@ void reportGaps(CheckContext& context, const Segment& segment, OffsetFaults gaps
 
 namespace {
 
+FindingDraft gapFinding(const CheckContext& context, const SegmentHole& hole, Severity severity)
+{
+    FindingDraft finding = context.draft("seg-gap", severity, hole.after, hole.after->log.name);
+    addRange(finding, hole.from, hole.to);
+    finding.places = {{static_cast<std::uint64_t>(hole.firstBatch.value), 0, hole.to}};
+    finding.fact("previous", hole.before->base);
+    return finding;
+}
+
 void reportHole(CheckContext& context, const SegmentHole& hole, const Traces& traces)
 {
     const auto swap = std::ranges::lower_bound(traces.swaps, hole.before->base);
@@ -157,18 +166,14 @@ void reportHole(CheckContext& context, const SegmentHole& hole, const Traces& tr
     const Tri compacted = context.compacted();
     const Severity severity = missing || compacted == Tri::No ? Severity::Loss : Severity::Info;
     FindingDraft finding = missing ? context.draft("seg-missing", severity, nullptr, (*trace)->entry.name)
-                                   : context.draft("seg-gap", severity, hole.after, hole.after->log.name);
-    addRange(finding, hole.from, hole.to);
+                                   : gapFinding(context, hole, severity);
     if (missing) {
+        addRange(finding, hole.from, hole.to);
         finding.segment = (*trace)->name.base;
         finding.fact("traces", traceEnd - trace);
-    } else {
-        finding.places = {{static_cast<std::uint64_t>(hole.firstBatch.value), 0, hole.to}};
-        finding.fact("previous", hole.before->base);
-        if (compacted == Tri::No) {
-            finding.variant("lost");
-            labelIfInferred(context, finding);
-        }
+    } else if (compacted == Tri::No) {
+        finding.variant("lost");
+        labelIfInferred(context, finding);
     }
     context.report(std::move(finding));
 }
@@ -201,10 +206,8 @@ void reportUncleanedHole(CheckContext& context, const SegmentHole& hole)
         !tracesIn(partition).swaps.empty()) {
         return;
     }
-    FindingDraft finding = context.draft("seg-gap", Severity::Loss, hole.after, hole.after->log.name);
-    addRange(finding, hole.from, hole.to);
-    finding.places = {{static_cast<std::uint64_t>(hole.firstBatch.value), 0, hole.to}};
-    finding.fact("previous", hole.before->base).variant("not-cleaned");
+    FindingDraft finding = gapFinding(context, hole, Severity::Loss);
+    finding.variant("not-cleaned");
     context.report(std::move(finding));
 }
 
