@@ -98,6 +98,13 @@ std::optional<BatchHeader> readBatchHeader(Bytes log, std::uint64_t pos)
     return parseHeader(log.subspan(at, static_cast<std::size_t>(frame.size)), pos, frame.size);
 }
 
+std::optional<BatchHeader> validBatchAt(Bytes log, std::uint64_t pos)
+{
+    const std::optional<BatchHeader> header = readBatchHeader(log, pos);
+    return header && computeBatchCrc(log.subspan(pos, header->size), header->magic) == header->crc ? header
+                                                                                                   : std::nullopt;
+}
+
 std::optional<BatchHeader> readTornHeader(Bytes entry)
 {
     const Frame frame = frameAt(entry, 0);

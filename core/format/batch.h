@@ -93,9 +93,10 @@ struct Frame {
 
 Frame frameAt(Bytes log, std::uint64_t pos);
 
-/// The header of the whole entry at `pos`. Precondition: frameAt() said Whole; a magic 2 entry shorter than 61 bytes
-/// or a legacy one too short for its own fields gives nothing.
+/// The header of the entry at `pos`. Nothing unless frameAt() says Whole and the entry is long enough for its fields.
 std::optional<BatchHeader> readBatchHeader(Bytes log, std::uint64_t pos);
+/// The same, if its checksum is right too.
+std::optional<BatchHeader> validBatchAt(Bytes log, std::uint64_t pos);
 
 /// The header of an entry of which perhaps only the start is there: all fields of its header must be. Its pos is 0.
 std::optional<BatchHeader> readTornHeader(Bytes entry);

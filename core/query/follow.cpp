@@ -14,12 +14,6 @@ namespace {
 constexpr std::int64_t kRememberedBatches = 4096;
 constexpr int kMaxFailedPolls = 3;
 
-std::optional<BatchHeader> validBatchAt(const FileContent& log, std::uint64_t pos)
-{
-    const auto batch = pos < log.size() ? batchAt(log.bytes(), pos) : std::nullopt;
-    return batch && computeBatchCrc(log.bytes(pos, batch->size), batch->magic) == batch->crc ? batch : std::nullopt;
-}
-
 FollowEvent segmentEvent(FollowEvent::Kind kind, Offset segment, const char* message)
 {
     return {kind, segment, sentence(message, {arg::offset(segment.value)})};
@@ -159,7 +153,7 @@ Result<std::size_t> LogFollower::countIntact() const
         if (!log) {
             return log.error();
         }
-        if (validBatchAt(log.value(), static_cast<std::uint64_t>(seen.batch.pos.value)) == seen.batch) {
+        if (validBatchAt(log.value().bytes(), static_cast<std::uint64_t>(seen.batch.pos.value)) == seen.batch) {
             break;
         }
     }
@@ -219,7 +213,7 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
     }
     PagesBehind pages(log.value(), pos_);
     while (pos_ < log.value().size() && !context.stopRequested()) {
-        if (const auto batch = validBatchAt(log.value(), pos_)) {
+        if (const auto batch = validBatchAt(log.value().bytes(), pos_)) {
             pos_ = batch->end();
             next_ = batch->nextOffset();
             recent_.push_back({*segment_, *batch});
@@ -244,7 +238,7 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
         return false;
     }
     const std::uint64_t next = findNextBatch(log, pos_ + 1, context);
-    if (validBatchAt(log, pos_) || context.stopRequested()) {
+    if (validBatchAt(log.bytes(), pos_) || context.stopRequested()) {
         return true; // the broker finished writing it meanwhile
     }
     const bool zeros =
@@ -253,7 +247,7 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
         searchedSize_ = log.size();
         return false;
     }
-    const auto after = validBatchAt(log, next);
+    const auto after = validBatchAt(log.bytes(), next);
     if (from_ && (!after || after->baseOffset > *from_ || !isSkipping())) {
         sink({FollowEvent::Kind::Corrupt, *segment_,
               sentence(CORE_TEXT("core", "Skipped %1 of corrupt data at position %2 of segment %3."),

@@ -107,7 +107,7 @@ private:
         }
         const auto pos = static_cast<std::uint64_t>(low > 0 ? index.at(low - 1).position : 0);
         const bool inside = pos > piece.run.pos && pos < piece.run.pos + piece.run.bytes;
-        const std::optional<BatchHeader> header = inside ? wholeBatchAt(log, pos) : std::nullopt;
+        const std::optional<BatchHeader> header = inside ? readBatchHeader(log.bytes(), pos) : std::nullopt;
         const bool fits = header && header->lastOffset < offset && header->lastOffset >= piece.run.offsets.from &&
                           computeBatchCrc(log.bytes(pos, header->size), header->magic) == header->crc;
         return fits ? pos : piece.run.pos;
@@ -119,7 +119,7 @@ private:
         const FileContent log = logOf(surveyed_, piece);
         std::uint64_t pos = hintFor(piece, log, offset);
         PagesBehind pages(log, pos);
-        while (const std::optional<BatchHeader> header = wholeBatchAt(log, pos)) {
+        while (const std::optional<BatchHeader> header = readBatchHeader(log.bytes(), pos)) {
             if (header->lastOffset >= offset) {
                 return *header;
             }

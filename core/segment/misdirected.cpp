@@ -15,19 +15,11 @@ constexpr std::size_t kMostCorruptSpans = 64; // of a segment
 constexpr int kMostIslands = 8;               // of a partition
 constexpr std::size_t kMostCandidates = 64;
 
-std::optional<BatchHeader> validBatchAt(const FileContent& log, std::uint64_t pos)
-{
-    const bool whole = pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole;
-    const std::optional<BatchHeader> header = whole ? readBatchHeader(log.bytes(), pos) : std::nullopt;
-    return header && computeBatchCrc(log.bytes(pos, header->size), header->magic) == header->crc ? header
-                                                                                                 : std::nullopt;
-}
-
 /// To its end, or further than an island reaches.
 bool isIntactFrom(const FileContent& log, std::uint64_t pos)
 {
     const std::uint64_t end = std::min<std::uint64_t>(log.size(), pos + kMostIslandBytes);
-    for (std::optional<BatchHeader> batch; pos < end && (batch = validBatchAt(log, pos));) {
+    for (std::optional<BatchHeader> batch; pos < end && (batch = validBatchAt(log.bytes(), pos));) {
         pos = batch->end();
     }
     return pos >= end;
@@ -110,7 +102,7 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
     if (first.pos.value == 0 && first.baseOffset == segment.base) {
         const Result<FileContent> log =
             dir == partition_.dir ? Error{} : partition_.directory->open(joinPath(dir, segment.log.name));
-        const std::optional<BatchHeader> theirs = log ? validBatchAt(log.value(), 0) : std::nullopt;
+        const std::optional<BatchHeader> theirs = log ? validBatchAt(log.value().bytes(), 0) : std::nullopt;
         if (!theirs || theirs->crc != first.crc || log.value().size() == segment.log.size) {
             return std::nullopt;
         }
@@ -128,7 +120,7 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
 std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segment, const FileContent& log, Span island,
                                                            const std::optional<BatchHeader>& own)
 {
-    const std::optional<BatchHeader> first = validBatchAt(log, island.first);
+    const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.first);
     if (!first || island.second - island.first > kMostIslandBytes || judged_++ >= kMostIslands) {
         return std::nullopt;
     }
@@ -154,7 +146,7 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segmen
         for (std::optional<BatchHeader> batch = first;
              batch && batch->end() <= island.second && at + batch->size <= original.value().size() &&
              std::ranges::equal(log.bytes(found.end, batch->size), original.value().bytes(at, batch->size));
-             batch = validBatchAt(log, found.end)) {
+             batch = validBatchAt(log.bytes(), found.end)) {
             at += batch->size;
             found.end = batch->end();
         }
@@ -191,7 +183,7 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
         const Span& another = &island == islands.data() ? islands.back() : islands.front();
         if (std::optional<MisdirectedBatches> found =
                 judge(segment, log.value(), island,
-                      &another == &island ? std::nullopt : validBatchAt(log.value(), another.first))) {
+                      &another == &island ? std::nullopt : validBatchAt(log.value().bytes(), another.first))) {
             all.push_back(std::move(*found));
         }
     }

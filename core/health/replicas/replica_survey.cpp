@@ -392,13 +392,6 @@ Offset checkpointedEnd(const PartitionDir& partition)
     return end;
 }
 
-std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos)
-{
-    return pos < log.size() && frameAt(log.bytes(), pos).state == Frame::State::Whole
-               ? readBatchHeader(log.bytes(), pos)
-               : std::nullopt;
-}
-
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
 {
     for (auto run = std::ranges::upper_bound(replica.runs, offsets.from, {},
@@ -409,10 +402,10 @@ bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
             return true;
         }
         PagesBehind pages(log.value(), run->pos);
-        std::optional<BatchHeader> header = wholeBatchAt(log.value(), run->pos);
+        std::optional<BatchHeader> header = readBatchHeader(log.value().bytes(), run->pos);
         while (header && header->lastOffset < offsets.from) {
             pages.reached(header->end());
-            header = wholeBatchAt(log.value(), header->end());
+            header = readBatchHeader(log.value().bytes(), header->end());
         }
         if (!header || header->baseOffset < offsets.to) {
             return true;

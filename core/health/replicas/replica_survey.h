@@ -60,8 +60,6 @@ ReplicaState stateOfBroker(const RootState& root);
 std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition);
 /// The highest offset that a root checkpoint or the name of a file shows the log to have reached.
 Offset checkpointedEnd(const PartitionDir& partition);
-/// The header at a position of a BatchRun; nothing if the file has changed since.
-std::optional<BatchHeader> wholeBatchAt(const FileContent& log, std::uint64_t pos);
 /// A run also spans the gaps that compaction leaves. True if the file cannot be read.
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
 /// ReplicaState::indexAhead of a log that ends at `end`.

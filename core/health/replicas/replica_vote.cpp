@@ -165,7 +165,7 @@ private:
         gapFrom_ = std::max(*segment_, previous_ ? previous_->nextOffset() : Offset{});
         std::ranges::fill(othersInGap_, 0);
         pages_.reached(pos);
-        front_ = wholeBatchAt(log_, pos + gapBytes_);
+        front_ = readBatchHeader(log_.bytes(), pos + gapBytes_);
         failed_ = failed_ || !front_;
     }
 
