@@ -88,6 +88,21 @@ Result<std::vector<DirEntry>> LogDirSet::list(const std::string& dir) const
     return entries;
 }
 
+Result<std::vector<DirEntry>> LogDirSet::names(const std::string& dir) const
+{
+    if (dir.empty()) {
+        return list(dir);
+    }
+    const Location location = locate(dir);
+    return location.directory->names(location.path);
+}
+
+Result<FileContent> LogDirSet::readPart(const std::string& path, std::uint64_t pos, std::size_t length) const
+{
+    const Location location = locate(path);
+    return location.directory->readPart(location.path, pos, length);
+}
+
 Result<FileContent> LogDirSet::open(const std::string& path) const
 {
     const Location location = locate(path);

@@ -36,7 +36,9 @@ public:
     Location locate(const std::string& path) const;
 
     Result<std::vector<DirEntry>> list(const std::string& dir) const override;
+    Result<std::vector<DirEntry>> names(const std::string& dir) const override;
     Result<FileContent> open(const std::string& path) const override;
+    Result<FileContent> readPart(const std::string& path, std::uint64_t pos, std::size_t length) const override;
     std::string displayPath(const std::string& path) const override;
     std::optional<std::string> diskPath() const override { return std::nullopt; }
     bool hasRootFiles() const override { return false; }

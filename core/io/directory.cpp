@@ -22,4 +22,14 @@ Result<std::optional<DirEntry>> Directory::find(const std::string& path) const
     return found == entries.value().end() ? std::nullopt : std::optional(*found);
 }
 
+Result<FileContent> Directory::readPart(const std::string& path, std::uint64_t pos, std::size_t length) const
+{
+    const Result<FileContent> whole = open(path);
+    if (!whole) {
+        return whole.error();
+    }
+    const Bytes part = whole.value().bytes(pos, length);
+    return FileContent::ofMemory({part.begin(), part.end()});
+}
+
 } // namespace core

@@ -49,6 +49,8 @@ public:
     virtual Result<std::optional<DirEntry>> find(const std::string& path) const;
     /// `path` is "file" or "dir/file". Only regular files (links are followed) can be opened.
     virtual Result<FileContent> open(const std::string& path) const = 0;
+    /// At most `length` bytes from `pos`. On disk this is several times as fast as mapping a large file.
+    virtual Result<FileContent> readPart(const std::string& path, std::uint64_t pos, std::size_t length) const;
     /// Where `path` is, as a person would name it; empty for memory.
     virtual std::string displayPath(const std::string& path) const = 0;
     /// The file system path of the log dir; nothing where there is none (memory, archive).

@@ -118,6 +118,11 @@ public:
         return openDiskFile(displayPath(path));
     }
 
+    Result<FileContent> readPart(const std::string& path, std::uint64_t pos, std::size_t length) const override
+    {
+        return shows(path) ? openDiskFile(displayPath(path), FileRange{pos, length}) : open(path);
+    }
+
     std::string displayPath(const std::string& path) const override { return joinPath(path_, path); }
     std::optional<std::string> diskPath() const override { return path_; }
     bool hasRootFiles() const override { return hasRootFiles_; }

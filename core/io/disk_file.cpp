@@ -125,7 +125,10 @@ public:
     }
 
 private:
-    std::uint64_t size() const { return static_cast<std::uint64_t>(key_.size); }
+    std::uint64_t size() const
+    {
+        return static_cast<std::uint64_t>(key_.size);
+    }
 
     std::byte* address_;
     FileKey key_;
@@ -255,18 +258,18 @@ private:
     bool cutShort_;
 };
 
-Result<FileContent> readFile(int fd, std::size_t size, const std::string& path)
+Result<FileContent> readFile(int fd, std::uint64_t pos, std::size_t size, const std::string& path)
 {
     std::vector<std::byte> bytes(size);
     std::size_t filled = 0;
     while (filled < size) {
-        const ssize_t got = ::pread(fd, bytes.data() + filled, size - filled, static_cast<off_t>(filled));
+        const ssize_t got = ::pread(fd, bytes.data() + filled, size - filled, static_cast<off_t>(pos + filled));
         if (got < 0 && errno == EINTR) {
             continue;
         }
         if (got < 0) {
             Error error = ReadFailures::record("read", path, errno);
-            error.filePos = filled;
+            error.filePos = pos + filled;
             return error;
         }
         if (got == 0) {
@@ -311,7 +314,7 @@ Result<FileContent> mapOpenFile(int fd, const std::string& path)
     return status.st_size == 0 ? Result<FileContent>(FileContent()) : mapFile(fd, status, path);
 }
 
-Result<FileContent> openDiskFile(const std::string& path)
+Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRange> part)
 {
     struct stat status = {};
     if (::stat(path.c_str(), &status) != 0) {
@@ -330,8 +333,12 @@ Result<FileContent> openDiskFile(const std::string& path)
         return notRegularFile("open", path);
     }
     const auto size = static_cast<std::uint64_t>(status.st_size);
+    if (part) {
+        const std::uint64_t pos = std::min(part->pos, size);
+        return readFile(file.fd(), pos, std::min<std::uint64_t>(part->length, size - pos), path);
+    }
     if (size < kSmallestMapped) {
-        return readFile(file.fd(), size, path);
+        return readFile(file.fd(), 0, size, path);
     }
     return unlessOversizedText(mapFile(file.fd(), status, path), path, path);
 }

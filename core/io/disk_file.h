@@ -3,6 +3,7 @@
 // partition with ten thousand little index files must not take one for each.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,9 +14,14 @@ namespace core {
 
 inline constexpr std::uint64_t kSmallestMapped = std::uint64_t{64} * 1024; // bytes
 
+struct FileRange {
+    std::uint64_t pos = 0;
+    std::size_t length = 0;
+};
+
 /// Never blocks: what is no regular file is refused without being opened. A file that is open already and has not
-/// changed is not mapped a second time.
-Result<FileContent> openDiskFile(const std::string& path);
+/// changed is not mapped a second time. A `part` is always read.
+Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRange> part = {});
 
 struct FilePatch {
     std::uint64_t pos = 0;

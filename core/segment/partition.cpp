@@ -7,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/last_indexed.h"
 #include "core/input/frozen_dir.h"
+#include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/segment/nested_data.h"
 
@@ -105,6 +106,52 @@ std::optional<FileContent> openCompanion(const PartitionDir& partition, const st
     }
     Result<FileContent> content = openFile(partition, entry->name);
     return content ? std::optional(std::move(content).value()) : std::nullopt;
+}
+
+/// Nothing unless the file is so large that opening it would map it.
+std::optional<FileContent> partOfLargeFile(const PartitionDir& partition, const std::optional<DirEntry>& entry,
+                                           std::uint64_t pos, std::size_t length)
+{
+    if (!entry || !entry->readable || entry->size < kSmallestMapped || partition.frozen != nullptr) {
+        return std::nullopt;
+    }
+    Result<FileContent> part = partition.directory->readPart(joinPath(partition.dir, entry->name), pos, length);
+    return part && part.value().size() == length ? std::optional(std::move(part).value()) : std::nullopt;
+}
+
+std::optional<BatchHeader> firstBatchOf(const PartitionDir& partition, const Segment& segment)
+{
+    if (const std::optional<FileContent> start = partOfLargeFile(partition, segment.log, 0, kMinBatchBytesV2)) {
+        const std::optional<BatchHeader> header = readTornHeader(start->bytes());
+        if (header && !header->isLegacy() && header->size >= kMinBatchBytesV2 && header->size <= segment.log.size) {
+            return header;
+        }
+    }
+    const std::optional<FileContent> log = openCompanion(partition, segment.log);
+    return log ? readBatchHeader(log->bytes(), 0) : std::nullopt;
+}
+
+template <class Entry>
+struct IndexEnd {
+    std::size_t entries = 0;
+    std::size_t zeroTail = 0;
+    std::optional<Entry> last = {};
+};
+
+/// The last slot of a closed index holds an entry, so the rest need not be read.
+template <class Entry>
+IndexEnd<Entry> endOfIndex(const PartitionDir& partition, const std::optional<DirEntry>& file, Offset base,
+                           std::size_t entryBytes)
+{
+    const std::size_t slots = file ? file->size / entryBytes : 0;
+    if (const std::optional<FileContent> end = partOfLargeFile(partition, file, (slots - 1) * entryBytes, entryBytes)) {
+        if (const IndexView<Entry> view(*end, base); view.entries() == 1) {
+            return {slots, 0, view.at(0)};
+        }
+    }
+    const IndexView<Entry> view(openCompanion(partition, file).value_or(FileContent()), base);
+    const std::size_t entries = view.entries();
+    return {entries, view.slots() - entries, entries > 0 ? std::optional(view.at(entries - 1)) : std::nullopt};
 }
 
 Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
@@ -288,26 +335,18 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
 SegmentGlance glanceSegment(const PartitionDir& partition, const Segment& segment)
 {
     SegmentGlance glance;
-    if (const std::optional<FileContent> log = openCompanion(partition, segment.log)) {
-        if (frameAt(log->bytes(), 0).state == Frame::State::Whole) {
-            glance.firstBatch = readBatchHeader(log->bytes(), 0);
-        }
-        if (glance.firstBatch && glance.firstBatch->maxTimestamp.value >= 0) {
-            glance.firstTimestamp = glance.firstBatch->maxTimestamp;
-        }
+    glance.firstBatch = firstBatchOf(partition, segment);
+    if (glance.firstBatch && glance.firstBatch->maxTimestamp.value >= 0) {
+        glance.firstTimestamp = glance.firstBatch->maxTimestamp;
     }
-    if (const std::optional<FileContent> index = openCompanion(partition, segment.index)) {
-        const OffsetIndexView view(*index, segment.base);
-        glance.offsetEntries = view.entries();
-        glance.offsetZeroTail = view.slots() - glance.offsetEntries;
-    }
-    if (const std::optional<FileContent> index = openCompanion(partition, segment.timeIndex)) {
-        const TimeIndexView view(*index, segment.base);
-        glance.timeEntries = view.entries();
-        glance.timeZeroTail = view.slots() - glance.timeEntries;
-        if (glance.timeEntries > 0) {
-            glance.lastTimestamp = view.at(glance.timeEntries - 1).timestamp;
-        }
+    const auto offsets = endOfIndex<OffsetEntry>(partition, segment.index, segment.base, kOffsetEntryBytes);
+    glance.offsetEntries = offsets.entries;
+    glance.offsetZeroTail = offsets.zeroTail;
+    const auto times = endOfIndex<TimeEntry>(partition, segment.timeIndex, segment.base, kTimeEntryBytes);
+    glance.timeEntries = times.entries;
+    glance.timeZeroTail = times.zeroTail;
+    if (times.last) {
+        glance.lastTimestamp = times.last->timestamp;
     }
     if (segment.txnIndex) {
         glance.txnEntries = segment.txnIndex->size / kTxnEntryBytes;

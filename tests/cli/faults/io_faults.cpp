@@ -71,7 +71,8 @@ dirent* readdir(DIR* dir)
 
 ssize_t pread(int fd, void* bytes, size_t size, off_t pos)
 {
-    return strikes("read", pathOf(fd)) ? -1 : original(pread, "pread")(fd, bytes, size, pos);
+    const std::string path = pathOf(fd);
+    return strikes("read", path) || strikes("page", path) ? -1 : original(pread, "pread")(fd, bytes, size, pos);
 }
 
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t pos) noexcept

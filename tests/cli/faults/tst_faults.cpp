@@ -88,6 +88,7 @@ private Q_SLOTS:
 
     void aReadErrorFailsEveryCommandThatMeetsIt()
     {
+        const std::set<std::string> readsOnlyHeaders{"info d", "retention d"};
         for (const auto& [kind, error] :
              {std::pair("open", ".log: Input/output error"), std::pair("page", ".log: Input/output error"),
               std::pair("map", ".log: Cannot allocate memory"),
@@ -98,6 +99,9 @@ private Q_SLOTS:
                   "dump d/orders-0/*0000.log", "fields d/orders-0/*0000.log", "report d -o -", "advise d",
                   "scrub d -o out", "rebuild d/orders-0 --yes", "repair d --yes",
                   "truncate d/orders-0 --to-offset 9 --yes", "salvage d/orders-0 --output out --yes"}) {
+                if (kind == std::string_view("map") && readsOnlyHeaders.contains(command)) {
+                    continue;
+                }
                 const Outcome outcome = run(fault(kind, "d/" + kFirstSegment + ".log"), command);
                 QVERIFY2(outcome.exitCode == 3 && outcome.has(error), outcome.text.c_str());
             }

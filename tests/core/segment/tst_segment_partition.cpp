@@ -43,6 +43,7 @@ private Q_SLOTS:
     void segmentOfFindsTheGreatestBase();
     void logStartIsTheGreaterOne();
     void glancesTellHeadersAndTails();
+    void largeFilesAreGlancedAtTheirEnds();
     void zeroTailsAreCounted();
     void logEndsOfFixturesAreTrue();
     void logEndNeedsNoIndex();
@@ -197,6 +198,31 @@ void TestSegmentPartition::glancesTellHeadersAndTails()
     test::FileMap files = {{"zeros-0/00000000000000000000.log", test::ByteVector(100)}};
     const PartitionDir zeros = test::glanced(files, "zeros-0");
     QVERIFY(!glanceSegment(zeros, zeros.segments[0]).firstBatch);
+}
+
+void TestSegmentPartition::largeFilesAreGlancedAtTheirEnds()
+{
+    constexpr std::int32_t kEntries = 10'000; // so that both indexes are large enough to be mapped
+    test::PartitionBuilder builder("orders", 0);
+    builder.segment().timestamps(1000, 1).records(3, 30'000);
+    test::FileMap files = builder.files();
+    std::vector<std::byte>& offsets = files[builder.path(0, ".index")] = {};
+    std::vector<std::byte>& times = files[builder.path(0, ".timeindex")] = {};
+    for (std::int32_t i = 1; i <= kEntries; ++i) {
+        appendEntry(offsets, OffsetEntry{.relative = i, .position = i});
+        appendEntry(times, TimeEntry{.timestamp = {5000 + i}, .relative = i});
+    }
+    times.resize(times.size() + 5); // part of a further entry
+    const PartitionDir partition = test::glanced(files, "orders-0");
+    const SegmentGlance glance = glanceSegment(partition, partition.segments[0]);
+    QCOMPARE(glance.firstBatch->count, 3);
+    QCOMPARE(glance.offsetEntries, std::size_t{kEntries});
+    QCOMPARE(glance.timeEntries, std::size_t{kEntries});
+    QCOMPARE(glance.lastTimestamp->value, 5000 + kEntries);
+
+    files.at(builder.path(0, ".log")).resize(80'000);
+    const PartitionDir cut = test::glanced(files, "orders-0");
+    QVERIFY(!glanceSegment(cut, cut.segments[0]).firstBatch);
 }
 
 void TestSegmentPartition::zeroTailsAreCounted()
