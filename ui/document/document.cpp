@@ -10,7 +10,6 @@
 #include "core/health/check_cache.h"
 #include "core/segment/open_input.h"
 #include "ui/document/names.h"
-#include "ui/jobs/free_later.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -195,8 +194,6 @@ void Document::begin()
 
 Document::~Document()
 {
-    const std::size_t findings = whole_.assessment != nullptr ? whole_.assessment->findings.size() : 0;
-    freeLater(std::move(whole_.assessment), findings);
     stopAll();
     // The jobs use the pool and this object: they end before its members go.
     const QList<JobHandle*> running = findChildren<JobHandle*>(QString(), Qt::FindDirectChildrenOnly);

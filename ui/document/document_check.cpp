@@ -17,7 +17,10 @@ core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, 
     if (assessment.isCancelled() || context.stopRequested()) {
         return core::Error{core::Errc::Cancelled, "stopped"};
     }
-    return std::make_shared<const core::Assessment>(std::move(assessment));
+    // Any widget may be its last owner.
+    return SharedAssessment(new core::Assessment(std::move(assessment)), [](const core::Assessment* last) {
+        freeLater(std::unique_ptr<const core::Assessment>(last), last->findings.size());
+    });
 }
 
 } // namespace
@@ -125,7 +128,7 @@ void Document::advise(Check& check, const JobSlot& slot)
             }
             check.state = Check::Ended;
             if (result) {
-                freeLater(std::exchange(check.assessment, result.value()), result.value()->findings.size());
+                check.assessment = result.value();
             }
             if (filtered_ && &check == &whole_) {
                 filterCase();

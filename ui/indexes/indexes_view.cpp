@@ -88,8 +88,9 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     connect(document, &Document::glanceReady, this, [this] { restart(core::Offset{INT64_MIN}); });
     connect(document, &Document::logGrew, this,
             [this, document] { restart(document->partition()->segments.back().base); });
-    for (const auto signal : {&Document::findingsChanged, &Document::stageChanged, &Document::settingsChanged}) {
-        connect(document, signal, this, &IndexesView::judge);
+    connect(document, &Document::findingsChanged, this, &IndexesView::judge);
+    for (const auto signal : {&Document::stageChanged, &Document::settingsChanged}) {
+        connect(document, signal, this, [this] { isVisible() && health_ != nullptr ? present(health_) : judge(); });
     }
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
         // What the window selects by itself after a reload must not move the page.
@@ -234,29 +235,35 @@ void IndexesView::judge()
         then_ = Then::Nothing;
         return;
     }
+    present(std::make_shared<const core::IndexHealth>(std::move(health)));
+}
+
+void IndexesView::present(std::shared_ptr<const core::IndexHealth> health)
+{
+    Document& document = context_.document;
     naming_ = document.stage() == Document::Stage::Ready &&
-              std::ranges::any_of(health.segments, [](const auto& each) { return each.files.front().wrong > 1; });
+              std::ranges::any_of(health->segments, [](const auto& each) { return each.files.front().wrong > 1; });
     if (naming_) {
         document.run<core::IndexHealth>(
             this, QStringLiteral("copies"), {},
             [health,
              partition = document.sharedPartition()](const core::RunContext&) -> core::Result<core::IndexHealth> {
-                core::IndexHealth named = health;
+                core::IndexHealth named = *health;
                 core::nameCopiedIndexes(named, *partition);
                 return named;
             },
             [this](const core::Result<core::IndexHealth>& named) {
                 if (std::exchange(naming_, false) && named) {
-                    adoptHealth(named.value());
+                    adoptHealth(std::make_shared<const core::IndexHealth>(named.value()));
                 }
             });
     }
     adoptHealth(std::move(health));
 }
 
-void IndexesView::adoptHealth(core::IndexHealth health)
+void IndexesView::adoptHealth(std::shared_ptr<const core::IndexHealth> health)
 {
-    health_ = std::make_shared<const core::IndexHealth>(std::move(health));
+    health_ = std::move(health);
     chart_->setHealth(health_);
     panel_->setHealth(health_);
     if (follows_ || !base_) {

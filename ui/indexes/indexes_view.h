@@ -57,7 +57,8 @@ private:
     void connectParts();
     void restart(core::Offset changedFrom);
     void judge();
-    void adoptHealth(core::IndexHealth health);
+    void present(std::shared_ptr<const core::IndexHealth> health);
+    void adoptHealth(std::shared_ptr<const core::IndexHealth> health);
     void followSelection();
     void followLookup();
     void lookUp(const GoTarget& target);

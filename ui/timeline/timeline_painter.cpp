@@ -45,10 +45,15 @@ Qt::PenStyle penOf(TimelineMarkerKind kind)
 
 int TimelinePainter::gutter()
 {
-    double widest = scaled(62);
-    const QFontMetricsF metrics(bold(smallFont()));
-    for (const TimelineLane lane : kNamedLanes) {
-        widest = std::max(widest, metrics.horizontalAdvance(timelineWords::laneName(lane)));
+    static QString measuredFor; // every use of the scale asks, and shaping text is slow
+    static double widest = 0;
+    const QFont font = bold(smallFont());
+    if (const QString key = font.key() + timelineWords::laneName(TimelineLane::Segments);
+        std::exchange(measuredFor, key) != key) {
+        widest = scaled(62);
+        for (const TimelineLane lane : kNamedLanes) {
+            widest = std::max(widest, QFontMetricsF(font).horizontalAdvance(timelineWords::laneName(lane)));
+        }
     }
     return scaled(12) + static_cast<int>(widest) + scaled(18);
 }
