@@ -4,6 +4,8 @@
 #include <QLabel>
 #include <QMenu>
 
+#include "tests/support/checked.h"
+#include "tests/support/walked.h"
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
@@ -13,6 +15,7 @@
 #include "ui/plan/plan_transfers.h"
 #include "ui/replicas/replicas_view.h"
 #include "ui/sheets/sheet_pages.h"
+#include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_canvas.h"
 
@@ -180,6 +183,24 @@ private Q_SLOTS:
     }
 
     // Broker 2 lacks the segment with the offsets 2020 to 4039.
+    void corruptBytesStayInTheirSegment()
+    {
+        test::PartitionBuilder partition;
+        std::uint64_t batchBytes = 0;
+        for (int i = 0; i < 3; ++i) {
+            batchBytes = partition.segment().records(5, 40).records(5, 40).records(5, 40).batches().front().size;
+        }
+        test::FileMap files = partition.files();
+        // Offsets 30 to 34 and some garbage overwrite those from 0 to 9.
+        const auto first = files.at(partition.path(0, ".log")).begin();
+        std::fill_n(std::copy_n(files.at(partition.path(30, ".log")).begin(), batchBytes, first), 20, std::byte{0xff});
+        const core::TimelineRow log = ui::paintedLog(test::glanced(files, "orders-0"), core::Offset{45},
+                                                     test::checked(files, "orders-0").findings);
+        Painted corrupt = painted(log.ranges);
+        std::erase_if(corrupt, [](const auto& range) { return std::get<0>(range) != Harm::Corrupt; });
+        QCOMPARE(corrupt, (Painted{{Harm::Corrupt, 9, 10}}));
+    }
+
     void missingRecordsAreMarkedWhereTheyAre()
     {
         const DrillWindow drill("j-segment-deleted");

@@ -30,19 +30,24 @@ Text brokerName(std::int32_t node)
 }
 
 /// The facts of a finding describe its first place.
-void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, const TimelineRow& row)
+void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, const TimelineRow& row,
+                      std::int64_t segmentEnd)
 {
+    const std::int64_t base = finding.segment.value_or(Offset{}).value;
+    const std::int64_t to = offsetFact(finding, finding.has(Trait::WrongCrc) ? "lastOffset" : "nextGoodOffset",
+                                       finding.has(Trait::WrongCrc) ? 1 : 0)
+                                .value_or(0);
     for (const FindingPlace& place : finding.places) {
         const bool first = &place == &finding.places.front();
         const std::int64_t from = place.offset ? place.offset->value
                                   : first      ? offsetFact(finding, "expectedOffset").value_or(-1)
                                                : -1;
-        if (from < row.from || from > row.to) {
-            continue; // the offset itself is corrupt
+        if (from < std::max(row.from, base) || from > segmentEnd) { // the offset is corrupt, or that of another log
+            if (first && from >= 0 && to > std::max(row.from, base) && to <= segmentEnd) {
+                ranges.push_back({Harm::Corrupt, to - 1, to, false});
+            }
+            continue;
         }
-        const std::int64_t to = offsetFact(finding, finding.has(Trait::WrongCrc) ? "lastOffset" : "nextGoodOffset",
-                                           finding.has(Trait::WrongCrc) ? 1 : 0)
-                                    .value_or(0);
         const bool endKnown = first && to > from && to <= row.to;
         ranges.push_back({Harm::Corrupt, from, endKnown ? to : from + 1, endKnown});
     }
@@ -63,17 +68,17 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
     if (finding.severity <= Severity::Loss && replica.logEnd) {
         add(Harm::Missing, row.to, offsetFact(finding, "highWatermark"));
     }
+    const auto next = finding.segment ? std::ranges::upper_bound(replica.bases, *finding.segment) : replica.bases.end();
+    const std::int64_t segmentEnd = next == replica.bases.end() ? row.to : next->value;
     if (finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
-        addCorruptRanges(ranges, finding, row);
+        addCorruptRanges(ranges, finding, row, segmentEnd);
     } else if (finding.has(Trait::OpenTransaction)) {
         add(Harm::Blocked, offsetFact(finding, "lastStableOffset"), row.to);
     } else if (finding.has(Trait::Replicas)) {
         add(Harm::Diverged, offsetFact(finding, "offset"), row.to);
     } else if (finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex) && finding.segment &&
                finding.severity == Severity::Wrong) {
-        const auto next = std::ranges::upper_bound(replica.bases, *finding.segment);
-        add(Harm::BadIndex, std::max(finding.segment->value, row.from),
-            next == replica.bases.end() ? row.to : next->value);
+        add(Harm::BadIndex, std::max(finding.segment->value, row.from), segmentEnd);
     }
     if (replica.start != nullptr && (finding.severity <= Severity::Loss || finding.cost.avoidable)) {
         for (const LostRange& lost : replica.start->lost) {
