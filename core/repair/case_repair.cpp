@@ -445,14 +445,16 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
             });
         }
         for (Finding& finding : findings) {
-            finding.repair.automatic = finding.repair.automatic || unblocksRestore(finding, surveys_);
+            // Once the corrupt bytes beside a batch are removed, nothing shows that its header is wrong.
+            finding.repair.automatic = finding.repair.automatic || unblocksRestore(finding, surveys_) ||
+                                       (request_.acceptLoss && awaitsPatch(finding));
         }
         FindingRepairRequest wanted = findingRequest();
         wanted.settings = settingsOf(replica);
         sortFindings(findings);
         LogDirWork& work = workOf(logDir);
         Result<RepairOutcome> outcome = core::repairFindings(work.stage(), dir, findings, wanted, context_);
-        if (outcome && wanted.lossless && !outcome.value().transactions.empty()) {
+        if (outcome && wanted.lossless && !request_.acceptLoss && !outcome.value().transactions.empty()) {
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
                              {arg::text(outcome.value().transactions.front().consequence)});
         }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 namespace core {
 
@@ -11,6 +12,7 @@ void OffsetSequence::start(const Segment& segment, std::vector<Offset> ends)
     last_ = segment.base + -1;
     nextBase_ = segment.nextBase;
     ends_ = std::move(ends);
+    nextPos_ = 0;
     held_ = nullptr;
 }
 
@@ -59,6 +61,8 @@ std::optional<PlainRun> OffsetSequence::addPlain(std::span<const WalkedBatch> ba
     }
     last_ = plain_.back().batch->header.lastOffset;
     held_ = batch;
+    heldFollowsBreak_ = false;
+    nextPos_ = next.end();
     return PlainRun{plain_, oldest, run[newest].batch, producers >= 0 || flags.isTransactional() || flags.isControl(),
                     rising};
 }
@@ -89,18 +93,26 @@ void OffsetSequence::add(const WalkedBatch& batch)
         judged_.push_back({&batch, false});
         return;
     }
+    const bool followsBreak = std::exchange(nextPos_, header.end()) != static_cast<std::uint64_t>(header.pos.value);
     if (held_ != nullptr && header.baseOffset <= held_->header.lastOffset) {
         const bool heldGoesOn = held_->header.baseOffset == last_ + 1;
         const bool fitsWithoutHeld = header.baseOffset > last_;
         pass(heldGoesOn || !fitsWithoutHeld);
     } else if (held_ != nullptr) {
-        pass(true);
+        pass(!mayBeZeroed() || header.baseOffset == held_->header.nextOffset());
     }
     if (header.baseOffset <= last_ || header.lastOffset < header.baseOffset || header.lastOffset > mostInIndex_) {
         judged_.push_back({&batch, false});
         return;
     }
     held_ = &batch;
+    heldFollowsBreak_ = followsBreak;
+}
+
+/// A page of zeros can end inside the base offset of a batch, which no checksum covers.
+bool OffsetSequence::mayBeZeroed() const
+{
+    return heldFollowsBreak_ && held_->header.baseOffset == Offset{0} && !held_->header.isLegacy();
 }
 
 /// Nothing follows the batch that is held back, but what must come next is known all the same: the next segment, or
@@ -108,6 +120,10 @@ void OffsetSequence::add(const WalkedBatch& batch)
 bool OffsetSequence::lastOneFits() const
 {
     const BatchHeader& header = held_->header;
+    if (mayBeZeroed()) {
+        return nextBase_ ? header.nextOffset() == *nextBase_
+                         : std::ranges::all_of(ends_, [&header](Offset end) { return end <= header.nextOffset(); });
+    }
     if (header.baseOffset == last_ + 1) {
         return true;
     }
@@ -115,7 +131,8 @@ bool OffsetSequence::lastOneFits() const
         return header.lastOffset < *nextBase_;
     }
     const Offset endWithoutGap = last_ + 1 + (header.lastOffset - header.baseOffset) + 1;
-    return std::ranges::count(ends_, header.nextOffset()) > 0 || std::ranges::count(ends_, endWithoutGap) == 0;
+    return heldFollowsBreak_ || std::ranges::count(ends_, header.nextOffset()) > 0 ||
+           std::ranges::count(ends_, endWithoutGap) == 0;
 }
 
 void OffsetSequence::flush(bool atEnd)

@@ -55,6 +55,7 @@ public:
 private:
     void pass(bool inSequence);
     bool lastOneFits() const;
+    bool mayBeZeroed() const;
 
     std::vector<SequencedBatch> judged_;
     std::vector<SequencedBatch> plain_;
@@ -62,8 +63,10 @@ private:
     Offset last_ = {-1}; // last offset that is taken for right
     std::optional<Offset> nextBase_;
     std::vector<Offset> ends_;
+    std::uint64_t nextPos_ = 0; // after the last batch with a valid CRC
     const WalkedBatch* held_ = nullptr;
-    WalkedBatch kept_; // what is held, when its own place is gone
+    bool heldFollowsBreak_ = false; // corrupt bytes before it may have held any number of offsets
+    WalkedBatch kept_;              // what is held, when its own place is gone
 };
 
 } // namespace core

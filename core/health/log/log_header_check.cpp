@@ -71,6 +71,7 @@ private:
     struct Suspect { // its offsets don't go with the batches around it
         BatchHeader header;
         Offset expected = {};
+        bool zeroed = false; // by the same page as the bytes before it
     };
     struct EpochPoint {
         const Segment* segment = nullptr;
@@ -156,7 +157,8 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
         lastOfRun_ = &header;
         lastFollowsBreak_ = std::exchange(broken_, false);
     } else {
-        suspect_ = Suspect{header, lastOffset_.value_or(segment_->base + -1) + 1};
+        suspect_ =
+            Suspect{header, lastOffset_.value_or(segment_->base + -1) + 1, broken_ && header.baseOffset == Offset{0}};
     }
     followEpoch(header);
     followMagic(header);
@@ -179,6 +181,12 @@ std::optional<Offset> LogHeaderCheck::rightBase(const Suspect& suspect, std::opt
     }
     if (nextBase && suspect.expected + delta + 1 == *nextBase) {
         return suspect.expected;
+    }
+    if (suspect.zeroed) { // it ends where the next one starts, unless the cleaner has left a gap
+        const bool gapless =
+            context_.compacted() != Tri::Yes || context_.partition().cleanerPoint.value_or(Offset{}) <= segment_->base;
+        return nextBase && gapless && *nextBase - suspect.expected > delta ? std::optional(*nextBase + (-delta - 1))
+                                                                           : std::nullopt;
     }
     std::optional<Offset> only;
     for (int bit = 0; bit < 63; ++bit) {
@@ -211,10 +219,14 @@ void LogHeaderCheck::resolveSuspect(std::optional<Offset> nextBase)
     addFault(*segment_, HeaderFaults::Field::BaseOffset, suspect.header, right->value, right->value);
 }
 
-/// A checkpoint tells where the log ends: it counts when the batch would fill the place before it exactly.
+/// A checkpoint tells where the log ends: it counts when the batch would fill the place before it exactly. After
+/// corrupt bytes, only that of a clean shutdown is exact.
 void LogHeaderCheck::resolveAtEnd(Offset end)
 {
-    if (suspect_ && suspect_->expected + (suspect_->header.lastOffset - suspect_->header.baseOffset) + 1 == end) {
+    if (suspect_ &&
+        (suspect_->zeroed
+             ? context_.wasClosed() && context_.partition().recoveryPoint == end
+             : suspect_->expected + (suspect_->header.lastOffset - suspect_->header.baseOffset) + 1 == end)) {
         resolveSuspect(end);
     }
 }

@@ -14,7 +14,7 @@ namespace core {
 inline bool jumpsByOneBit(const BatchHeader& last, Offset expected, const PartitionDir& partition,
                           std::span<const Offset> ends, bool mayBeCompacted)
 {
-    constexpr std::uint64_t kLeastUnlikelyGap = 4096;
+    constexpr std::uint64_t kLeastUnlikelyGap = 128;
     const auto difference =
         static_cast<std::uint64_t>(last.baseOffset.value) ^ static_cast<std::uint64_t>(expected.value);
     const bool beyondClose =

@@ -5,10 +5,17 @@
 
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/offset_ledger.h"
+#include "core/segment/emptied_log.h"
 
 namespace core {
 
 namespace {
+
+bool hasCleanerCheckpoint(const PartitionDir& partition)
+{
+    const auto entry = partition.directory->find(kCleanerPointFile);
+    return entry && entry.value() && !partition.root->cleanerPoints.fault;
+}
 
 class OffsetLedgerCheck : public BatchCheck<OffsetLedgerCheck> {
 public:
@@ -96,6 +103,8 @@ private:
         at_.broken = true;
     }
     void checkOverlap();
+    void addLastHole();
+    void reportLossesOfCompacted();
 
     CheckContext& context_;
     State at_;
@@ -266,25 +275,53 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
     }
 }
 
+/// No batch follows the offsets that the last segment with batches lacks at its end.
+void OffsetLedgerCheck::addLastHole()
+{
+    const std::optional<Offset> next = before_ && !before_->broken ? before_->segment->nextBase : std::nullopt;
+    const PartitionDir& partition = context_.partition();
+    if (next && before_->last + 1 < *next && partition.logStartCheckpoint < next &&
+        partition.segment(*next)->log.size == 0) {
+        holes_.push_back({before_->segment, partition.segment(*next), before_->last + 1, *next});
+    }
+}
+
+/// Compaction empties and joins segments, so a loss shows only in indexes, or in the part that was never cleaned.
+void OffsetLedgerCheck::reportLossesOfCompacted()
+{
+    for (const auto& [segment, end] : earlyEnds_) {
+        reportIndexedLoss(context_, *segment, end);
+    }
+    const PartitionDir& partition = context_.partition();
+    const Offset cleanedTo = partition.cleanerPoint.value_or(Offset{});
+    if (!partition.root->known || partition.root->lock == LockState::Held || thinnedTo_ > cleanedTo) {
+        return;
+    }
+    const auto hasBytes = [](const Segment& segment) { return segment.log.size > 0; };
+    const Segment* const first = partition.segments.data();
+    const Segment* const last = &partition.segments.back();
+    if (const Segment* const head = std::find_if(first, last, hasBytes);
+        head != first && partition.logStartCheckpoint < head->base && hasCleanerCheckpoint(partition)) {
+        holes_.insert(holes_.begin(), {first, head, first->base, head->base});
+    }
+    // A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
+    for (const SegmentHole& hole : holes_) {
+        const auto isReported = [&partition](const Segment& segment) { return isEmptied(partition, segment); };
+        const bool isOneSegment = hole.after - hole.before <= 2 && hole.to - hole.from < INT32_MAX;
+        if (hole.from >= cleanedTo && isOneSegment && std::none_of(hole.before, hole.after, isReported)) {
+            reportUncleanedHole(context_, hole);
+        }
+    }
+}
+
 void OffsetLedgerCheck::endPartition()
 {
+    addLastHole();
     for (HeldGaps& held : gaps_) {
         reportGaps(context_, *held.segment, std::move(held.gaps));
     }
-    if (context_.compacted() == Tri::Yes) { // compaction empties and joins segments, so only indexes show a loss
-        for (const auto& [segment, end] : earlyEnds_) {
-            reportIndexedLoss(context_, *segment, end);
-        }
-        // A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
-        const PartitionDir& partition = context_.partition();
-        const Offset cleanedTo = partition.cleanerPoint.value_or(Offset{});
-        const bool untouched =
-            partition.root->known && partition.root->lock != LockState::Held && thinnedTo_ <= cleanedTo;
-        for (const SegmentHole& hole : holes_) {
-            if (untouched && hole.from >= cleanedTo && hole.after == hole.before + 1) {
-                reportUncleanedHole(context_, hole);
-            }
-        }
+    if (context_.compacted() == Tri::Yes && !context_.partition().segments.empty()) {
+        reportLossesOfCompacted();
     } else if (!holes_.empty()) {
         reportHoles(context_, holes_);
     }

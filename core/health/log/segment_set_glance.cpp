@@ -28,8 +28,9 @@ void reportStart(CheckContext& context)
                       *partition.highWatermark < first.base;
     const bool readable = partition.leaderEpochs && !partition.leaderEpochs->fault;
     // An orderly stop notes a log start below the first segment for a topic in tiered storage alone.
-    const bool tiered =
-        context.wasClosed() && partition.logStartCheckpoint && *partition.logStartCheckpoint < first.base;
+    const bool mayBeTiered = isTiered(context.settings()) || !context.isReplicated().has_value();
+    const bool tiered = mayBeTiered && context.wasClosed() && partition.logStartCheckpoint &&
+                        *partition.logStartCheckpoint < first.base;
     // After a crash, the epochs may lag behind retention, which would have deleted the indexes too.
     const bool epochs = !tiered && readable && !partition.leaderEpochs->entries.empty() &&
                         partition.leaderEpochs->entries.front().startOffset < first.base &&

@@ -95,6 +95,8 @@ private Q_SLOTS:
     void damageExplainsItsGap();
     void segmentIsMissing();
     void gapBetweenSegments();
+    void gapBeforeAnEmptyActiveSegment();
+    void baseOffsetAfterZeros();
     void interruptedSwapIsNoGap();
     void firstSegmentIsMissing();
     void tieredStorageStartsLater();
@@ -291,6 +293,28 @@ void TestHealthOffsets::gapBetweenSegments()
     Logs inside;
     removeRange(inside.log(20), 0, inside.places[1][0].size);
     QCOMPARE(text(run(inside, policy("delete")).serious()), text("batch-offset-gap:loss"));
+}
+
+void TestHealthOffsets::gapBeforeAnEmptyActiveSegment()
+{
+    Logs logs;
+    logs.files[kDir + "/" + segmentName(60, ".log")];
+    QVERIFY(run(logs, policy("delete")).serious().find("seg-gap") == std::string::npos);
+    cutTo(logs.log(40), logs.places[2][3].pos);
+    QCOMPARE(text(english(run(logs, policy("delete")).only("seg-gap").sentence)),
+             text("Lost records: offset gap from 55 to 59 between segments 40 and 60."));
+}
+
+void TestHealthOffsets::baseOffsetAfterZeros()
+{
+    for (const auto& [segment, batch] : {std::pair(0U, 2U), std::pair(1U, 2U), std::pair(2U, 3U)}) {
+        Logs logs;
+        const std::int64_t base = 20 * std::int64_t{segment};
+        std::fill_n(logs.log(base).begin(), logs.places[segment][batch].pos + 8, std::byte{0});
+        const Checked result = run(logs, policy("delete"));
+        QCOMPARE(text(evidence(result.only("batch-header-outside-crc-damaged"), "expectedBaseOffset")),
+                 QString::number(base + 5 * std::int64_t{batch}));
+    }
 }
 
 void TestHealthOffsets::interruptedSwapIsNoGap()
