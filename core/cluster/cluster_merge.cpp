@@ -85,6 +85,27 @@ struct ReplicaRef {
     std::uint32_t index = 0; // among the replicas of that place
 };
 
+/// In a compacted log, the same gap shows as a hole on one replica and not on another. So the offsets that a repair
+/// gave up become a hole on all replicas while one still needs them, and otherwise on none.
+void settleGivenUp(std::vector<ReplicaState>& replicas, const OffsetSet& givenUp)
+{
+    for (const OffsetSpan& gap : givenUp.spans()) {
+        for (ReplicaState& replica : replicas) {
+            std::erase_if(replica.holes, [&gap](const ReplicaHole& hole) {
+                return hole.bytes == 0 && hole.offsets.from >= gap.from && hole.offsets.to <= gap.to;
+            });
+        }
+        const auto has = [&gap](const ReplicaState& each) { return intactUntil(each, gap.from) >= gap.to; };
+        const auto follows = [&gap](const ReplicaHole& each) { return each.offsets.from >= gap.to; };
+        const bool needed = !std::ranges::all_of(replicas, has);
+        for (ReplicaState& replica : replicas) {
+            if (needed && has(replica)) {
+                replica.holes.insert(std::ranges::find_if(replica.holes, follows), {gap});
+            }
+        }
+    }
+}
+
 struct HostedLogDir : ResultLogDir {
     std::size_t host = 0;
     std::size_t firstHost = 0; // with this node ID
@@ -436,6 +457,7 @@ private:
         constexpr std::size_t kMostReplicas = 32; // comparing takes cubic time
         partition.replicas.reserve(std::min(listed.size(), kMostReplicas));
         HostMetadata assignedBy;
+        std::vector<OffsetSpan> givenUp;
         bool usable = true;
         for (const ReplicaRef& ref : listed) {
             const HostedLogDir& logDir = logDirs_[ref.place];
@@ -460,8 +482,10 @@ private:
                     partition.checkpoints.emplace(ref.place, kLogStartFile);
                 }
                 partition.replicas.push_back(std::move(replica.state));
+                std::ranges::transform(replica.givenUp, std::back_inserter(givenUp), &ReplicaHole::offsets);
             }
         }
+        settleGivenUp(partition.replicas, OffsetSet(std::move(givenUp)));
         return usable;
     }
 
@@ -606,6 +630,10 @@ private:
                 return (OffsetSet({{marker, marker + 1}}) - OffsetSet(needs.lost)).empty();
             });
         });
+        const auto isBehindCleaner = [cleanedTo](const ReplicaState& each) {
+            return each.start < each.end && each.end < cleanedTo;
+        };
+        counts.behindCleaner += std::ranges::any_of(partition.replicas, isBehindCleaner) ? 1U : 0U;
         counts.withoutEpochs += std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable) ? 0U : 1U;
         for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
             const ReplicaState& replica = partition.replicas[i];

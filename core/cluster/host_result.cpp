@@ -141,7 +141,10 @@ void readDamage(const JsonNode& damage, NamedReplica& replica)
     state.indexAhead = isTrue(damage["indexAhead"]);
     state.recoveryCut = offsetOf(damage["recoveryCut"]);
     state.holes = readHoles(elementsOf(damage["holes"]));
-    std::erase_if(state.holes, [&](const ReplicaHole& hole) { return hole.offsets.to > state.end; });
+    replica.givenUp = readHoles(elementsOf(damage["givenUp"]));
+    for (std::vector<ReplicaHole>* const holes : {&state.holes, &replica.givenUp}) {
+        std::erase_if(*holes, [&](const ReplicaHole& hole) { return hole.offsets.to > state.end; });
+    }
     state.start = state.holes.empty() ? state.start : std::min(state.start, state.holes.front().offsets.from);
     for (const ReplicaHole& tail : readHoles(elementsOf(damage["tail"]))) {
         state.tail = tail;

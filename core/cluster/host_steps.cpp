@@ -140,38 +140,74 @@ public:
         return onItsHost(std::move(steps));
     }
 
-    /// What the restore can do depends on the bytes of the other replicas.
+    /// Whether the restore depends on more than the offsets and epochs in the results.
     bool needsJointCheck() const
+    {
+        return !partition_.isMetadataLog() &&
+               (dependsOnKeys() || dependsOnMarkers() || dependsOnVote() || dependsOnTopicIds());
+    }
+
+private:
+    /// The other replicas that have the whole log.
+    std::vector<const ReplicaState*> wholeOthers() const
+    {
+        std::vector<const ReplicaState*> whole;
+        for (std::size_t i = 0; i < partition_.replicas.size(); ++i) {
+            const ReplicaState& other = partition_.replicas[i];
+            if (i != target_ && other.holes.empty() && other.tail.bytes == 0 &&
+                intactUntil(other, other.start) >= partition_.comparison.end &&
+                !partition_.comparison.needs[i].otherTopic) {
+                whole.push_back(&other);
+            }
+        }
+        return whole;
+    }
+
+    template <class Test>
+    bool anySource(const Test& test) const
+    {
+        return std::ranges::any_of(sourcesToFetch(), [&](std::size_t i) { return test(partition_.replicas[i]); });
+    }
+
+    /// A replica that stopped before the others were compacted may have keys that they have deleted.
+    bool dependsOnKeys() const
+    {
+        const auto mayKeepKeys = [this](const ReplicaState& each) { return each.end < state_.cleanedTo; };
+        return state_.cleanedTo > Offset{} &&
+               (wholeOthers().size() < (state_.end > state_.start ? 2U : 1U) || anySource(mayKeepKeys));
+    }
+
+    /// After a crash of all brokers, even the longest log can lack a marker that the files of another one prove.
+    bool dependsOnMarkers() const
+    {
+        const auto keptItsEnd = [](const ReplicaState* each) { return each->running || each->cleanShutdown; };
+        if (!partition_.markers.empty() && state_.lostItsEnd()) {
+            return true;
+        }
+        // The joint check would take an absent replica for one that was not read, and ask for a copy of it.
+        return std::ranges::none_of(partition_.replicas, &ReplicaState::absent) &&
+               std::ranges::any_of(partition_.replicas, &ReplicaState::transactional) &&
+               std::ranges::any_of(partition_.replicas, &ReplicaState::lostItsEnd) &&
+               std::ranges::none_of(wholeOthers(), keptItsEnd);
+    }
+
+    /// Two intact replicas must outvote valid batches that may be foreign.
+    bool dependsOnVote() const
     {
         const auto holdsBatches = [](const ReplicaState& each) {
             return each.tail.survivesRecovery() || std::ranges::any_of(each.holes, &ReplicaHole::survivesRecovery);
         };
-        std::size_t whole = 0;
-        for (std::size_t i = 0; i < partition_.replicas.size(); ++i) {
-            const ReplicaState& other = partition_.replicas[i];
-            const bool reaches = intactUntil(other, other.start) >= partition_.comparison.end &&
-                                 !partition_.comparison.needs[i].otherTopic;
-            whole += i != target_ && other.holes.empty() && other.tail.bytes == 0 && reaches ? 1U : 0U;
-        }
-        const std::vector<std::size_t> sources = sourcesToFetch();
-        const auto anySource = [&](const auto& test) {
-            return std::ranges::any_of(sources, [&](std::size_t i) { return test(partition_.replicas[i]); });
-        };
-        // A replica that stopped before the others were compacted may have keys that they have deleted.
-        const auto mayKeepKeys = [this](const ReplicaState& each) { return each.end < state_.cleanedTo; };
-        const auto lacksId = [](const ReplicaState& each) { return !each.absent && each.topicId.empty(); };
-        const bool compacted =
-            state_.cleanedTo > Offset{} &&
-            (whole == 0 || anySource(mayKeepKeys) || (whole == 1 && state_.end > state_.start && mayKeepKeys(state_)));
-        const bool idsMissing =
-            (anySource(lacksId) || lacksId(state_)) && !std::ranges::all_of(partition_.replicas, lacksId);
-        const bool misplaced = std::ranges::any_of(partition_.replicas, holdsBatches) && whole < 2 &&
-                               (whole == 0 || anySource(isDamaged) || sources.size() < 2);
-        const bool markersAtEnd = !partition_.markers.empty() && state_.lostItsEnd();
-        return !partition_.isMetadataLog() && (compacted || idsMissing || misplaced || markersAtEnd);
+        const std::size_t whole = wholeOthers().size();
+        return std::ranges::any_of(partition_.replicas, holdsBatches) && whole < 2 &&
+               (whole == 0 || anySource(isDamaged) || sourcesToFetch().size() < 2);
     }
 
-private:
+    bool dependsOnTopicIds() const
+    {
+        const auto lacksId = [](const ReplicaState& each) { return !each.absent && each.topicId.empty(); };
+        return (anySource(lacksId) || lacksId(state_)) && !std::ranges::all_of(partition_.replicas, lacksId);
+    }
+
     std::vector<Step> onItsHost(std::vector<Step> steps) const
     {
         for (Step& step : steps) {

@@ -69,6 +69,9 @@ void writeDamage(JsonWriter& json, const NamedReplica& replica)
     json.member("recoveryCut", valueOf(state.recoveryCut));
     writeNumbers(json, "holes", state.holes, numbersOfHole);
     writeNumbers(json, "tail", std::array{state.tail}, numbersOfHole);
+    if (!replica.givenUp.empty()) {
+        writeNumbers(json, "givenUp", replica.givenUp, numbersOfHole);
+    }
     json.member("transactional", state.transactional);
     writeNumbers(json, "markers", replica.markers, [](Offset offset) { return std::array{offset.value}; });
     json.endObject();
@@ -96,7 +99,7 @@ void writeReplica(JsonWriter& json, const NamedReplica& replica)
     } else if (present) {
         writeNumbers(json, "segments", state.segments, [](Offset base) { return std::array{base.value}; });
     }
-    if (present && (!state.holes.empty() || state.lostItsEnd() || state.indexAhead)) {
+    if (present && (!state.holes.empty() || state.lostItsEnd() || state.indexAhead || !replica.givenUp.empty())) {
         writeDamage(json, replica);
     }
     if (replica.assignment) {
@@ -153,6 +156,20 @@ bool hasGapAboveCleaned(PartitionDir partition)
     return false;
 }
 
+/// The offsets that repairs have given up.
+OffsetSet announcedGaps(const CaseLogDir& logDir, const std::string& dir)
+{
+    std::vector<OffsetSpan> gaps;
+    for (const KnownChange& change : logDir.changes) {
+        for (const LostRange& gap : change.gaps) {
+            if (gap.dir == dir && gap.from < gap.to) {
+                gaps.push_back({gap.from, gap.to});
+            }
+        }
+    }
+    return OffsetSet(std::move(gaps));
+}
+
 } // namespace
 
 void ReplicaCollector::add(const Finding& finding)
@@ -199,12 +216,10 @@ void ReplicaCollector::add(const PartitionChecked& one)
     const bool mayLackSegments = !replica.state.running && cleanupPolicyOf(partition, one.settings).everCompacted &&
                                  hasGapAboveCleaned(partition);
     replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
-    // A gap that a repair has announced is no problem here, but the merge must not take this replica for its donor.
-    const bool hasGaps = std::ranges::any_of(case_.logDirs()[one.logDir].changes, [&](const KnownChange& change) {
-        return std::ranges::count(change.gaps, partition.dir, &LostRange::dir) > 0;
-    });
+    // An announced gap is no problem here, but the merge must not take this replica for its donor.
+    const OffsetSet gaps = announcedGaps(case_.logDirs()[one.logDir], partition.dir);
     if (replica.usable &&
-        (mayLackItsStart || mayLackSegments || hasGaps || damaged_.contains({one.logDir, one.name}))) {
+        (mayLackItsStart || mayLackSegments || !gaps.empty() || damaged_.contains({one.logDir, one.name}))) {
         std::array files{ReplicaFiles{partition}};
         SurveyOptions options = surveyOptionsFor(files, one.settings);
         options.mayBeTiered = isTiered(one.settings) || !replica.assignment;
@@ -212,6 +227,11 @@ void ReplicaCollector::add(const PartitionChecked& one)
         const std::optional<ReplicaState> state = surveyReplica(files[0], options, quiet);
         replica.usable = state && state->holes.size() <= kMaxListedHoles;
         replica.state = state.value_or(replica.state);
+        for (const OffsetSpan& gap : gaps.spans()) {
+            if (options.compacted && replica.givenUp.size() < kMaxListedHoles && !hasBatchIn(files[0], gap)) {
+                replica.givenUp.push_back({gap});
+            }
+        }
         if (replica.usable && replica.state.transactional) {
             replica.markers = provenMarkers(partition, replica.state, quiet);
         }

@@ -65,8 +65,10 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
     SurveyedPartition surveyed{{files.front().files.dir}};
     for (ReplicaFiles& each : files) {
         const bool isAbsent = absent && &each == files.data();
-        std::optional<ReplicaState> state =
-            isAbsent ? ReplicaState{.absent = true} : surveyReplica(each, options, context);
+        // Tiered or not, the replica may take the first segments that a copy has.
+        SurveyOptions own = options;
+        own.mayBeTiered = &each == files.data() ? isTiered(settings) : options.mayBeTiered;
+        std::optional<ReplicaState> state = isAbsent ? ReplicaState{.absent = true} : surveyReplica(each, own, context);
         if (!state) {
             return context.stopRequested()
                        ? Error{Errc::Cancelled, "stopped"}
@@ -132,6 +134,14 @@ bool mayBelongIn(const std::string& dir, const RootState& root, const Broker& br
     }
     const std::optional<Assignment> assignment = assignmentOf(*broker.cluster, dir, broker.settings);
     return assignment && assignment->state.hasReplica(broker.nodeId.value_or(-1));
+}
+
+bool isAsCompleteAsCopies(const SurveyedPartition& surveyed)
+{
+    const ReplicaState& own = surveyed.partition.replicas.front();
+    const auto agrees = [](const ReplicaNeeds& needs) { return !needs.otherTopic && !needs.divergedAt; };
+    return !surveyed.comparison.needs.empty() && std::ranges::all_of(surveyed.comparison.needs, agrees) &&
+           own.holes.empty() && !own.lostItsEnd() && own.end >= surveyed.comparison.end;
 }
 
 Error nothingToRestore(const SurveyedPartition& surveyed)
@@ -200,6 +210,7 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
     std::optional<Error> refusal;
     std::optional<Error> nothing;
     bool lostInCopies = false;
+    bool restoredBefore = false;
     for (auto& [dir, files] : copies) {
         const bool absent = std::ranges::count(present, dir) == 0;
         if (absent && (!target.dirs.empty() || !expected.contains(dir) || expected.at(dir) != logDir)) {
@@ -223,6 +234,7 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         const SurveyedPartition& one = surveyed.value();
         if (one.comparison.needs.empty() || !needsRestoring(one.partition, one.comparison, 0)) {
             nothing = nothing.value_or(nothingToRestore(one));
+            restoredBefore = copies.size() == 1 && isAsCompleteAsCopies(one);
             lostInCopies =
                 lostInCopies ||
                 (!one.comparison.needs.empty() && !one.comparison.needs.back().otherTopic &&
@@ -255,7 +267,8 @@ Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& targe
         alone.replicas.clear();
         return planRepair(subject, target, alone, context);
     }
-    if (plan.value().steps.empty()) {
+    // An earlier step of a printed procedure may have done the work.
+    if (plan.value().steps.empty() && !(request.lossless && restoredBefore)) {
         return refusal.value_or(nothing.value_or(
             makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)})));
     }

@@ -19285,6 +19285,12 @@
         <source>Confirm on another replica that this gap has records. A follower also copies the gaps of its leader.</source>
         <translation>请在另一个副本上确认这段空缺中有记录。follower 也会复制 leader 的空缺。</translation>
     </message>
+    <message numerus="yes">
+        <source>%n compacted partitions with a replica that lags behind the others&apos; compaction: missed tombstones would not show. To compare the keys, run seglens check on copies of all replicas.</source>
+        <translation>
+            <numerusform>%n 个压实主题的分区中有副本落后于其他副本的压实进度：即使它错过了墓碑消息也无法发现。要比较键，请对所有副本的拷贝运行 seglens check。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Segment ends in unreadable data</source>
         <translation>日志段末尾的数据无法读取</translation>

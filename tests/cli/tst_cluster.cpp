@@ -36,15 +36,17 @@ public:
     /// Runs the fetches and repairs as printed, except that all hosts are this one. Returns the first that fails.
     static std::string followRepairs(const test::Json& steps)
     {
-        test::Json local = test::Json::array();
+        std::string failures;
         for (const test::Json& step : steps) {
-            if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
-                QString command = QString::fromStdString(step.at("command"));
-                command.replace(u" scp "_s, u" cp "_s).remove(QRegularExpression(u"host\\d:"_s));
-                local.push_back({{"command", command.toStdString()}});
+            QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
+            if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) { // it has steps of its own
+                failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
+            } else if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
+                command.replace(u" scp "_s, u" cp "_s).remove(QRegularExpression(u"host\\d:|'"_s));
+                failures += follow({{"steps", test::Json::array({{{"command", command.toStdString()}}})}});
             }
         }
-        return follow({{"steps", local}});
+        return failures;
     }
 
     /// The batches of each replica in order, whatever its segment boundaries are.

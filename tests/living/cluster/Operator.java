@@ -2,6 +2,7 @@ import com.fasterxml.jackson.databind.*;
 import java.io.*;
 import java.nio.file.*;
 import java.util.*;
+import java.util.regex.*;
 
 /** Runs Seglens beside a folder of log dirs, and does what it says. */
 record Operator(Path seglens, Path files) {
@@ -26,7 +27,9 @@ record Operator(Path seglens, Path files) {
     void followSteps(boolean merged) throws Exception {
         install("scp", "cp $(echo \"$@\" | sed 's/kafka-[0-9]://g') #"); // all hosts are this one
         Set<List<String>> followed = new HashSet<>();
-        while (followNext(merged ? mergedCauses() : check().get("incidents"), followed)) {
+        // Without a step that names the host to copy from, the operator has to choose one.
+        while (followNext(merged ? mergedCauses() : check().get("incidents"), followed, false)
+                || followNext(merged ? mergedCauses() : check().get("incidents"), followed, true)) {
             Support.require(followed.size() < MOST_CHECKS, "the steps never end");
         }
     }
@@ -54,7 +57,7 @@ record Operator(Path seglens, Path files) {
             + "done; seglens report --from kafka-?.jsonl").get("causes");
     }
 
-    private boolean followNext(JsonNode incidents, Set<List<String>> followed) throws Exception {
+    private boolean followNext(JsonNode incidents, Set<List<String>> followed, boolean choosesCopies) throws Exception {
         for (JsonNode incident : incidents) {
             List<String> commands = new ArrayList<>();
             for (JsonNode step : incident.get("steps")) {
@@ -64,7 +67,7 @@ record Operator(Path seglens, Path files) {
                     commands.add(step.get("command").asText());
                 }
             }
-            commands.removeIf(command -> command.endsWith(" COPY")); // the next merge names the host to copy from
+            commands.removeIf(command -> command.endsWith(" COPY") != choosesCopies);
             if (!isProblem(incident)) {
                 continue;
             }
@@ -74,13 +77,17 @@ record Operator(Path seglens, Path files) {
             advice.add(title);
             if (!commands.isEmpty() && followed.add(advice)) {
                 for (String command : commands) {
+                    if (choosesCopies) {
+                        typeWithCopies(command);
+                        continue;
+                    }
                     if (!command.startsWith("seglens check")) {
                         type(command);
                         continue;
                     }
                     Support.say("$ %s", command); // it has steps of its own
                     Set<List<String>> inner = new HashSet<>();
-                    while (followNext(json(command).get("incidents"), inner)) {
+                    while (followNext(json(command).get("incidents"), inner, false)) {
                         Support.require(inner.size() < MOST_CHECKS, "the steps never end");
                     }
                 }
@@ -88,6 +95,28 @@ record Operator(Path seglens, Path files) {
             }
         }
         return false;
+    }
+
+    /** Passes the replicas of both other nodes for COPY. If they do not help, the refusal says what to do next. */
+    private void typeWithCopies(String command) throws Exception {
+        Matcher replica = Pattern.compile("kafka-(\\d)/([^ /]+)").matcher(command);
+        Support.require(replica.find(), "no replica in %s", command);
+        String complete = command.replace(" --replica COPY", "");
+        for (int node : Cluster.NODES) {
+            Path source = files.resolve("kafka-" + node).resolve(replica.group(2));
+            if (node != Integer.parseInt(replica.group(1)) && Files.exists(source)) {
+                Path copy = Files.createTempDirectory(files.getParent(), "copy").resolve(replica.group(2));
+                Support.copy(source, copy);
+                complete += " --replica " + copy;
+            }
+        }
+        Process plan = shell(complete + " --dry-run").redirectErrorStream(true).start();
+        String answer = new String(plan.getInputStream().readAllBytes());
+        if (plan.waitFor() == 0 || answer.contains("add --accept-loss")) {
+            type(plan.exitValue() == 0 ? complete : complete + " --accept-loss");
+        } else {
+            Support.say("the copies do not help: %s", answer);
+        }
     }
 
     void type(String command) throws Exception {
