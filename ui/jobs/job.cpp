@@ -1,13 +1,33 @@
 #include "ui/jobs/job.h"
 
+#include <QCoreApplication>
 #include <QPromise>
 #include <QtConcurrentRun>
 
+#include <tuple>
+#include <unistd.h>
 #include <utility>
 
 #include "core/base/stop_scope.h"
 
 namespace ui {
+
+namespace {
+
+/// With more jobs than cores, the UI thread would otherwise wait for its turn. Qt's priorities have no effect on Linux,
+/// where the niceness belongs to a thread and passes to those that it starts.
+void yieldToUiThread()
+{
+#ifdef __linux__
+    thread_local bool lowered = false;
+    // A job that is waited for before it has started runs on the waiting thread.
+    if (QThread::currentThread() != QCoreApplication::instance()->thread() && !std::exchange(lowered, true)) {
+        std::ignore = ::nice(5);
+    }
+#endif
+}
+
+} // namespace
 
 JobHandle::JobHandle(QString title, QObject* parent)
     : QObject(parent)
@@ -33,6 +53,7 @@ void JobHandle::start(QThreadPool* pool, std::function<void(const core::RunConte
 {
     watcher_.setFuture(
         QtConcurrent::run(pool, [work = std::move(work), token = stop_.get_token()](QPromise<void>& promise) {
+            yieldToUiThread();
             promise.setProgressRange(0, 1000); // per mille: a byte count does not fit an int
             core::RunContext context;
             context.stop = token;
