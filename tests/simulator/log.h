@@ -38,7 +38,7 @@ struct Segment {
     std::vector<BatchPtr> batches = {};
     std::vector<AbortedTransaction> aborted = {};
     std::optional<std::int64_t> misleadsAt = {}; // the first offset whose index entry makes a fetch skip or fail
-    bool isIndexAhead = false;                   // the last entry of its offset index points beyond its bytes
+    bool isIndexAhead = false;                   // the last entry of its offset index points beyond its whole batches
 
     std::size_t bytes() const;
     std::int64_t newestTime() const;

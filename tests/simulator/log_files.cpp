@@ -153,6 +153,36 @@ std::optional<std::int64_t> firstMisleadingEntry(const ByteVector& index, const 
     return std::nullopt;
 }
 
+std::size_t lastPositionIn(const ByteVector& index)
+{
+    return index.size() < 8 ? 0 : Reader{index, index.size() / 8 * 8 - 4}.take<std::uint32_t>();
+}
+
+/// The batch of the last entry is gone, or incomplete.
+bool isIndexAhead(const ByteVector& index, const ByteVector& log)
+{
+    const std::size_t pos = lastPositionIn(index);
+    return pos > 0 && (pos + kLengthEnd > log.size() ||
+                       pos + kLengthEnd + Reader{log, pos + 8}.take<std::uint32_t>() > log.size());
+}
+
+/// A broker finds the log end by following the size fields from the last index entry, and stops at one that is too
+/// small.
+bool hasImpossibleSizeAtItsEnd(const ByteVector& index, const ByteVector& log)
+{
+    constexpr std::int32_t kLeastSize = 14;
+    constexpr std::size_t kUpToMagic = 17;
+    std::size_t pos = lastPositionIn(index);
+    while (pos + kUpToMagic < log.size()) {
+        const auto size = Reader{log, pos + 8}.take<std::int32_t>();
+        if (size < kLeastSize) {
+            return true;
+        }
+        pos += kLengthEnd + static_cast<std::size_t>(size);
+    }
+    return false;
+}
+
 std::optional<Producers> readSnapshot(const ByteVector& file)
 {
     Reader in{file};
@@ -182,7 +212,6 @@ public:
 
     LoadedLog load()
     {
-        const bool clean = files_.contains(logDir_ + ".kafka_cleanshutdown");
         log_.start = checkpoint("log-start");
         log_.flushed = checkpoint("recovery-point");
         log_.cleanedTo = checkpoint("cleaner");
@@ -191,7 +220,7 @@ public:
         for (const std::string& path : pathsOf(files_, dir_, ".log")) {
             openSegment(path);
         }
-        for (std::size_t i = 0; !clean && i < log_.segments.size(); ++i) {
+        for (std::size_t i = 0; !clean_ && i < log_.segments.size(); ++i) {
             const bool flushed = i + 1 < log_.segments.size() && log_.segments[i + 1].base <= log_.flushed;
             if (!flushed && recover(log_.segments[i])) {
                 log_.segments.resize(i + 1);
@@ -206,11 +235,12 @@ public:
         }
         log_.end = endOf(log_.segments.back());
         std::erase_if(log_.epochs, [&](const auto& entry) { return entry.second >= log_.end; });
-        log_.producers = clean && pathsOf(files_, dir_, ".snapshot").empty() ? Producers() : log_.producersAt(log_.end);
+        log_.producers =
+            clean_ && pathsOf(files_, dir_, ".snapshot").empty() ? Producers() : log_.producersAt(log_.end);
         log_.snapshots[log_.end] = log_.producers;
         const std::int64_t start = std::max(std::exchange(log_.start, 0), log_.segments[0].base);
         log_.advanceStart(start);
-        log_.flushed = clean ? log_.end : std::min(log_.flushed, log_.end);
+        log_.flushed = clean_ ? log_.end : std::min(log_.flushed, log_.end);
         log_.highWatermark = std::max(log_.start, std::min(checkpoint("replication"), log_.end));
         return {log_, failure_};
     }
@@ -260,12 +290,13 @@ private:
             std::ranges::any_of(segment.aborted, [&](const auto& each) { return each.last < segment.base; })) {
             recover(segment);
         } else {
-            segment.misleadsAt =
-                firstMisleadingEntry(index->second.bytes, segment, path == pathsOf(files_, dir_, ".log").back());
+            const bool active = path == pathsOf(files_, dir_, ".log").back();
             const ByteVector& entries = index->second.bytes;
-            segment.isIndexAhead =
-                entries.size() >= 8 && Reader{entries, entries.size() / 8 * 8 - 4}.take<std::int32_t>() >=
-                                           std::max<std::int64_t>(1, std::ssize(files_.at(path).bytes));
+            segment.misleadsAt = firstMisleadingEntry(entries, segment, active);
+            if (active && clean_ && hasImpossibleSizeAtItsEnd(entries, files_.at(path).bytes)) {
+                failure_ = "the log end can't be found";
+            }
+            segment.isIndexAhead = isIndexAhead(entries, files_.at(path).bytes);
         }
     }
 
@@ -299,6 +330,7 @@ private:
     std::string logDir_;
     std::string partition_;
     std::string dir_;
+    bool clean_ = files_.contains(logDir_ + ".kafka_cleanshutdown");
     Log log_;
     std::string failure_;
 };

@@ -163,13 +163,28 @@ int tryScripts(const std::vector<std::string>& paths, Workplace workplace)
 }
 
 /// One line for each replica under each possible leader, with the offsets that a consumer can read there.
+/// Where a consumer that reads from the log start stops before the leader's log end; -1 if it does not. A wrong index
+/// entry only misleads a fetch that begins there.
+std::int64_t stallOf(Log log, std::int64_t end)
+{
+    for (Segment& segment : log.segments) {
+        segment.misleadsAt.reset();
+    }
+    const std::vector<BatchPtr> batches = log.batches();
+    const bool servesMore = log.segments.back().isIndexAhead; // the bytes after the log end that it has found
+    const std::int64_t last = servesMore ? end : batches.empty() ? log.start : batches.back()->last() + 1;
+    const std::int64_t stall = consume(log).failsAt.value_or(last);
+    return stall < end ? stall : -1;
+}
+
 int showStart(const fs::path& root)
 {
     const Files files = readTree(root);
     const Metadata metadata = readMetadata(root, {1, 2, 3});
     for (const Partition& partition : metadata.partitions) {
         for (const int leader : possibleLeaders(files, metadata, partition, {})) {
-            for (const StartedReplica& replica : start(files, metadata.mode, partition, leader)) {
+            const std::vector<StartedReplica> replicas = start(files, metadata.mode, partition, leader);
+            for (const StartedReplica& replica : replicas) {
                 const Reading reading = consume(replica.log);
                 std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
                 for (const ReadRecord& record : reading.records) {
@@ -189,7 +204,7 @@ int showStart(const fs::path& root)
                                 !replica.failure.empty() ? "failed"
                                 : replica.inSync         ? "in-sync"
                                                          : "stuck",
-                                replica.log.start, replica.log.end, reading.failsAt.value_or(-1));
+                                replica.log.start, replica.log.end, stallOf(replica.log, replicas.front().log.end));
                 for (const auto& [from, to] : ranges) {
                     line += fmt::format("{}-{},", from, to);
                 }

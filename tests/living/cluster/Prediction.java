@@ -8,7 +8,7 @@ import org.apache.kafka.common.*;
 /** What the simulator expects of a start, to be held against the real one. */
 record Prediction(Cluster cluster, List<Replica> replicas) {
     /** After a start that elects `leader`. A read_committed consumer gets `committed`, and then fails or not. */
-    record Replica(String partition, int leader, int node, String state, boolean fails, Set<Long> committed) {}
+    record Replica(String partition, int leader, int node, String state, long start, boolean fails, Set<Long> committed) {}
 
     /** `stalls`: it does not reach the log end, with or without an error. */
     private record Reading(boolean fails, boolean stalls, Set<Long> committed) {}
@@ -25,13 +25,13 @@ record Prediction(Cluster cluster, List<Replica> replicas) {
     /** "orders-0 leader=1 broker=2 state=in-sync start=0 end=9 fails=-1 committed=0-3,6-8," */
     private static Replica parse(String line) {
         String[] words = line.replaceAll(" \\w+=", " ").split(" ", -1);
-        long failsAt = words[6].equals(words[5]) ? -1 : Long.parseLong(words[6]); // at the log end, only writes fail
+        long failsAt = Long.parseLong(words[6]);
         Set<Long> committed = Arrays.stream(words[7].split(",")).filter(range -> !range.isEmpty())
             .map(range -> range.split("-"))
             .flatMap(ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1])).boxed())
             .filter(offset -> failsAt < 0 || offset < failsAt).collect(Collectors.toSet());
-        return new Replica(words[0], Integer.parseInt(words[1]), Integer.parseInt(words[2]), words[3], failsAt >= 0,
-            committed);
+        return new Replica(words[0], Integer.parseInt(words[1]), Integer.parseInt(words[2]), words[3],
+            Long.parseLong(words[4]), failsAt >= 0, committed);
     }
 
     Set<Integer> failingNodes() {
@@ -61,11 +61,16 @@ record Prediction(Cluster cluster, List<Replica> replicas) {
 
     /** The real cleaner goes on after the start, and may have left no batch before the log end. */
     private static boolean agree(TopicPartition partition, Replica simulated, Reading real) {
-        if (real == null || !partition.equals(History.PROFILES)) {
-            return real != null && real.stalls == simulated.fails && simulated.committed.equals(real.committed);
+        if (real == null) {
+            return false;
         }
-        return (simulated.fails ? real.stalls : !real.fails) && simulated.committed.containsAll(real.committed)
-            && real.committed.isEmpty() == simulated.committed.isEmpty();
+        // For offsets before a follower's log start, the consumer turns to the leader.
+        Set<Long> own = real.committed.stream().filter(offset -> offset >= simulated.start).collect(Collectors.toSet());
+        if (!partition.equals(History.PROFILES)) {
+            return real.stalls == simulated.fails && simulated.committed.equals(own);
+        }
+        return (simulated.fails ? real.stalls : !real.fails) && simulated.committed.containsAll(own)
+            && own.isEmpty() == simulated.committed.isEmpty();
     }
 
     private Reading read(TopicPartition partition, int node) {
@@ -77,6 +82,7 @@ record Prediction(Cluster cluster, List<Replica> replicas) {
                 idle = records.isEmpty() ? idle + 1 : 0;
                 records.forEach(record -> committed.add(record.offset()));
             }
+            committed.removeIf(offset -> offset >= end); // a leader that has lost its log end still serves those bytes
             return new Reading(false, consumer.position(partition) < end, committed);
         } catch (KafkaException | IllegalStateException corrupt) {
             return new Reading(true, true, committed);
