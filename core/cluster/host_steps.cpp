@@ -50,6 +50,17 @@ bool isDamaged(const ReplicaState& replica)
     return !replica.holes.empty() || replica.lostItsEnd();
 }
 
+bool awaitsRepairOfDonor(const HostedPartition& partition)
+{
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        if (isDamaged(partition.replicas[i]) && !partition.comparison.needs[i].otherTopic &&
+            needsRestoring(partition, partition.comparison, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// What one replica fetches, and the repair that its host then runs.
 class HostRestore {
 public:
@@ -465,7 +476,9 @@ std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Fi
             return each.logDir == replica.place && each.repair.verb == RepairVerb::Restore && each.stepsFrom != nullptr;
         });
         const bool joint = restore.needsJointCheck();
-        if (joint && replica.absent && std::ranges::any_of(partition.replicas, isDamaged)) {
+        // A check on its host has no replica to start from, or may take the earlier topic for the current one.
+        const bool startsEmpty = replica.absent || partition.comparison.needs[i].otherTopic;
+        if (joint && startsEmpty && awaitsRepairOfDonor(partition)) {
             continue; // the next merge finds a repaired donor
         }
         HostProcedure& steps = all.emplace_back(confirmationOf(cause, places[cause.logDir]));
@@ -473,8 +486,7 @@ std::vector<HostProcedure> restoresOf(const HostedPartition& partition, const Fi
         for (const StepSpec& spec : own == findings.end() ? kRestore : own->stepsFrom->steps) {
             if (spec.kind == StepSpec::Repair) {
                 ++restores;
-                std::ranges::move(joint && !replica.absent ? restore.stepsOfJointCheck(restores)
-                                                           : restore.steps(restores),
+                std::ranges::move(joint && !startsEmpty ? restore.stepsOfJointCheck(restores) : restore.steps(restores),
                                   std::back_inserter(steps));
             } else {
                 addFromRow(steps, spec, own == findings.end() ? cause : *own, place);

@@ -612,9 +612,13 @@ Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& 
     std::vector<LostRange> announced;
     for (auto& each : work_) {
         std::erase_if(each.second.lost(), [&](const LostRange& range) {
+            // In a compacted log, the gap that the repair leaves counts as intact.
+            const auto hasIt = [&range](const ReplicaFiles& other) {
+                return hasBatchIn(other, {range.from, range.to});
+            };
             return range.dir == dir && range.records == 0 && range.from < range.to &&
                    (OffsetSet({{range.from, range.to}}) - intact).empty() && now->files.size() > 1 &&
-                   range.from >= now->partition.replicas.front().cleanedTo;
+                   range.from >= now->partition.replicas.front().cleanedTo && std::ranges::any_of(now->files, hasIt);
         });
         std::ranges::copy(each.second.lost(), std::back_inserter(announced));
     }

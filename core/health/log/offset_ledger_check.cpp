@@ -280,9 +280,9 @@ void OffsetLedgerCheck::addLastHole()
 {
     const std::optional<Offset> next = before_ && !before_->broken ? before_->segment->nextBase : std::nullopt;
     const PartitionDir& partition = context_.partition();
-    if (next && before_->last + 1 < *next && partition.logStartCheckpoint < next &&
-        partition.segment(*next)->log.size == 0) {
-        holes_.push_back({before_->segment, partition.segment(*next), before_->last + 1, *next});
+    const Segment* const after = next ? partition.segment(*next) : nullptr;
+    if (after != nullptr && after->log.size == 0 && before_->last + 1 < *next && partition.logStartCheckpoint < next) {
+        holes_.push_back({before_->segment, after, before_->last + 1, *next});
     }
 }
 
