@@ -81,4 +81,11 @@ bool waitForStopSignal()
     return ::sigwait(&signals, &signal) == 0;
 }
 
+void lowerThreadPriority()
+{
+#ifdef __linux__
+    [[maybe_unused]] const int niceness = ::nice(5);
+#endif
+}
+
 } // namespace core::sys

@@ -28,4 +28,7 @@ void holdStopSignals(bool held);
 /// For one of those that are held.
 bool waitForStopSignal();
 
+/// For the calling thread and those that it starts, and for good. Only on Linux, where Qt's priorities have no effect.
+void lowerThreadPriority();
+
 } // namespace core::sys

@@ -4,27 +4,23 @@
 #include <QPromise>
 #include <QtConcurrentRun>
 
-#include <tuple>
-#include <unistd.h>
 #include <utility>
 
 #include "core/base/stop_scope.h"
+#include "core/io/process.h"
 
 namespace ui {
 
 namespace {
 
-/// With more jobs than cores, the UI thread would otherwise wait for its turn. Qt's priorities have no effect on Linux,
-/// where the niceness belongs to a thread and passes to those that it starts.
+/// With more jobs than cores, the UI thread would otherwise wait for its turn.
 void yieldToUiThread()
 {
-#ifdef __linux__
     thread_local bool lowered = false;
     // A job that is waited for before it has started runs on the waiting thread.
     if (QThread::currentThread() != QCoreApplication::instance()->thread() && !std::exchange(lowered, true)) {
-        std::ignore = ::nice(5);
+        core::sys::lowerThreadPriority();
     }
-#endif
 }
 
 } // namespace
