@@ -5,6 +5,8 @@
 #include <QLabel>
 #include <QPainter>
 
+#include <unordered_set>
+
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path.h"
@@ -122,11 +124,12 @@ void IncidentCard::makeBody()
         column->addWidget(plainLabel(joined(incident_.why), body_));
     }
     const core::Finding& cause = finding(incident_.first.cause);
-    std::set<std::string> seen{core::lastName(cause.partition()), {}};
+    std::unordered_set<std::string> seen{core::lastName(cause.partition()), {}};
     std::vector<core::Text> others;
     for (const std::size_t i : incident_.repeats) {
         if (const std::string name = core::lastName(finding(i).partition()); seen.insert(name).second) {
-            others.push_back(core::sentence("%1", {core::arg::path(name)}));
+            const bool named = others.size() <= kMostListedFindings; // the rest is only counted
+            others.push_back(named ? core::sentence("%1", {core::arg::path(name)}) : core::Text());
         }
     }
     if (!others.empty()) {
