@@ -107,9 +107,8 @@ private:
         }
         const auto pos = static_cast<std::uint64_t>(low > 0 ? index.at(low - 1).position : 0);
         const bool inside = pos > piece.run.pos && pos < piece.run.pos + piece.run.bytes;
-        const std::optional<BatchHeader> header = inside ? readBatchHeader(log.bytes(), pos) : std::nullopt;
-        const bool fits = header && header->lastOffset < offset && header->lastOffset >= piece.run.offsets.from &&
-                          computeBatchCrc(log.bytes(pos, header->size), header->magic) == header->crc;
+        const std::optional<BatchHeader> header = inside ? validBatchAt(log.bytes(), pos) : std::nullopt;
+        const bool fits = header && header->lastOffset < offset && header->lastOffset >= piece.run.offsets.from;
         return fits ? pos : piece.run.pos;
     }
 

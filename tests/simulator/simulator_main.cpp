@@ -162,7 +162,6 @@ int tryScripts(const std::vector<std::string>& paths, Workplace workplace)
     return code;
 }
 
-/// One line for each replica under each possible leader, with the offsets that a consumer can read there.
 /// Where a consumer that reads from the log start stops before the leader's log end; -1 if it does not. A wrong index
 /// entry only misleads a fetch that begins there.
 std::int64_t stallOf(Log log, std::int64_t end)
@@ -177,6 +176,7 @@ std::int64_t stallOf(Log log, std::int64_t end)
     return stall < end ? stall : -1;
 }
 
+/// One line for each replica under each possible leader, with the offsets that a consumer can read there.
 int showStart(const fs::path& root)
 {
     const Files files = readTree(root);

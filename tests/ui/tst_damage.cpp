@@ -182,7 +182,6 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(test::readFile(file.toStdString()), std::byte{'\n'}), 49);
     }
 
-    // Broker 2 lacks the segment with the offsets 2020 to 4039.
     void corruptBytesStayInTheirSegment()
     {
         test::PartitionBuilder partition;
@@ -201,6 +200,7 @@ private Q_SLOTS:
         QCOMPARE(corrupt, (Painted{{Harm::Corrupt, 9, 10}}));
     }
 
+    // Broker 2 lacks the segment with the offsets 2020 to 4039.
     void missingRecordsAreMarkedWhereTheyAre()
     {
         const DrillWindow drill("j-segment-deleted");
