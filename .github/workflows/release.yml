@@ -1,4 +1,5 @@
-# Builds the bundle, the static program and the Debian packages of a tag. This workflow has never run.
+# Builds the bundle, the static program, its container image and the Debian packages of a tag.
+# This workflow has never run.
 name: Release files
 on:
   push:
@@ -14,6 +15,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - run: packaging/dev bundle
+      - run: packaging/dev image
       - run: packaging/dev packages
       - uses: actions/upload-artifact@v4
         with:
@@ -21,4 +23,5 @@ jobs:
           path: |
             build/bundle/*.tar.xz
             build/static/bin/seglens
+            build/image/seglens.tar
             build/packages/*.deb
