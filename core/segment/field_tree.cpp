@@ -145,11 +145,48 @@ Field brokenTree(Bytes log, const DamagePart& part, std::uint64_t records)
     return field;
 }
 
+void moveField(Field& field, std::uint64_t by)
+{
+    field.pos += by;
+    for (Field& child : field.children) {
+        moveField(child, by);
+    }
+}
+
+/// If the CRC matches all of the range, the length alone is wrong, and no other field may look damaged.
+std::optional<Field> mismeasuredTree(Bytes log, const DamagedRange& range, std::uint64_t records)
+{
+    constexpr std::uint64_t kMostCopiedBytes = std::uint64_t{16} << 20;
+    constexpr auto kStoredLength = place<std::int32_t>(kBatchV2, "batchLength");
+    const auto from = static_cast<std::uint64_t>(range.from.value);
+    const Bytes entry = log.subspan(static_cast<std::size_t>(from), static_cast<std::size_t>(range.bytes));
+    if (entry.size() < kMinBatchBytesV2 || entry.size() > kMostCopiedBytes ||
+        computeBatchCrc(entry, 2) != load(entry.data(), place<std::uint32_t>(kBatchV2, "crc"))) {
+        return std::nullopt;
+    }
+    std::vector<std::byte> measured(entry.begin(), entry.end());
+    store(measured.data(), kStoredLength, static_cast<std::int32_t>(entry.size() - kLogOverhead));
+    Field batch = batchFields(measured, 0, static_cast<std::size_t>(records));
+    moveField(batch, from);
+    if (Field* const length = childOf(batch.children, specOf(kBatchV2, "batchLength"))) {
+        length->value = std::int64_t{load(entry.data(), kStoredLength)};
+        length->damaged = true;
+    }
+    batch.label = partSpec(DamagePart::Kind::Broken).name;
+    batch.damaged = true;
+    return batch;
+}
+
 Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
 {
     FieldBuilder builder(log.subspan(static_cast<std::size_t>(range.from.value), static_cast<std::size_t>(range.bytes)),
                          static_cast<std::uint64_t>(range.from.value));
-    for (const DamagePart& part : damageParts(range)) {
+    std::optional<Field> whole = mismeasuredTree(log, range, records);
+    const std::vector<DamagePart> parts = whole ? std::vector<DamagePart>() : damageParts(range);
+    if (whole) {
+        builder.add(std::move(*whole));
+    }
+    for (const DamagePart& part : parts) {
         if (part.kind == DamagePart::Kind::Broken) {
             builder.add(brokenTree(log, part, records));
         } else {

@@ -1,0 +1,260 @@
+#include "core/report/sheets/marked_place.h"
+
+#include <algorithm>
+
+#include "core/format/batch_layout.h"
+#include "core/format/field_builder.h"
+#include "core/format/index.h"
+#include "core/format/index_layout.h"
+#include "core/io/path.h"
+#include "core/report/indexes/batch_locator.h"
+#include "core/segment/field_tree.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kCellBytes = 12;
+constexpr std::uint64_t kStretchBytes = 6;
+constexpr std::uint64_t kLineBytes = 48;
+constexpr std::size_t kMostCells = 32;
+constexpr int kLinesAround = 2;
+
+bool coversByte(const Field& field, std::uint64_t pos)
+{
+    return pos >= field.pos && pos < field.end();
+}
+
+class PlaceReader {
+public:
+    PlaceReader(FieldsOf of, Mark mark)
+        : of_(std::move(of))
+        , place_{.pos = mark.pos, .mark = mark}
+    {
+    }
+
+    Result<MarkedPlace> read(const RunContext& context) &&
+    {
+        if (of_.file.size() == 0) {
+            return std::move(place_);
+        }
+        at_ = std::min<std::uint64_t>(place_.mark.pos, of_.file.size() - 1);
+        const Result<Field> tree = fieldsAt(of_, at_, {}, context);
+        if (!tree) {
+            return tree.error();
+        }
+        switch (of_.name.kind) {
+        case FileKind::Log:
+        case FileKind::KraftSnapshot:
+            readLog(tree.value());
+            break;
+        case FileKind::OffsetIndex:
+        case FileKind::TimeIndex:
+        case FileKind::TxnIndex:
+        case FileKind::ProducerSnapshot:
+            readEntries(tree.value());
+            break;
+        default:
+            readLines(tree.value());
+        }
+        const PlaceCell* const marked = place_.mark.field != nullptr ? place_.markedCell() : nullptr;
+        if (const auto* const stored = marked != nullptr ? std::get_if<std::int64_t>(&marked->field.value) : nullptr) {
+            place_.mark.stored = *stored;
+        }
+        return std::move(place_);
+    }
+
+private:
+    PlaceCell& add(const Field& field, std::uint64_t most, bool startsRow = false)
+    {
+        const std::uint64_t count = std::min(field.length, most);
+        const std::uint64_t centred = std::max(at_, count / 2) - count / 2;
+        const std::uint64_t from = place_.mark.isExact() && coversByte(field, at_)
+                                       ? std::clamp(centred, field.pos, field.end() - count)
+                                       : field.pos;
+        const Bytes bytes = of_.file.bytes(from, count);
+        return place_.cells.emplace_back(
+            PlaceCell{.field = {field.spec, field.label, field.pos, field.length, field.value, {}, field.damaged},
+                      .from = from,
+                      .bytes = {bytes.begin(), bytes.end()},
+                      .startsRow = startsRow});
+    }
+
+    void readLog(const Field& tree)
+    {
+        const bool isDamage = tree.spec == &damageSpec();
+        const Field* unit = isDamage ? nullptr : &tree;
+        const Field* field = &tree;
+        for (const std::size_t child : place_.mark.isExact() ? pathTo(tree, at_) : std::vector<std::size_t>()) {
+            field = &field->children[child];
+            const bool isBroken = isDamage && unit == nullptr && !field->children.empty();
+            unit = isBroken || field->spec == &kRecordGroup ? field : unit;
+        }
+        if (unit == nullptr || unit->children.size() < 2) {
+            readStretches(tree);
+            return;
+        }
+        const bool isRecord = unit->spec == &kRecordGroup;
+        place_.pos = unit->pos;
+        place_.title = sentence(isRecord ? CORE_TEXT("core", "Record") : CORE_TEXT("core", "Batch header"));
+        for (const Field& child : unit->children) {
+            const bool isPayload = !isRecord && child.pos >= unit->pos + at(kBatchV2, "records");
+            if (child.length > 0 && (!isPayload || (place_.mark.isExact() && coversByte(child, at_)))) {
+                add(child, kCellBytes);
+            }
+        }
+    }
+
+    /// The parts of a damaged range, between the valid batches around it.
+    void readStretches(const Field& tree)
+    {
+        place_.form = MarkedPlace::Form::Stretches;
+        place_.title = sentence(CORE_TEXT("core", "Corrupt bytes"));
+        place_.pos = tree.pos;
+        const auto addValid = [this](std::uint64_t pos, std::uint64_t end, const char* label) {
+            if (pos < end) {
+                add({.spec = &kBatchGroup, .pos = pos, .length = end - pos}, kStretchBytes).label = sentence(label);
+            }
+        };
+        addValid(tree.pos - std::min(tree.pos, kStretchBytes), tree.pos, CORE_TEXT("core", "end of the batch before"));
+        for (const Field& part : tree.children) {
+            add(part, kStretchBytes * 2).label = part.note;
+        }
+        addValid(tree.end(), of_.file.size(), CORE_TEXT("core", "next valid batch"));
+    }
+
+    /// The entry at the mark and its neighbours. The header of a snapshot counts as one.
+    void readEntries(const Field& tree)
+    {
+        place_.form = MarkedPlace::Form::Entries;
+        std::vector<std::vector<const Field*>> rows;
+        std::size_t own = 0;
+        for (const Field& child : tree.children) {
+            const bool continuesHeader = child.children.empty() && fixedSize(child.spec->type) > 0 && !rows.empty();
+            if (child.spec == &kUnparsedSpec && !coversByte(child, at_)) {
+                continue;
+            }
+            if (!continuesHeader) {
+                rows.emplace_back();
+            }
+            own = coversByte(child, at_) ? rows.size() - 1 : own;
+            for (const Field& leaf : child.children.empty() ? std::span(&child, 1) : std::span(child.children)) {
+                rows.back().push_back(&leaf);
+            }
+        }
+        // The entries of a snapshot do not depend on each other, and are too wide for three of them.
+        const std::size_t around = of_.name.kind == FileKind::ProducerSnapshot ? 0 : 1;
+        for (std::size_t row = own - std::min(own, around); row < std::min(rows.size(), own + around + 1); ++row) {
+            for (const Field* const leaf : rows[row]) {
+                add(*leaf, kCellBytes, leaf == rows[row].front());
+            }
+            place_.pos = row == own ? rows[row].front()->pos : place_.pos;
+        }
+        place_.title = sentence(of_.name.kind == FileKind::ProducerSnapshot ? CORE_TEXT("core", "Producer snapshot")
+                                                                            : CORE_TEXT("core", "Index entries"));
+    }
+
+    void readLines(const Field& tree)
+    {
+        const Bytes text = of_.file.bytes(0, tree.length);
+        const auto isBreak = [&text](std::uint64_t pos) { return text[pos] == std::byte{'\n'}; };
+        const auto lineStart = [&](std::uint64_t pos) {
+            while (pos > 0 && !isBreak(pos - 1)) {
+                --pos;
+            }
+            return pos;
+        };
+        const auto lineEnd = [&](std::uint64_t pos) {
+            while (pos < text.size() && !isBreak(pos)) {
+                ++pos;
+            }
+            return pos;
+        };
+        place_.form = MarkedPlace::Form::Lines;
+        place_.pos = lineStart(std::min<std::uint64_t>(place_.mark.pos, text.size()));
+        place_.mark = {place_.pos, lineEnd(place_.pos) - place_.pos};
+        place_.title = sentence(CORE_TEXT("core", "Line %1"),
+                                {arg::count(1 + std::ranges::count(text.first(place_.pos), std::byte{'\n'}))});
+        std::uint64_t from = place_.pos;
+        std::uint64_t to = place_.mark.end();
+        for (int i = 0; i < kLinesAround; ++i) {
+            from = from > 0 ? lineStart(from - 1) : 0;
+            to = to < text.size() ? lineEnd(to + 1) : to;
+        }
+        at_ = place_.pos;
+        while (from < to && place_.cells.size() < kMostCells) { // a field that spans lines is cut at their ends
+            const Field* leaf = &tree;
+            for (const std::size_t child : pathTo(tree, from)) {
+                leaf = &leaf->children[child];
+            }
+            const std::uint64_t end = std::max(from + 1, std::min(leaf->end(), lineEnd(from)));
+            const bool isBlank = end == from + 1 && (isBreak(from) || text[from] == std::byte{' '});
+            if (!isBlank) {
+                add({.spec = leaf->spec, .pos = from, .length = end - from}, kLineBytes,
+                    from == 0 || isBreak(from - 1));
+            }
+            from = end;
+        }
+    }
+
+    FieldsOf of_;
+    MarkedPlace place_;
+    std::uint64_t at_ = 0; // the byte of the file that is nearest to the mark
+};
+
+/// The other field of the entry leads to a batch, which has the value that the marked one should have.
+std::optional<std::int64_t> rightOfOffsetEntry(const Mark& mark, const FieldsOf& index, const FileContent& log,
+                                               const RunContext& context)
+{
+    const Offset base = index.name.base.value_or(Offset{});
+    const OffsetIndexView view(index.file, base);
+    if (mark.pos / kOffsetEntryBytes >= view.slots()) {
+        return std::nullopt;
+    }
+    const OffsetEntry entry = view.at(mark.pos / kOffsetEntryBytes);
+    const BatchLocator locator(log, context);
+    if (mark.field == &specOf(kOffsetIndexEntry, "position")) {
+        const std::optional<BatchHeader> batch = entry.offset < base ? std::nullopt : locator.reaching(entry.offset);
+        const bool holdsIt = batch && (batch->baseOffset <= entry.offset || batch->isLegacy());
+        return holdsIt && batch->pos.value != entry.position ? std::optional(batch->pos.value) : std::nullopt;
+    }
+    const std::optional<BatchHeader> batch = locator.containing(entry.position);
+    return batch && batch->pos.value == entry.position && batch->lastOffset != entry.offset
+               ? std::optional(batch->lastOffset - base)
+               : std::nullopt;
+}
+
+} // namespace
+
+const PlaceCell* MarkedPlace::markedCell() const
+{
+    const auto found = std::ranges::find_if(cells, [this](const PlaceCell& cell) {
+        return coversByte(cell.field, mark.pos) && mark.end() <= cell.field.end();
+    });
+    return found == cells.end() || mark.length == 0 ? nullptr : &*found;
+}
+
+Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& finding, std::size_t place,
+                                    const RunContext& context)
+{
+    Result<FileContent> file = directory.open(joinPath(finding.dir, finding.file));
+    if (!file) {
+        return file.error();
+    }
+    FieldsOf of{std::move(file).value(), parseFileName(finding.file)};
+    const auto sibling = [&](const char* suffix) -> std::optional<FileContent> {
+        const Result<FileContent> other =
+            of.name.base ? directory.open(joinPath(finding.dir, segmentFileName(*of.name.base, suffix))) : Error{};
+        return other ? std::optional(other.value()) : std::nullopt;
+    };
+    Mark mark = markOf(finding, place);
+    if (of.name.kind == FileKind::Log) {
+        of.offsetIndex = sibling(".index");
+    } else if (of.name.kind == FileKind::OffsetIndex && mark.field != nullptr) {
+        const std::optional<FileContent> log = sibling(".log");
+        mark.right = log ? rightOfOffsetEntry(mark, of, *log, context) : std::nullopt;
+    }
+    return PlaceReader(std::move(of), mark).read(context);
+}
+
+} // namespace core

@@ -1,0 +1,37 @@
+#pragma once
+// The close-up of a finding: the fields around its mark with their bytes, as the format's field table divides them.
+
+#include "core/base/run_context.h"
+#include "core/health/catalogue/marks.h"
+#include "core/io/directory.h"
+
+namespace core {
+
+/// A field, or a stretch of a log.
+struct PlaceCell {
+    Field field = {};                  // without children
+    Text label = {};                   // of a stretch, in place of the field's name
+    std::uint64_t from = 0;            // where `bytes` begin
+    std::vector<std::byte> bytes = {}; // of a long field only a few: those at the mark, or else the first
+    bool startsRow = false;            // it begins an entry or a line
+};
+
+struct MarkedPlace {
+    enum class Form : std::uint8_t { Fields, Entries, Lines, Stretches };
+    Form form = Form::Fields;
+    Text title = {};       // "Batch header"
+    std::uint64_t pos = 0; // of what the title names
+    /// The finding's, completed by what the files tell: the stored value, the extent of a line, and the value that an
+    /// entry of an offset index should have.
+    Mark mark = {};
+    std::vector<PlaceCell> cells = {}; // empty if the file is
+
+    /// The one that holds all of the mark; null if there is none.
+    const PlaceCell* markedCell() const;
+};
+
+/// `directory` holds the finding's dir, and `place` is one of its places. Error: Io, Cancelled.
+Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& finding, std::size_t place,
+                                    const RunContext& context);
+
+} // namespace core
