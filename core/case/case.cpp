@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/case/broker_disks.h"
+#include "core/case/listed_files.h"
 #include "core/case/open_case.h"
 #include "core/case/work_counts.h"
 #include "core/input/frozen_dir.h"
@@ -561,6 +562,13 @@ Case Case::showing(CaseInput part) const
     return other;
 }
 
+Case Case::withCopies(std::size_t logDir, ReplicaCopies copies) const
+{
+    Case other = *this;
+    other.logDirs_.at(logDir).copies = std::make_shared<const ReplicaCopies>(std::move(copies));
+    return other;
+}
+
 Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                         const RunContext& context) const
 {
@@ -597,6 +605,7 @@ void addEvidenceAround(CaseEvidence& evidence, const std::vector<CaseInput>& inp
             searched.insert(identityOfLogDir(*folder, {})).second) {
             addEvidenceIn(evidence, *folder, context);
         }
+        addFileListAbove(evidence, *input.opened.directory, context);
     }
 }
 

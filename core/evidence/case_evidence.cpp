@@ -38,7 +38,7 @@ constexpr std::size_t kMostNamedUnread = 20;
 /// Asked: the user said that it is a log. Named: it was among the paths. Found: it lay in a folder.
 enum class Origin : std::uint8_t { Asked, Named, Found };
 /// MaybeLog: only its name says so, and the whole text decides.
-enum class TextKind : std::uint8_t { Other, MaybeLog, Log, Properties, Deployment, Description };
+enum class TextKind : std::uint8_t { Other, MaybeLog, Log, Properties, Deployment, Description, FileList };
 
 /// Without the zeros and the byte order mark of UTF-16.
 std::string narrowed(std::string_view text)
@@ -73,6 +73,9 @@ TextKind kindOfText(std::string_view sample, Origin origin)
     const std::string text = narrowed(sample);
     if (describesCluster(text)) {
         return TextKind::Description;
+    }
+    if (FileListReader::recognises(text)) {
+        return TextKind::FileList;
     }
     const std::string plain = plainText(text);
     bool properties = false;
@@ -177,6 +180,8 @@ public:
                               {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
             }
             evidence_.logs.push_back(std::move(*log));
+        } else if (kind_ == TextKind::FileList) {
+            addFileList();
         } else if (text_.size() <= roomForSettings()) {
             const std::string text = narrowed(text_);
             addSettingsFile(evidence_,
@@ -194,6 +199,16 @@ public:
 
 private:
     bool isScanned() const { return kind_ == TextKind::Log || kind_ == TextKind::MaybeLog; }
+
+    void addFileList()
+    {
+        if (std::optional<FileList> list = std::move(listReader_).finish()) {
+            evidence_.fileLists.push_back(std::move(*list));
+        } else {
+            evidence_.unread.push_back(
+                makeError(Errc::Unsupported, CORE_TEXT("core", "%1 lists too many segments"), {arg::path(source_)}));
+        }
+    }
 
     std::size_t roomForSettings() const
     {
@@ -218,6 +233,8 @@ private:
         }
         if (isScanned()) {
             scanner_.feed(std::exchange(text_, {}));
+        } else if (kind_ == TextKind::FileList) {
+            listReader_.feed(std::exchange(text_, {}));
         }
     }
 
@@ -226,6 +243,10 @@ private:
         const bool afterZeros = std::exchange(bytes_, bytes_ + block.size()) > 0;
         if (isScanned()) {
             scanner_.feed(block);
+            return true;
+        }
+        if (kind_ == TextKind::FileList) {
+            listReader_.feed(block);
             return true;
         }
         if (text_.empty()) {
@@ -246,6 +267,7 @@ private:
     std::string source_;
     Origin origin_;
     MessageScanner scanner_;
+    FileListReader listReader_;
     std::optional<TextKind> kind_;
     std::string text_;
     std::uint64_t bytes_ = 0;
@@ -372,11 +394,15 @@ private:
         }
         sampledBytes_ +=
             likely ? 0 : std::clamp<std::uint64_t>(content.value().size(), kLeastSampledBytes, kSampleBytes);
+        const std::size_t lists = evidence_.fileLists.size();
         if (isArchiveOfLogs(name, content.value())) {
             searchArchive(joinPath(prefix_, path), content.value());
         } else if (addContent(evidence_, content.value(), joinPath(prefix_, path), Origin::Found, context_) &&
                    top_.diskPath()) {
             keepTimeOf(evidence_, joinPath(prefix_, path), top_.displayPath(path));
+        }
+        for (FileList& list : std::span(evidence_.fileLists).subspan(lists)) {
+            list.folder = parentPath(top_.displayPath(path));
         }
     }
 

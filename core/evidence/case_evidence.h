@@ -1,9 +1,10 @@
 #pragma once
-// What is given beside Kafka's files: logs, server.properties and the output of kafka-configs.sh and kafka-topics.sh
-// with --describe. Each file is recognised by its content and read once.
+// What is given beside Kafka's files: logs, server.properties, file lists, and the output of kafka-configs.sh and
+// kafka-topics.sh with --describe. Each file is recognised by its content and read once.
 
 #include <set>
 
+#include "core/evidence/file_list.h"
 #include "core/evidence/log_story.h"
 #include "core/io/directory.h"
 #include "core/payload/cluster_state.h"
@@ -45,6 +46,7 @@ struct CaseEvidence {
     /// Replicas, leader and ISR as kafka-topics.sh printed them, by partition name ("orders-0").
     std::map<std::string, ClusterPartition> partitions = {};
     std::map<std::string, std::string> topicIds = {}; // likewise, by topic
+    std::vector<FileList> fileLists = {};
     std::vector<Error> unread = {};
     std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
     std::uint64_t bytes = 0;

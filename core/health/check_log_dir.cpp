@@ -6,11 +6,15 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/case/listed_files.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/account/make_account.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/cached_reads.h"
 #include "core/health/dirs/root_check.h"
+#include "core/health/earlier_reading.h"
 #include "core/health/first_minutes.h"
+#include "core/health/partial_check.h"
 #include "core/health/replicas/absence_findings.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
@@ -83,6 +87,7 @@ public:
         : case_(subject)
         , broker_(broker)
         , refetched_(refetched)
+        , earlier_(wanted.earlier)
         , decodeLimit_(wanted.decodeLimitBytes)
         , options_{.depth = wanted.depth,
                    .settings = broker.settings,
@@ -393,8 +398,10 @@ private:
             }
             return;
         }
-        if (partition.value().segments.empty() && dir != kClusterMetadataDir && isNotSent(logDir)) {
-            passOver(logDir, partition.value());
+        const bool isListed = listedPartition(case_, broker_.logDirs[logDir], dir) != nullptr;
+        if (isListed ? !unsentSegments(case_, broker_.logDirs[logDir], partition.value()).empty()
+                     : partition.value().segments.empty() && dir != kClusterMetadataDir && areNoneSent()) {
+            checkSentPart(logDir, partition.value(), isListed);
             return;
         }
         std::vector<Finding> findings;
@@ -406,13 +413,19 @@ private:
         own.depth = takeDepth(partition.value().logBytes());
         own.settings = broker_.settingsOf(partition.value());
         own.givenUp = givenUpIn(case_, broker_.logDirs[logDir], dir);
+        if (earlier_ != nullptr) {
+            const auto only = earlier_->checked.find({broker_.logDirs[logDir], dir});
+            own.segments = only != earlier_->checked.end() ? &only->second : nullptr;
+        }
         std::optional<CachedReads> cached(std::in_place, partition.value(), context_);
         const FindingSink found = [&](Finding finding) {
             if (finding.has(Trait::PartitionMetadata) && offersVariant(finding, "id-from-cluster")) {
                 propose(partition.value(), finding);
             }
             protectData(logDirs_[logDir], finding);
-            noteCopyWithoutLogs(logDirs_[logDir], finding);
+            if (!isListed) {
+                noteCopyWithoutLogs(logDirs_[logDir], finding);
+            }
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         };
@@ -453,27 +466,42 @@ private:
         }
     }
 
-    /// Says so the first time.
-    bool isNotSent(std::size_t logDir)
+    bool areNoneSent()
     {
-        if (!notSent_) {
-            notSent_ = segmentsWereNotSent(case_);
-            if (*notSent_) {
-                tell(events_.finding, logDir, draftOfLogDir("segments-not-sent", Severity::Info, {}, {}).finish());
-            }
-        }
-        return *notSent_;
+        noneSent_ = noneSent_ ? noneSent_ : segmentsWereNotSent(case_);
+        return *noneSent_;
     }
 
-    /// Without its segments, every check and the prediction would take the partition for wiped.
-    void passOver(std::size_t logDir, const PartitionDir& partition)
+    /// Without its segments, the usual checks and the prediction would take the partition for wiped.
+    void checkSentPart(std::size_t logDir, const PartitionDir& partition, bool isListed)
     {
-        const Settings settings = broker_.settingsOf(partition);
-        finishPartition({.files = partition,
-                         .settings = settings,
-                         .logDir = broker_.logDirs[logDir],
-                         .coverage = {.depth = Depth::Glance, .rootFiles = partition.root->known},
-                         .account = accountOf(partition, {}, {.notSent = true}, context_)});
+        if (!std::exchange(toldNotSent_, true)) {
+            FindingDraft note = draftOfLogDir("segments-not-sent", Severity::Info, {}, {});
+            tell(events_.finding, logDir, std::move(isListed ? note.variant("listed") : note).finish());
+        }
+        PartitionChecked one{.files = partition,
+                             .settings = broker_.settingsOf(partition),
+                             .logDir = broker_.logDirs[logDir],
+                             .coverage = {.depth = Depth::Glance, .rootFiles = partition.root->known}};
+        if (isListed) {
+            CheckOptions own = options_;
+            own.depth = takeDepth(partition.logBytes());
+            own.settings = one.settings;
+            own.cache = nullptr;
+            const Result<CheckScanned> scanned = checkPartialCopy(
+                partition, circumstancesIn(case_, partition, context_),
+                case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
+                [&](Finding finding) { tell(events_.finding, logDir, std::move(finding)); }, one.account);
+            if (scanned) {
+                one.scanned = scanned.value();
+                checked_.scanned.bytes += one.scanned.bytes;
+            } else {
+                keep(partition.dir, scanned.error());
+            }
+        } else {
+            one.account = accountOf(partition, {}, {.notSent = true}, context_);
+        }
+        finishPartition(one);
     }
 
     /// Searched once per topic, because each search visits every partition.
@@ -538,6 +566,7 @@ private:
     const Case& case_;
     const Broker& broker_;
     const ReplicaNames& refetched_;
+    const EarlierReading* earlier_;
     std::optional<std::uint64_t> decodeLimit_;
     CheckOptions options_;
     const RunContext& context_;
@@ -556,7 +585,8 @@ private:
     std::optional<LocalReplicas> clusterReplicas_; // only with peers
     BrokerChecked checked_;
     std::uint64_t decodedBytes_ = 0;
-    std::optional<bool> notSent_;
+    std::optional<bool> noneSent_;
+    bool toldNotSent_ = false;
     bool ended_ = false;
 };
 

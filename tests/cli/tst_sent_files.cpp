@@ -1,5 +1,6 @@
 // What customers send: archives in a folder, parts of a partition, copies that were damaged on the way, and pastes.
 
+#include <QProcess>
 #include <QTest>
 
 #include <fcntl.h>
@@ -49,6 +50,20 @@ class TestSentFiles : public QObject {
     std::string packedDemo(const std::string& filter = "gzip") const
     {
         return test::asText(test::packed(demoMembers("data/"), "pax", filter));
+    }
+
+    /// Follows the manual's first recipe, extracts its archive to ticket/, and returns the log dir there.
+    std::string firstArchive() const
+    {
+        const QString recipe =
+            QStringLiteral("mkdir ticket && find $0 -ls > ticket/files.txt && "
+                           "find $0 -type f \\( ! -name '[0-9]*.log*' -o -path '*/__cluster_metadata-0/*' \\) | "
+                           "tar -Scf - -T - | tar -xf - -C ticket");
+        QProcess shell;
+        shell.setWorkingDirectory(demo_->temporary.path());
+        shell.start(QStringLiteral("sh"), {QStringLiteral("-c"), recipe, QString::fromStdString(demo_->path)});
+        shell.waitForFinished(-1);
+        return at("ticket") + demo_->path;
     }
 
     static std::string withCarriageReturns(const std::string& bytes)
@@ -144,6 +159,61 @@ private Q_SLOTS:
         QCOMPARE(problemsOf(at("of00000000000000001700")), kOfDemo);
         const std::string stem = at("of00000000000000001178/00000000000000001178");
         says({"check", stem + ".log", stem + ".index"}, 0, "1 partition.");
+    }
+
+    void theFileListTellsWhatWasNotSent()
+    {
+        const std::string copy = firstArchive();
+        QCOMPARE(problemsOf(at("ticket")), "0");
+        says({"check", at("ticket")}, 0, "Ask for 00000000000000001700.log next"); // the demo's corrupt index
+        says({"check", copy + "/orders-0"}, 0, "Offsets 0 to 3368: 3,369 not sent.");
+        says({"preview", copy}, 0, "4 partitions are left out");
+
+        fs::copy(demo_->path + "/orders-0/00000000000000001700.log", copy + "/orders-0");
+        QCOMPARE(problemsOf(at("ticket")), kOfDemo);
+        says({"check", copy + "/orders-0"}, 1, "595 readable, 2,774 not sent"); // the next segment is 2295
+        QVERIFY(!test::mentions(test::runCli({"check", at("ticket")}).out, "seglens repair"));
+
+        fs::copy(demo_->path + "/orders-0", copy + "/orders-0",
+                 fs::copy_options::overwrite_existing | fs::copy_options::recursive);
+        QCOMPARE(problemsOf(at("ticket")), kOfDemo); // the other partitions are not taken for wiped
+        says({"check", at("ticket")}, 1, "seglens repair");
+
+        fs::resize_file(copy + "/" + kSegment, 20'000); // an interrupted download
+        says({"check", copy + "/orders-0"}, 1, "522 not sent");
+    }
+
+    void aSegmentThatTheListLacksIsMissing()
+    {
+        fs::remove(demo_->path + "/" + kSegment);
+        firstArchive();
+        says({"check", at("ticket")}, 1, "file list has no segment for offsets 1178 to 1699");
+    }
+
+    void aSegmentWithoutTracesIsAskedAbout()
+    {
+        for (const char* const suffix : {"log", "index", "timeindex", "txnindex", "snapshot"}) {
+            fs::remove(fs::path(demo_->path + "/" + kSegment).replace_extension(suffix));
+        }
+        firstArchive();
+        says({"check", at("ticket")}, 0, "offsets are missing before the following segment");
+    }
+
+    void theSmallFilesOfAPartitionAreChecked()
+    {
+        test::writeFile(demo_->path + "/prices-0/partition.metadata", test::ofText("nonsense"));
+        firstArchive();
+        says({"check", at("ticket")}, 1, "prices-0/partition.metadata");
+    }
+
+    void aListThatIsCutOffProvesNoLoss()
+    {
+        firstArchive();
+        QByteArrayList lines =
+            QByteArray::fromStdString(test::asText(test::readFile(at("ticket/files.txt")))).split('\n');
+        lines.removeIf([](const QByteArray& line) { return line.contains("orders-0/00000000000000001178."); });
+        saved("ticket/files.txt", lines.join('\n').toStdString());
+        QCOMPARE(problemsOf(at("ticket")), "0");
     }
 
     void convertedFilesAreToBeCopiedAgain()

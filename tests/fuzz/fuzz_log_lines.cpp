@@ -33,6 +33,10 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     fuzz::require(markdown == explained(digestOf(text, 0)), "the result does not depend on the block size");
     fuzz::require(core::terminalText(markdown).find('\x1b') == std::string::npos, "no escape reaches the terminal");
 
+    core::FileListReader list;
+    list.feed(text);
+    std::move(list).finish();
+
     core::addEvidenceIn(
         evidence,
         *core::memoryDirectory(

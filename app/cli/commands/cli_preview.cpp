@@ -7,6 +7,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
@@ -61,6 +62,7 @@ struct LogDirPreview {
     core::StartPrediction prediction;
     std::vector<core::Text> notes = {};
     core::Text doubt = {}; // why the node may fail although its logs load
+    bool partial = false;
 
     void note(const core::Text& text)
     {
@@ -88,6 +90,18 @@ struct LogDirPreview {
         }
     }
 
+    /// Without its segments, a partition would be predicted as empty.
+    void leaveOut(const std::function<bool(const core::PartitionStart&)>& isPartial)
+    {
+        if (const std::size_t count = std::erase_if(prediction.partitions, isPartial); count > 0) {
+            partial = true;
+            notes.push_back({{CORE_TEXT_N("core", "%n partitions are left out, because segments were not sent."),
+                              "%n partition is left out, because segments were not sent."},
+                             {},
+                             static_cast<std::int64_t>(count)});
+        }
+    }
+
     void noteVersions(const std::shared_ptr<const core::Directory>& logDir, const core::StartOptions& options)
     {
         const auto root = core::readRoot(*logDir);
@@ -104,7 +118,7 @@ struct LogDirPreview {
     void write(core::JsonWriter& json) const
     {
         core::writeStart(json, prediction);
-        if (!doubt.empty()) {
+        if (!doubt.empty() || partial) {
             json.key("uncertain").value(true);
         }
         json.key("notes").beginArray();
@@ -203,6 +217,7 @@ private:
             return false;
         }
         LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
+        preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
         preview.notePartitions(CORE_TEXT("core", "Startup discards records of %1."), losesRecords);
         preview.notePartitions(CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
                                becomesStray);
@@ -243,7 +258,9 @@ private:
         document_.members([&](core::JsonWriter& json) { writeOutcomes(json); });
         for (const LogDirPreview& preview : previews_) {
             core::Sheet sheet = core::startupAnswer(preview.prediction);
-            if (!preview.doubt.empty()) {
+            if (preview.partial && !preview.prediction.failure) {
+                sheet.answer.front() = core::sentence(CORE_TEXT("core", "It is unknown whether the broker starts."));
+            } else if (!preview.doubt.empty()) {
                 sheet.answer.front() = core::sentence(
                     CORE_TEXT("core", "It is unknown whether the broker starts. Kafka %1 can load the logs."),
                     {core::arg::name(core::releaseText(preview.prediction.release))});

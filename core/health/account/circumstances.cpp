@@ -3,7 +3,8 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/case/case.h"
+#include "core/case/listed_files.h"
+#include "core/health/account/partial_copy.h"
 #include "core/insight/remote_uploads.h"
 #include "core/payload/cluster_state.h"
 
@@ -126,7 +127,9 @@ Circumstances circumstancesIn(const Case& subject, const PartitionDir& partition
     RemoteUploads uploads(subject.directoriesOf(ofCluster));
     addUploads(known, partition, uploads, context);
     known.givenUp = givenUpIn(subject, logDir, partition.dir);
-    known.notSent = partition.segments.empty() && segmentsWereNotSent(subject);
+    known.unsent = unsentSegments(subject, logDir, partition);
+    known.notSent = partition.segments.empty() && listedPartition(subject, logDir, partition.dir) == nullptr &&
+                    segmentsWereNotSent(subject);
     return known;
 }
 
@@ -138,7 +141,8 @@ bool segmentsWereNotSent(const Case& subject)
     const bool anyRoot =
         std::ranges::any_of(subject.logDirs(), [](const CaseLogDir& each) { return each.directory->hasRootFiles(); });
     std::size_t bare = 0;
-    for (const CaseLogDir& logDir : subject.logDirs()) {
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        const CaseLogDir& logDir = subject.logDirs()[i];
         if (anyRoot && !logDir.directory->hasRootFiles()) {
             continue; // a partition that was sent afterwards
         }
@@ -147,7 +151,8 @@ bool segmentsWereNotSent(const Case& subject)
             return false;
         }
         for (const DirEntry& entry : entries.value()) {
-            if (entry.name == kClusterMetadataDir || !parsePartitionDirName(entry.name)) {
+            if (entry.name == kClusterMetadataDir || !parsePartitionDirName(entry.name) ||
+                listedPartition(subject, i, entry.name) != nullptr) {
                 continue;
             }
             const Result<std::vector<DirEntry>> files = logDir.directory->names(entry.name);

@@ -38,7 +38,8 @@ struct Circumstances {
     Tri tiered = Tri::Unknown;
     std::optional<Offset> uploadedTo = {}; // the end of the finished uploads; nothing: unknown
     GivenUp givenUp = {};
-    bool notSent = false;
+    bool notSent = false;             // the end of the log
+    std::vector<Segment> unsent = {}; // see partial_copy.h
 
     /// Compaction touches or touched the partition.
     Tri compacted() const;
@@ -55,7 +56,8 @@ void addUploads(Circumstances& circumstances, const PartitionDir& partition, Rem
 /// `topicKnown`: the cluster metadata or a description has all of the topic's own settings.
 Tri tieringOf(const Settings& settings, bool topicKnown);
 
-/// No data partition in the log dirs of the case has a .log file, so the copy was made without them.
+/// No data partition in the log dirs of the case has a .log file, so the copy was made without them. This is a guess,
+/// and does not hold for a partition that a file list shows.
 bool segmentsWereNotSent(const Case& subject);
 
 } // namespace core

@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/format/producer_snapshot.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/account/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/walk.h"
@@ -79,12 +80,16 @@ private:
         AccountRange* const last = account_.ranges.empty() ? nullptr : &account_.ranges.back();
         // The gaps of a compacted log are one count, also those between its segments.
         if (last != nullptr && last->state == OffsetState::Readable && range.state == OffsetState::Compacted) {
-            range = {.offsets = range.offsets, .state = OffsetState::Readable, .holes = range.offsets.size()};
+            range = {.offsets = range.offsets,
+                     .state = OffsetState::Readable,
+                     .inferred = range.inferred,
+                     .holes = range.offsets.size()};
         }
         if (last != nullptr && last->state == range.state && range.state < OffsetState::Tiered &&
             !last->isUnexplained() && !range.isUnexplained()) {
             last->offsets.to = range.offsets.to;
             last->holes += range.holes;
+            last->inferred = last->inferred || range.inferred;
             last->writtenBefore = range.writtenBefore ? range.writtenBefore : last->writtenBefore;
             return;
         }
@@ -164,6 +169,7 @@ private:
     {
         std::int64_t unlisted = stretch.gapOffsets;
         OffsetState unlistedState = OffsetState::Compacted;
+        bool inferred = false;
         for (const InnerGap& gap : stretch.gaps) {
             if (gap.offsets.to <= end()) {
                 unlisted -= gap.offsets.size();
@@ -173,6 +179,7 @@ private:
                                      ? AccountRange{.offsets = gap.offsets, .state = OffsetState::Corrupt}
                                      : explained(gap.offsets, Site::InSegment);
             if (range.state == OffsetState::Compacted) {
+                inferred = inferred || range.inferred;
                 continue;
             }
             unlisted -= gap.offsets.size();
@@ -184,6 +191,7 @@ private:
         }
         add({.offsets = stretch.offsets,
              .state = OffsetState::Readable,
+             .inferred = inferred,
              .holes = (Offset{unlisted} + stretch.thinned).value,
              .holeState = unlisted > 0 ? unlistedState : OffsetState::Compacted});
         lastTime_ = stretch.lastTime;
@@ -223,17 +231,9 @@ private:
     /// The next start puts a .log.swap file in the place of the segments from its base offset on.
     bool awaitsSwap(OffsetSpan gap)
     {
-        if (!swaps_) {
-            swaps_.emplace();
-            for (const NamedFile& file : partition_.files) {
-                if (file.name.kind == FileKind::Log && file.name.state == FileState::Swap && file.name.base) {
-                    swaps_->push_back(*file.name.base);
-                }
-            }
-        }
         const Segment* const before = partition_.segmentOf(gap.from + -1);
         const Offset from = before != nullptr ? before->base : gap.from;
-        return std::ranges::any_of(*swaps_, [&](Offset base) { return base >= from && base < gap.to; });
+        return std::ranges::any_of(swaps(), [&](Offset base) { return base >= from && base < gap.to; });
     }
 
     /// By what holds for any gap of this log.
@@ -314,11 +314,11 @@ private:
         }
     }
 
-    bool isUncleaned(Offset offset) const
+    bool isUncleaned(Offset offset)
     {
         const Offset cleanedTo = partition_.cleanerPoint.value_or(Offset{});
         return partition_.root->known && known_.run != Circumstances::Run::Running && offset >= cleanedTo &&
-               tally_.marksEnd() <= cleanedTo && swaps_->empty();
+               tally_.marksEnd() <= cleanedTo && swaps().empty();
     }
 
     bool hasCleanerFile() const
@@ -367,6 +367,19 @@ private:
         return *orphans_;
     }
 
+    const std::vector<Offset>& swaps()
+    {
+        if (!swaps_) {
+            swaps_.emplace();
+            for (const NamedFile& file : partition_.files) {
+                if (file.name.kind == FileKind::Log && file.name.state == FileState::Swap && file.name.base) {
+                    swaps_->push_back(*file.name.base);
+                }
+            }
+        }
+        return *swaps_;
+    }
+
     const PartitionDir& partition_;
     const OffsetTally& tally_;
     const Circumstances& known_;
@@ -382,6 +395,8 @@ private:
     std::optional<std::optional<Witness>> uncleaned_;
     Account account_;
 };
+
+} // namespace
 
 void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context)
 {
@@ -417,12 +432,13 @@ void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segme
     tally.endSegment();
 }
 
-} // namespace
-
 Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const Circumstances& known,
                   const RunContext& context)
 {
-    return Accountant(partition, tally, known, context).run();
+    Account account = Accountant(partition, tally, known, context).run();
+    const bool gapless = known.compacted() != Tri::Yes && account.count(OffsetState::Compacted) == 0;
+    account.onlyRecords = gapless && !tally.hasTransactions() && account.count(OffsetState::Readable) > 0;
+    return account;
 }
 
 OffsetTally tallyOfNames(const PartitionDir& partition)
@@ -440,6 +456,9 @@ OffsetTally tallyOfNames(const PartitionDir& partition)
 Account glanceAccount(const PartitionDir& partition, const Circumstances& known, const RunContext& context,
                       std::optional<Offset> wanted)
 {
+    if (!known.unsent.empty()) {
+        return accountOfPartialCopy(partition, known, wanted.has_value(), context);
+    }
     OffsetTally tally;
     const Segment* const read = wanted ? partition.segmentOf(*wanted) : nullptr;
     for (const Segment& segment : partition.segments) {

@@ -15,6 +15,8 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
 Account glanceAccount(const PartitionDir& partition, const Circumstances& known, const RunContext& context,
                       std::optional<Offset> wanted = {});
 
+/// Reads the segment.
+void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context);
 /// From names and sizes alone: a segment has the offsets up to the next one.
 OffsetTally tallyOfNames(const PartitionDir& partition);
 

@@ -273,10 +273,32 @@ const CheckRow kOffsetRows[] = {
               .cause = CORE_TEXT("core", "Files were deleted, or left out of the copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
-              .fix = kGapRestore}},
+              .fix = kGapRestore},
+     .variants = {{.variant = "listed",
+                   .message = {CORE_TEXT("core", "The broker's file list has no segment for offsets {firstMissing} to "
+                                                 "{lastMissing}. {sum}")},
+                   .cause = CORE_TEXT("core", "A .log file was deleted or emptied on the broker.")}}},
+    {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to ask for"),
+              CORE_TEXT("core", "These segments were not sent, and the files that were sent raise a question that only "
+                                "they can answer."),
+              "health checks 6"},
+     .traits = Trait::Unsettled,
+     .facts = {{"files", FactKind::Name, CORE_TEXT("core", "Files")}},
+     .text = {.message = {CORE_TEXT("core", "Ask for {files} next.")},
+              .cause = CORE_TEXT("core", "The copy was made without these files."),
+              .fix = {.how = CORE_TEXT("core", "Put them beside their indexes in the extracted archive, and check "
+                                               "again. For a repair, ask for the whole partition.")}},
+     .variants = {{.variant = "logged",
+                   .message = {CORE_TEXT("core", "Ask for {files} next: the broker has logged an error there.")}},
+                  {.variant = "index",
+                   .message = {CORE_TEXT("core", "Ask for {files} next: the offset index is corrupt or does not fit "
+                                                 "the size of the log.")}},
+                  {.variant = "gap",
+                   .message = {CORE_TEXT("core", "Ask for {files} next: the small files suggest that offsets are "
+                                                 "missing before the following segment.")}}}},
     {.info = {"segments-not-sent", Depth::Glance, CORE_TEXT("core", "Segments were not included"),
-              CORE_TEXT("core", "No data partition has a .log file, so the copy was probably made without them. The "
-                                "records cannot be checked, and the next startup cannot be predicted."),
+              CORE_TEXT("core", "The broker's file list shows .log files that the copy lacks, or no data partition has "
+                                "one. Their records cannot be checked, and the next startup cannot be predicted."),
               "health checks 6"},
      .traits = Trait::Unsettled | Trait::BeyondPrediction,
      .text = {.message = {CORE_TEXT("core", "No partition here has a .log file, so no record was checked.")},
@@ -284,7 +306,14 @@ const CheckRow kOffsetRows[] = {
                                          "application logs and deleted."),
               .fix = {.how = CORE_TEXT("core", "Copy the partitions again with their .log files. If the broker lacks "
                                                "them too, keep it stopped and restore them from a backup or from other "
-                                               "replicas.")}}},
+                                               "replicas.")}},
+     .variants = {{.variant = "listed",
+                   .message = {CORE_TEXT("core", "The broker has .log files that were not sent, so their records were "
+                                                 "not checked.")},
+                   .cause = CORE_TEXT("core", "The broker's file list shows them. The copy was made without them, or "
+                                              "has only their beginning."),
+                   .fix = {.how = CORE_TEXT("core", "Ask for the partitions that the complaint is about, and extract "
+                                                    "them into the same folder.")}}}},
 };
 
 } // namespace

@@ -334,6 +334,11 @@ const CheckRow kReplicaRows[] = {
                                "lost, format the new one and check again before its broker starts."},
                    .fix = {.how = CORE_TEXT("core", "Check with all log dirs of each broker, or add its "
                                                     "server.properties if these are all.")}},
+                  {.variant = "others-not-sent",
+                   .message = {CORE_TEXT("core", "These partitions have no directory on {broker}: {partitions}. If "
+                                                 "such a replica is elected, the others delete their records.")},
+                   .fix = {.how = CORE_TEXT("core", "Do not start the brokers yet. Ask for these partitions from the "
+                                                    "other brokers, and check them together.")}},
                   {.variant = "no-records",
                    .message = {CORE_TEXT_N("core", "%n partitions have no directory on {broker}: {partitions}. The "
                                                    "replicas that are here have no records either."),

@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/case/broker_disks.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
 
@@ -143,7 +144,9 @@ private:
         case Kind::WithItsDisk:
             break;
         }
-        return isAnywhere(dir) ? "no-records" : "";
+        const bool isUnsent = std::ranges::any_of(
+            cluster_.listings, [&](const auto& each) { return lacksSegments(case_, each.first, dir); });
+        return isUnsent ? "others-not-sent" : isAnywhere(dir) ? "no-records" : "";
     }
 
     void takeBroker(const Broker& broker)

@@ -1,0 +1,52 @@
+#pragma once
+// A list of a broker's files, as `find DIR -ls` or `ls -lR DIR` prints it. It shows what the broker has, and so tells
+// a segment that was not sent from one that is gone.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/format/file_name.h"
+
+namespace core {
+
+struct PartitionOnBroker {
+    /// The size of each .log file by its base offset; nothing if the list rounds it.
+    std::map<Offset, std::optional<std::uint64_t>> logs = {};
+    std::size_t otherFiles = 0;
+    bool hasOddLogs = false; // such as 5-old.log, .log.swap or .log.gz, which may hold a segment
+    friend bool operator==(const PartitionOnBroker&, const PartitionOnBroker&) = default;
+};
+
+struct FileList {
+    std::string folder = {}; // in which it was found; empty: it was among the paths
+    /// By the path of the log dir on the broker, then by the partition dir.
+    std::map<std::string, std::map<std::string, PartitionOnBroker>> logDirs = {};
+};
+
+/// Takes any text in blocks. Of each line it keeps a few bytes at most.
+class FileListReader {
+public:
+    static constexpr std::size_t kMostEntries = 2'000'000;
+
+    void feed(std::string_view block);
+    /// Nothing if it has more than kMostEntries partitions and segments.
+    std::optional<FileList> finish() &&;
+
+    /// Most of its lines are those of a list, and one is about a partition.
+    static bool recognises(std::string_view sample);
+
+private:
+    void takeLine(std::string_view line);
+    PartitionOnBroker* partitionAt(const std::string& path);
+
+    FileList list_;
+    std::string line_;
+    std::string heading_; // the directory that `ls -R` is in
+    std::size_t entries_ = 0;
+    std::size_t lines_ = 0;
+    std::size_t fileLines_ = 0;
+};
+
+} // namespace core

@@ -1,0 +1,17 @@
+#pragma once
+// The check of a partition whose segments were not all sent. Each one that is there is checked on its own, since every
+// check across segments and the prediction would take the others for lost.
+
+#include "core/health/account/circumstances.h"
+#include "core/health/check.h"
+
+namespace core {
+
+struct LogStory;
+
+/// Also reports what the broker's file list proves missing, and the segments that are needed next. `story` may be null.
+Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circumstances& known, const LogStory* story,
+                                      const CheckOptions& options, const RunContext& context, const FindingSink& sink,
+                                      Account& account);
+
+} // namespace core
