@@ -5,6 +5,7 @@
 
 #include "core/base/pieces.h"
 #include "core/evidence/log_messages.h"
+#include "core/manual/former_names.h"
 #include "core/manual/pages.h"
 #include "core/manual/reference.h"
 
@@ -24,6 +25,11 @@ std::string lookupKey(std::string_view name)
         }
     }
     return key;
+}
+
+bool hasChinese(std::string_view text)
+{
+    return std::ranges::any_of(text, [](char c) { return (c & 0x80) != 0; });
 }
 
 /// As Git hosts derive it, so that links also work in the repository.
@@ -204,8 +210,22 @@ ManualEntry Manual::withSubsections(std::size_t index) const
 
 std::vector<ManualEntry> Manual::find(std::string_view what) const
 {
-    const std::vector<ManualEntry> found = findIn(what, chinese_);
-    return found.empty() ? findIn(what, !chinese_) : found;
+    for (const bool chinese : {chinese_, !chinese_}) {
+        if (std::vector<ManualEntry> found = findIn(what, chinese); !found.empty()) {
+            return found;
+        }
+    }
+    const bool asksInChinese = chinese_ || hasChinese(what) || what.find(".zh_CN") != std::string_view::npos;
+    // Of a link whose heading is gone, the heading's words may be known, or else its page.
+    const std::size_t anchor = what.find(".md#");
+    const std::string heading = lookupKey(anchor == std::string_view::npos ? what : what.substr(anchor + 4));
+    for (const FormerNames& former : formerNames()) {
+        if (std::ranges::count(piecesOf(former.names, ","), heading, lookupKey) > 0) {
+            const std::vector<ManualEntry> found = findIn(former.link, asksInChinese);
+            return found.empty() ? findIn(former.link, !asksInChinese) : found;
+        }
+    }
+    return anchor == std::string_view::npos ? std::vector<ManualEntry>() : find(what.substr(0, anchor + 3));
 }
 
 std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) const
@@ -245,7 +265,7 @@ std::vector<ManualEntry> Manual::search(std::string_view words) const
     std::vector<ManualEntry> inText;
     std::set<const Section*> listed;
     // An English reader gets Chinese pages only for Chinese words.
-    const bool chinese = chinese_ || std::ranges::any_of(key, [](char c) { return (c & 0x80) != 0; });
+    const bool chinese = chinese_ || hasChinese(key);
     for (const Section& section : sections_) {
         const Section& shown = chinese && section.translation ? sections_[*section.translation] : section;
         if (!wanted.empty() && (chinese || !section.isChinese()) && hasAll(section.entry.markdown) &&

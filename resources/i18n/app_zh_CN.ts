@@ -2,6 +2,173 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name></name>
+    <message>
+        <source>The log had reached offset %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compaction did not remove them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log continues at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kafka assigns offsets without gaps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The next segment begins at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was written there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A segment began at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is still here, without its .log file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Segment %1 had records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its .log file is empty, but its indexes are not.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Segment %1 was longer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its time index reaches beyond its .log file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The high watermark is %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The recovery point is %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A leader epoch begins at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They are not in tiered storage.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last upload ends before offset %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The records were written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another replica has them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A repair gave them up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its journal names these offsets.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cleanup.policy does not include compact.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster metadata sets no cleanup.policy for this topic.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A producer&apos;s sequence numbers jump here, and nowhere else.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Offset %1 has no key, which a compacted topic would reject.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key of offset %1 occurs again, and both records are still here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cleaner has only come as far as offset %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted by retention.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted.</source>
+        <translation>已删除。</translation>
+    </message>
+    <message>
+        <source>In tiered storage.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed by compaction.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Given up in a repair.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included in this copy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Possibly missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing, with the whole segment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tiered storage has them. The broker fetches them from there when a consumer asks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ask for the other .log files of this partition.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kafka removed them on purpose. Only an older backup can still have them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another replica has them intact, and the repair plan copies them from there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another replica may still have them. Replication never fills a gap, so they must be copied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>core</name>
     <message>
         <source>An entry cannot be shorter than 14 bytes.</source>
@@ -1984,10 +2151,6 @@
     <message>
         <source>With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The next retention check deletes it.</source>
         <translation>按 retention.ms = {retention}，日志段 {segment} 已于 {deletableFrom} 过期，下一次保留策略检查会将其删除。</translation>
-    </message>
-    <message>
-        <source>With the default retention.ms ({retention}), segment {segment} expired at {deletableFrom}. The next retention check deletes it.</source>
-        <translation>按 retention.ms 的默认值（{retention}），日志段 {segment} 已于 {deletableFrom} 过期，下一次保留策略检查会将其删除。</translation>
     </message>
     <message>
         <source>Time-based retention deletes the oldest segments first and stops at the first one that has not expired. A single future timestamp therefore keeps its segment and all later ones on disk. It can also make segments roll early.</source>
@@ -15346,14 +15509,6 @@
         <translation>检查不完整</translation>
     </message>
     <message>
-        <source>the limit is %1 partitions</source>
-        <translation>上限为 %1 个分区</translation>
-    </message>
-    <message>
-        <source>the logs have %1 and the limit is %2</source>
-        <translation>日志共 %1，而上限为 %2</translation>
-    </message>
-    <message>
         <source>the records that its plan lists.</source>
         <translation>其计划列出的记录。</translation>
     </message>
@@ -15582,32 +15737,12 @@
         <translation>已完整检查的主机：%1/%2。分区：%3，副本：%4。</translation>
     </message>
     <message>
-        <source>%1 Seglens 0.2 did not rehearse this, so read the plan first.</source>
-        <translation>%1Seglens 0.2 未演练此修复，因此请先阅读计划。</translation>
-    </message>
-    <message>
         <source>On %1: %2</source>
         <translation>在 %1 上：%2</translation>
     </message>
     <message>
-        <source>Restore %1 from these copies.</source>
-        <translation>用这些副本文件恢复 %1。</translation>
-    </message>
-    <message>
-        <source>Write the lost transaction markers of %1 again.</source>
-        <translation>重新写入 %1 丢失的事务标记。</translation>
-    </message>
-    <message>
-        <source>Remove what is left of the lost records of %1.</source>
-        <translation>删除 %1 中已丢失记录的残留数据。</translation>
-    </message>
-    <message>
         <source>Fetch %1 from %2 into a new folder outside the log dir.</source>
         <translation>从 %2 获取 %1，放入日志目录之外的新文件夹。</translation>
-    </message>
-    <message>
-        <source>The results do not show whether another replica has the missing records. Start no broker yet, and merge complete results of all hosts.</source>
-        <translation>检查结果无法表明其他副本是否有缺失的记录。暂勿启动任何 broker，请合并所有主机的完整结果。</translation>
     </message>
     <message>
         <source>missing in both</source>
@@ -15726,26 +15861,6 @@
     <message>
         <source>NOTE  %1: %2</source>
         <translation>提示  %1：%2</translation>
-    </message>
-    <message>
-        <source>The repair fixes this, if its own check on the host passes.</source>
-        <translation>只要修复在该主机上的自检通过，即可解决此问题。</translation>
-    </message>
-    <message>
-        <source>%1 The command tests the repair first, and --lossless refuses any loss.</source>
-        <translation>%1修复会先在该主机上演练，--lossless 会拒绝任何丢失。</translation>
-    </message>
-    <message>
-        <source>%1 Read the plan that the command shows before you confirm. This can be undone.</source>
-        <translation>%1修复要到该主机上才会演练，因此请先阅读计划。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>%1 The plan will say whether this changes the outcome of a transaction.</source>
-        <translation>%1检查结果无法表明是否有事务的结果会改变；计划会说明这一点。</translation>
-    </message>
-    <message>
-        <source>%1 Afterwards, delete any fetched copies, then collect and merge the results again.</source>
-        <translation>%1检查方法：删除已获取的文件，然后重新收集并合并结果。</translation>
     </message>
     <message>
         <source>A file on network storage is busy or has disappeared</source>
@@ -16628,10 +16743,6 @@
         </translation>
     </message>
     <message>
-        <source>lost: offsets %1 to %2 (%3 bytes)</source>
-        <translation>丢失：偏移量 %1 至 %2（%3 字节）</translation>
-    </message>
-    <message>
         <source>lost: %2 bytes from offset %1 on, which hold no complete batch</source>
         <translation>丢失：从偏移量 %1 起的 %2 字节，其中没有完整的批次</translation>
     </message>
@@ -17492,10 +17603,6 @@
     <message>
         <source>All %1 commands</source>
         <translation>全部 %1 个命令</translation>
-    </message>
-    <message>
-        <source>Six worked cases (中文: add --lang zh_CN)</source>
-        <translation>六个完整案例（英文：加上 --lang en）</translation>
     </message>
     <message>
         <source>Example:</source>
@@ -19218,10 +19325,6 @@
     <message>
         <source>A page of another log has overwritten records of {dir}.</source>
         <translation>其他日志的某一页覆盖了 {dir} 的记录。</translation>
-    </message>
-    <message>
-        <source>The results do not show which repair of %1 is safe. Check it together with these copies, and follow the steps that you get.</source>
-        <translation>仅凭这些结果无法判断 %1 的哪种修复是安全的。请把它和这些副本文件一起检查，并按给出的步骤操作。</translation>
     </message>
     <message>
         <source>Move the earlier topic&apos;s directory into the backup, so that the replica can be filled again.</source>
@@ -23070,10 +23173,6 @@
         <translation>%1集群目前已经缺少 %2，请尽量先将其恢复。</translation>
     </message>
     <message>
-        <source>Run seglens check there for a command that is too long to show here.</source>
-        <translation>该命令太长，无法在此显示；请在该主机上运行 seglens check 获取。</translation>
-    </message>
-    <message>
         <source>%1 deleted</source>
         <translation>%1 条已删除</translation>
     </message>
@@ -23150,10 +23249,6 @@
         <translation>%1 条被保留策略删除</translation>
     </message>
     <message>
-        <source>%1 in tiered storage (inferred)</source>
-        <translation>%1 条在分层存储中（推断）</translation>
-    </message>
-    <message>
         <source>Nothing shows that a record was ever written.</source>
         <translation>没有迹象表明写入过记录。</translation>
     </message>
@@ -23218,10 +23313,6 @@
     <message>
         <source>Segments were not included</source>
         <translation>未提供日志段</translation>
-    </message>
-    <message>
-        <source>No data partition has a .log file, so the copy was probably made without them. The records cannot be checked, and the next startup cannot be predicted.</source>
-        <translation>所有数据分区都没有 .log 文件，因此复制时很可能没有包含它们。无法检查记录，也无法预测下次启动。</translation>
     </message>
     <message>
         <source>No partition here has a .log file, so no record was checked.</source>
@@ -23372,10 +23463,6 @@
         <translation>这些字节已损坏，且没有给出其他副本。</translation>
     </message>
     <message>
-        <source>written between %1 and %2</source>
-        <translation>写入于 %1 与 %2 之间</translation>
-    </message>
-    <message>
         <source>List every file of a plan, and the preconditions that hold</source>
         <translation>列出计划中的每个文件，以及已满足的前提条件</translation>
     </message>
@@ -23494,6 +23581,552 @@
     <message>
         <source>Copy what the other replicas have. If the directory still exists somewhere, put it back instead.</source>
         <translation>复制其他副本现有的数据。如果该目录还在别处，请改为把它放回原处。</translation>
+    </message>
+    <message>
+        <source>%1 between %2 and %4 UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>between %1 %2 and %3 %4 UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>after %1 %2 UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>before %1 %2 UTC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After this plan, a replica still lacks %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After this plan, consumers of %2 still stop at offset %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After this plan, consumers still stop at offset %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Step 2 or 3 fixes that.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recovers %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Offset %1: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>written %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct from the partition&apos;s own files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to correct</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They become readable again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They can be corrected, but not by this plan. A flipped bit needs --restore-bits.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not in this plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy from another replica</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another replica or tiered storage has them, but this plan does not copy them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Makes the replicas agree</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>May recover %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>May recover the other %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other broker has these records, but a backup may.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None was given.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The given ones lack records too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To fetch %1 from %2:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To fetch one from another broker that has %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give up the rest</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give up the rest: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only if no replica or backup has them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In this plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Loses %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is backed up first, and the repair can be undone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They are backed up first, and the repair can be undone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One flipped bit at position %1 is restored, and the CRC matches again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check %1 together with the fetched copies, and follow the steps that you get, but start no broker yet.</source>
+        <translation>将 %1 与取得的副本一起检查，并按给出的步骤操作，但暂时不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Check %1, and follow the steps that you get, but start no broker yet.</source>
+        <translation>检查 %1，并按给出的步骤操作，但暂时不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>%1 Accept no loss before you have a result of %2, which may have the records.</source>
+        <translation>%1 在得到 %2 的结果之前，不要接受任何丢失，这些记录可能在那里。</translation>
+    </message>
+    <message>
+        <source>Delete any fetched copies, then collect and merge the results again.</source>
+        <translation>删除取得的所有副本，然后重新收集并合并结果。</translation>
+    </message>
+    <message>
+        <source>%1 Start the stopped brokers if that shows no new problem, and the last check on each host allowed it.</source>
+        <translation>%1 如果没有出现新问题，并且每台主机上的最后一次检查都允许启动，就启动已停止的 broker。</translation>
+    </message>
+    <message>
+        <source>%1 lists too many segments</source>
+        <translation>%1 列出的日志段太多</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s file list has no segment for offsets {firstMissing} to {lastMissing}. {sum}</source>
+        <translation>broker 的文件清单中没有包含偏移量 {firstMissing} 至 {lastMissing} 的日志段。{sum}</translation>
+    </message>
+    <message>
+        <source>A .log file was deleted or emptied on the broker.</source>
+        <translation>broker 上有 .log 文件被删除或清空。</translation>
+    </message>
+    <message>
+        <source>Segments to ask for</source>
+        <translation>需要索取的日志段</translation>
+    </message>
+    <message>
+        <source>These segments were not sent, and the files that were sent raise a question that only they can answer.</source>
+        <translation>这些日志段未发送，而已发送的文件中有只有它们才能解答的疑点。</translation>
+    </message>
+    <message>
+        <source>Ask for {files} next.</source>
+        <translation>接下来请索取 {files}。</translation>
+    </message>
+    <message>
+        <source>The copy was made without these files.</source>
+        <translation>复制时没有包含这些文件。</translation>
+    </message>
+    <message>
+        <source>Put them beside their indexes in the extracted archive, and check again. For a repair, ask for the whole partition.</source>
+        <translation>把它们放到解压目录中对应的索引旁边，再检查一次。如需修复，请索取整个分区。</translation>
+    </message>
+    <message>
+        <source>Ask for {files} next: the broker has logged an error there.</source>
+        <translation>接下来请索取 {files}：broker 日志在该处报告了错误。</translation>
+    </message>
+    <message>
+        <source>Ask for {files} next: the offset index is corrupt or does not fit the size of the log.</source>
+        <translation>接下来请索取 {files}：偏移量索引已损坏，或与日志大小不符。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s file list shows .log files that the copy lacks, or no data partition has one. Their records cannot be checked, and the next startup cannot be predicted.</source>
+        <translation>broker 的文件清单中有未复制过来的 .log 文件，或者所有数据分区都没有 .log 文件。其中的记录无法检查，也无法预测下次启动。</translation>
+    </message>
+    <message>
+        <source>The broker has .log files that were not sent, so their records were not checked.</source>
+        <translation>broker 上有 .log 文件未发送，其中的记录未检查。</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s file list shows them. The copy was made without them, or has only their beginning.</source>
+        <translation>broker 的文件清单中有这些文件。复制时没有包含它们，或只复制了开头部分。</translation>
+    </message>
+    <message>
+        <source>Ask for the partitions that the complaint is about, and extract them into the same folder.</source>
+        <translation>请索取出问题的分区，并解压到同一文件夹中。</translation>
+    </message>
+    <message>
+        <source>A repair needs the whole partition. Run Seglens on the broker, or ask for all files of this partition.</source>
+        <translation>修复需要整个分区。请在 broker 上运行 Seglens，或索取该分区的全部文件。</translation>
+    </message>
+    <message>
+        <source>A flipped bit would leave every batch whole, and change one byte inside it.</source>
+        <translation>位翻转不会破坏批次的完整性，只会改变其中的一个字节。</translation>
+    </message>
+    <message>
+        <source>Then a .log file would have zeros where a batch header should be.</source>
+        <translation>那样的话，.log 文件中本该是批次头的位置会全是零。</translation>
+    </message>
+    <message>
+        <source>Then the offsets would jump between two segments, and no file would be named after the first missing one.</source>
+        <translation>那样的话，两个日志段之间的偏移量会跳跃，而且没有任何文件以第一个缺失的偏移量命名。</translation>
+    </message>
+    <message>
+        <source>Then the last .log file would end in the middle of a batch, and its size would be no sum of whole batches.</source>
+        <translation>那样的话，最后一个 .log 文件会在批次中间结束，文件大小不等于完整批次的大小之和。</translation>
+    </message>
+    <message>
+        <source>Then an index entry would point to another position than that of the batch with its offset.</source>
+        <translation>那样的话，某个索引项指向的物理位置会与含有该偏移量的批次不符。</translation>
+    </message>
+    <message>
+        <source>A time index consists of entries of 12 bytes, and the size of each one here is a multiple of that.</source>
+        <translation>时间索引的每个索引项为 12 字节，这里每个时间索引的大小都是 12 的倍数。</translation>
+    </message>
+    <message>
+        <source>Then a transactional batch would have no COMMIT or ABORT marker of its producer after it.</source>
+        <translation>那样的话，某个事务批次之后不会有其生产者的 COMMIT 或 ABORT 标记。</translation>
+    </message>
+    <message>
+        <source>Every segment file here is named by 20 digits and its suffix.</source>
+        <translation>这里每个日志段文件的名称都是 20 位数字加后缀。</translation>
+    </message>
+    <message>
+        <source>Then a log would end after a whole batch, but below its high watermark.</source>
+        <translation>那样的话，日志会在一个完整的批次之后结束，但低于其高水位。</translation>
+    </message>
+    <message>
+        <source>That happens only if the leader serves bytes that are no valid batch, which it does not do here.</source>
+        <translation>只有当 Leader 返回的字节不是有效的批次时才会这样，这里并非如此。</translation>
+    </message>
+    <message>
+        <source>That happens if a fetch is led past records, by a wrong index or by a gap between segments.</source>
+        <translation>只有当错误的索引或日志段之间的空缺让拉取越过记录时才会这样。</translation>
+    </message>
+    <message>
+        <source>They wait only at a transaction that stays open.</source>
+        <translation>它们只会在一直未结束的事务处等待。</translation>
+    </message>
+    <message>
+        <source>Startup does not fail on this fault. The broker trusts closed segments, and truncates an incomplete last batch.</source>
+        <translation>这个故障不会导致启动失败。broker 信任已关闭的日志段，并会截断不完整的最后一个批次。</translation>
+    </message>
+    <message>
+        <source>That holds only for a fault on a follower, and this partition has no follower.</source>
+        <translation>这只适用于 Follower 上的故障，而这个分区没有 Follower。</translation>
+    </message>
+    <message>
+        <source>That holds only for the last write of a broker that was killed. This fault affects records that were acknowledged.</source>
+        <translation>这只适用于 broker 被强制终止时的最后一次写入。这个故障影响的是已确认的记录。</translation>
+    </message>
+    <message>
+        <source>The index is derived from the log, so no record has changed. On real files, run seglens repair with --lossless.</source>
+        <translation>索引是由日志生成的，所以没有任何记录改变。对真实文件，请运行 seglens repair 并加上 --lossless。</translation>
+    </message>
+    <message>
+        <source>Broker %3 has the records of an intact replica again, and can be elected without harm. On real files, give seglens repair the log directories of all brokers.</source>
+        <translation>broker %3 重新拥有了完好副本中的记录，当选 Leader 也不会造成损害。对真实文件，请把所有 broker 的日志目录交给 seglens repair。</translation>
+    </message>
+    <message>
+        <source>With the bit flipped back, the CRC matches again and nothing is lost. On real files, run seglens repair with --restore-bits, or with another replica.</source>
+        <translation>把这一位翻转回来后，CRC 重新匹配，没有任何损失。对真实文件，请运行 seglens repair 并加上 --restore-bits，或提供另一个副本。</translation>
+    </message>
+    <message>
+        <source>There is no other replica, so only a backup can bring segment %1 back. The broker runs without it, and consumers skip the gap. Tell the owners of the topic.</source>
+        <translation>没有其他副本，所以只有备份能找回日志段 %1。broker 没有它也能运行，消费者会跳过这个空缺。请通知该主题的负责人。</translation>
+    </message>
+    <message>
+        <source>Starting the broker was the whole repair. The producer sends the batch again, because it got no acknowledgement.</source>
+        <translation>启动 broker 就是全部的修复。生产者没有收到确认，会重新发送这个批次。</translation>
+    </message>
+    <message>
+        <source>The ABORT marker lets the last stable offset move on. On a real cluster, seglens check prints the command for kafka-transactions.sh.</source>
+        <translation>ABORT 标记让最后稳定偏移量得以前进。在真实集群上，seglens check 会给出 kafka-transactions.sh 的命令。</translation>
+    </message>
+    <message>
+        <source>With its name, the file is segment %1 again and the broker starts. Deleting the file would have lost its records.</source>
+        <translation>恢复名称后，这个文件重新成为日志段 %1，broker 可以启动。如果删除该文件，就会丢失其中的记录。</translation>
+    </message>
+    <message>
+        <source>The repair</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>Segment %1 has all its files, with valid names and sizes.</source>
+        <translation>日志段 %1 的文件齐全，名称和大小都有效。</translation>
+    </message>
+    <message>
+        <source>The index entry for offset %2 points to the batch with that offset.</source>
+        <translation>偏移量 %2 的索引项指向含有该偏移量的批次。</translation>
+    </message>
+    <message>
+        <source>The transaction that starts at offset %2 ends with a marker.</source>
+        <translation>从偏移量 %2 开始的事务以事务标记结束。</translation>
+    </message>
+    <message>
+        <source>Broker %3 does not begin to differ from the leader at offset %2.</source>
+        <translation>broker %3 并不是从偏移量 %2 开始与 Leader 不同的。</translation>
+    </message>
+    <message>
+        <source>The batch at offset %2 is whole, and its key has that offset.</source>
+        <translation>偏移量 %2 处的批次是完整的，其键中含有该偏移量。</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Batch header</source>
+        <translation>批次头</translation>
+    </message>
+    <message>
+        <source>end of the batch before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>next valid batch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Producer snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index entries</source>
+        <translation>索引项</translation>
+    </message>
+    <message>
+        <source>Line %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>and %1 more segments, which --verbose lists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lost: %2 (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now:    %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After:  %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>and %1 more replicas, which --verbose lists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. %2. %3.</source>
+        <translation type="unfinished">%1：%2。%3. {1.?} {2.?}</translation>
+    </message>
+    <message>
+        <source>Then add --replica and its path.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--accept-loss gives them up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions are left out, because segments were not sent.</source>
+        <translation>
+            <numerusform>有 %n 个分区因日志段未发送而未预测。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is unknown whether the broker starts.</source>
+        <translation>无法确定 broker 能否启动。</translation>
+    </message>
+    <message>
+        <source>Ask for {files} next: the small files suggest that offsets are missing before the following segment.</source>
+        <translation>接下来请索取 {files}：从小文件看，下一个日志段之前可能缺少偏移量。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Repairs %n files</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is %2 and becomes %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These partitions have no directory on {broker}: {partitions}. If such a replica is elected, the others delete their records.</source>
+        <translation>以下分区在 {broker} 上没有目录：{partitions}。如果这样的副本当选 Leader，其他副本会删除各自的记录。</translation>
+    </message>
+    <message>
+        <source>Do not start the brokers yet. Ask for these partitions from the other brokers, and check them together.</source>
+        <translation>先不要启动 broker。请向其他 broker 索取这些分区，并一起检查。</translation>
+    </message>
+    <message>
+        <source>With the default retention.ms ({retention}), segment {segment} expired at {deletableFrom}. The next retention check deletes it, unless the topic&apos;s cleanup.policy is compact.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{removed} of the {written} offsets of {dir} have no record, probably because of compaction.</source>
+        <translation>{dir} 的 {written} 个偏移量中有 {removed} 个没有记录，很可能是日志压实所致。</translation>
+    </message>
+    <message>
+        <source>The topic&apos;s cleanup.policy is unknown, but only compaction leaves this many gaps between intact batches.</source>
+        <translation>主题的 cleanup.policy 未知，但只有日志压实才会在完好的批次之间留下这么多缺口。</translation>
+    </message>
+    <message>
+        <source>%1 recovered</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Worked cases (中文: add --lang zh_CN)</source>
+        <translation>完整案例（英文：加上 --lang en）</translation>
+    </message>
+    <message>
+        <source>%2 lacks %1. Fetch its root files into a new folder outside the log dir, beside an empty directory of that name.</source>
+        <translation>%2 上没有 %1。请获取其根目录下的文件，放入日志目录之外的新文件夹，并在旁边建一个同名的空目录。</translation>
+    </message>
+    <message>
+        <source>There is no other replica, so offset %2 is lost, and its gap stays. Without the zeros, consumers reach the batches after it. On real files, run seglens repair with --accept-loss.</source>
+        <translation>没有其他副本，所以偏移量 %2 已丢失，它的空缺会保留下来。去掉这些零之后，消费者可以读到后面的批次。对真实文件，请运行 seglens repair 并加上 --accept-loss。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AbsenceCover</name>
+    <message>
+        <source>Where is offset %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>ui::AbsencePanel</name>
+    <message>
+        <source>The .log file of segment %1 was deleted or lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing explains why offsets %1 to %2 are gone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files suggest this, but do not prove it.</source>
+        <translation>文件提示如此，但不能证明。</translation>
+    </message>
+    <message>
+        <source>The records were written:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>after</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>How Seglens knows</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>How to get them back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a replica…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The records were written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Producer %1 jumps from sequence %2 to %3 here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log starts at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kafka serves nothing below the log start offset.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Retention did not remove them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>It deletes the oldest first, and %Ln older segment(s) remain.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The topic&apos;s settings and the files around this range agree with it.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24062,6 +24695,14 @@
         <source>Plan Do&amp;wngrade…</source>
         <translation>查看降级方案(&amp;W)…</translation>
     </message>
+    <message>
+        <source>Open Pasted Ba&amp;tch</source>
+        <translation>打开粘贴的批次(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom to the Selection</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::Banner</name>
@@ -24328,16 +24969,16 @@
         <translation>CRC 不匹配：此批次的记录未经校验。</translation>
     </message>
     <message>
-        <source>Plan repair…</source>
-        <translation>查看修复方案…</translation>
-    </message>
-    <message>
         <source>Hex</source>
         <translation>十六进制</translation>
     </message>
     <message>
         <source>Text</source>
         <translation>文本</translation>
+    </message>
+    <message>
+        <source>%1 at position %2 should be %3.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24750,6 +25391,11 @@
         <source>Position within the unit, and length in bytes</source>
         <translation>在所属结构中的位置，以及字节长度</translation>
     </message>
+    <message>
+        <source>%1, should be %2</source>
+        <extracomment>the value of a field, and its right value</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldsPanel</name>
@@ -24927,11 +25573,26 @@
     </message>
 </context>
 <context>
-    <name>ui::FindingDetail</name>
+    <name>ui::FindingCaptions</name>
     <message>
-        <source>Show bytes</source>
-        <translation>显示字节</translation>
+        <source>Problem</source>
+        <translation>问题</translation>
     </message>
+    <message>
+        <source>Offsets</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>解决方法</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FindingDetail</name>
     <message>
         <source>Explain</source>
         <translation>解释</translation>
@@ -24952,10 +25613,6 @@
         <source>Detail: %1</source>
         <extracomment>the detail of a finding, as a screen reader speaks it</extracomment>
         <translation>详情：%1</translation>
-    </message>
-    <message>
-        <source>Plan repair…</source>
-        <translation>查看修复方案…</translation>
     </message>
     <message>
         <source>No finding selected</source>
@@ -24984,10 +25641,6 @@
     <message>
         <source>Location</source>
         <translation>位置</translation>
-    </message>
-    <message>
-        <source>Fix</source>
-        <translation>解决方法</translation>
     </message>
     <message>
         <source>Cost</source>
@@ -25019,12 +25672,53 @@
     </message>
     <message>
         <source>Show plan</source>
-        <extracomment>what to do with a finding: opens the plan of a repair</extracomment>
         <translation>查看计划</translation>
     </message>
     <message>
-        <source>Advice</source>
-        <translation>建议</translation>
+        <source>The length is negative.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The batch seems %1 bytes longer than it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The batch seems %1 bytes shorter than it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>With %1 the CRC matches, so all %Ln record(s) are intact.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Finding</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>%1 is %2, should be %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One bit of the field %1 is flipped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show records</source>
+        <translation>显示记录</translation>
+    </message>
+    <message>
+        <source>Where are offsets %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · position %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All facts</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -25053,38 +25747,43 @@
         <source>Copy Command</source>
         <translation>复制命令</translation>
     </message>
+    <message>
+        <source>Show on the Timeline</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::FindingModel</name>
-    <message>
-        <source>, </source>
-        <extracomment>between the names of findings that a folded group holds</extracomment>
-        <translation>、</translation>
-    </message>
     <message>
         <source>%1 · %2</source>
         <extracomment>a group of findings and how many are in it</extracomment>
         <translation>%1 · %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, %Ln finding(s)</source>
-        <translation>
-            <numerusform>%1，%Ln 项检查结果</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>(%1)</source>
-        <extracomment>behind the title of a group: what is in it</extracomment>
-        <translation>（%1）</translation>
-    </message>
-    <message>
-        <source>%1: %2. %3. %4</source>
-        <extracomment>a finding as a screen reader speaks it: its group, its sentence, what the broker does, where it is</extracomment>
-        <translation>%1：%2。%3。%4</translation>
-    </message>
     <message>
         <source>Whole partition</source>
         <translation>整个分区</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (+%2)</source>
+        <extracomment>the offsets of one occurrence, and how many others there are</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln note(s), nothing to do</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2. %3 %4</source>
+        <extracomment>a finding as a screen reader speaks it: its severity, its sentence, its effect and its fix</extracomment>
+        <translation type="unfinished">%1：%2。%3 %4 {1:?} {2.?}</translation>
     </message>
 </context>
 <context>
@@ -25244,18 +25943,6 @@
         <source>No finding matches the filter.</source>
         <translation>没有符合筛选条件的检查结果。</translation>
     </message>
-    <message numerus="yes">
-        <source>No findings. %Ln segment(s), %1 records read.</source>
-        <translation>
-            <numerusform>未发现问题。读取了 %Ln 个日志段、%1 条记录。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No findings. %Ln segment(s), %1 batches read.</source>
-        <translation>
-            <numerusform>未发现问题。读取了 %Ln 个日志段、%1 个批次。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing found so far.</source>
         <translation>目前未发现问题。</translation>
@@ -25288,6 +25975,22 @@
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln segment(s), %1 records read.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln segment(s), %1 batches read.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No findings. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::HealthWords</name>
@@ -25298,27 +26001,6 @@
     <message>
         <source>Normal, nothing to do</source>
         <translation>正常，无需处理</translation>
-    </message>
-    <message>
-        <source>Broker will not start</source>
-        <translation>无法启动</translation>
-    </message>
-    <message>
-        <source>Broker makes it worse</source>
-        <translation>broker 会使其恶化</translation>
-    </message>
-    <message>
-        <source>Broker does not notice</source>
-        <translation>broker 不会察觉</translation>
-    </message>
-    <message>
-        <source>Broker repairs this</source>
-        <translation>自动修复</translation>
-    </message>
-    <message>
-        <source>Normal</source>
-        <extracomment>what the broker makes of a finding</extracomment>
-        <translation>正常</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -25362,24 +26044,12 @@
         <translation>提示</translation>
     </message>
     <message>
-        <source>Log directory offline</source>
-        <translation>日志目录离线</translation>
-    </message>
-    <message>
         <source>position %1 · offset %2</source>
         <translation>物理位置 %1 · 偏移量 %2</translation>
     </message>
     <message>
         <source>position %1</source>
         <translation>物理位置 %1</translation>
-    </message>
-    <message>
-        <source>occurrence %1 of %2</source>
-        <translation>第 %1 处，共 %2 处</translation>
-    </message>
-    <message>
-        <source>%1 occurrences</source>
-        <translation>%1 处</translation>
     </message>
     <message>
         <source>Location</source>
@@ -25396,18 +26066,6 @@
     <message>
         <source>Cost</source>
         <translation>代价</translation>
-    </message>
-    <message>
-        <source>Remains after startup</source>
-        <translation>启动后仍存在</translation>
-    </message>
-    <message>
-        <source>Records stay lost</source>
-        <translation>记录无法找回</translation>
-    </message>
-    <message>
-        <source>segment %1</source>
-        <translation>日志段 %1</translation>
     </message>
 </context>
 <context>
@@ -26758,6 +27416,20 @@ Uses Qt %1.</source>
         <source>Files changed</source>
         <translation>文件已更改</translation>
     </message>
+    <message>
+        <source>The clipboard could not be saved to a temporary file: %1</source>
+        <translation>无法把剪贴板内容保存到临时文件：%1</translation>
+    </message>
+    <message>
+        <source>The clipboard has no batch. Copy it from its first byte, as hex, base64 or the output of xxd or hexdump.</source>
+        <translation>剪贴板中没有批次。请从第一个字节开始复制，格式可以是十六进制、base64，或 xxd、hexdump 的输出。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more problem(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::Menus</name>
@@ -26950,49 +27622,42 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::PlacePicture</name>
+    <message>
+        <source>Close-up of the bytes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>computed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>should be</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Byte at position %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bytes from position %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>ui::Plan</name>
-    <message>
-        <source>Rebuild index files</source>
-        <translation>重建索引文件</translation>
-    </message>
-    <message>
-        <source>Repair all findings</source>
-        <translation>修复所有问题</translation>
-    </message>
-    <message>
-        <source>Repair this finding</source>
-        <translation>修复此问题</translation>
-    </message>
-    <message>
-        <source>Same as the broker</source>
-        <translation>与 broker 相同</translation>
-    </message>
-    <message>
-        <source>Truncate at offset %1</source>
-        <translation>在偏移量 %1 处截断</translation>
-    </message>
-    <message>
-        <source>Salvage into a copy</source>
-        <translation>抢救数据到新目录</translation>
-    </message>
-    <message>
-        <source>Files that no broker reads any more. They are kept in the backup.</source>
-        <translation>不再有 broker 读取的文件。它们会保留在备份中。</translation>
-    </message>
-    <message>
-        <source>Loses offset %1</source>
-        <translation>丢失偏移量 %1</translation>
-    </message>
-    <message>
-        <source>Loses offsets %1 to %2</source>
-        <translation>丢失偏移量 %1 至 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Loses %1 offsets in %Ln range(s)</source>
-        <translation>
-            <numerusform>丢失 %Ln 个区间中的 %1 个偏移量</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Planning the rebuild of %1</source>
         <translation>正在为 %1 生成重建方案</translation>
@@ -27065,54 +27730,6 @@ Uses Qt %1.</source>
             <numerusform>已更改 %1 的 %Ln 个文件</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Rebuilds them from the logs, as the broker&apos;s log recovery would. In place, with undo.</source>
-        <translation>根据日志重建索引，与 broker 的日志恢复相同。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>Apply all lossless repairs</source>
-        <translation>执行所有无损修复</translation>
-    </message>
-    <message>
-        <source>Only repairs that need no input and lose no records. In place, with undo.</source>
-        <translation>只执行无需额外输入且不丢失记录的修复。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>Applies the repair for each finding as one change. In place, with undo.</source>
-        <translation>执行每个问题的修复，合为一次更改。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>What the broker does at its next startup, without starting it. In place, with undo.</source>
-        <translation>执行 broker 下次启动时的操作，但不启动它。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>Removes all records from that offset on, as a follower does. In place, with undo.</source>
-        <translation>从该处起全部丢弃，与 follower 的做法相同。就地进行，可撤销。</translation>
-    </message>
-    <message>
-        <source>Skips only the corrupt bytes, keeps all later batches and rebuilds dependent files. The original is unchanged.</source>
-        <translation>只略去损坏的字节，保留其后的每个批次，并重建依赖它们的文件。原目录保持不变。</translation>
-    </message>
-    <message>
-        <source>Remove leftover files</source>
-        <translation>移除残留文件</translation>
-    </message>
-    <message>
-        <source>Replace the original with the copy</source>
-        <translation>用拷贝替换原目录</translation>
-    </message>
-    <message>
-        <source>The original is moved into the backup and the copy takes its name. Undo reverses this.</source>
-        <translation>原目录移入备份，拷贝改用其名称。撤销则反向操作。</translation>
-    </message>
-    <message>
-        <source>No data loss</source>
-        <translation>不丢失任何数据</translation>
-    </message>
-    <message>
-        <source>Loses %1 containing no complete batch</source>
-        <translation>丢失 %1，其中没有完整批次</translation>
-    </message>
     <message numerus="yes">
         <source>Apply the broker&apos;s startup changes to %1: %Ln step(s)</source>
         <translation>
@@ -27162,27 +27779,6 @@ Uses Qt %1.</source>
         <translation>此处无需更改。</translation>
     </message>
     <message>
-        <source>The logs are not modified. Nothing is written until you choose Execute.</source>
-        <translation>日志保持原样。执行之前不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>%1. Nothing is written until you choose Execute.</source>
-        <extracomment>what a plan loses, and that it only is a plan</extracomment>
-        <translation>%1。执行之前不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Restore the flipped bit</source>
-        <translation>还原翻转的位</translation>
-    </message>
-    <message>
-        <source>One bit explains the CRC mismatch. The plan states the chance of a false match. In place, with undo.</source>
-        <translation>一个位即可解释 CRC 不匹配。方案中会给出误匹配的概率。原地修改，可撤销。</translation>
-    </message>
-    <message>
-        <source>Removes no records</source>
-        <translation>不删除任何记录</translation>
-    </message>
-    <message>
         <source>The result could not be checked</source>
         <translation>无法检查结果</translation>
     </message>
@@ -27195,20 +27791,42 @@ Uses Qt %1.</source>
         <translation>会丢失记录</translation>
     </message>
     <message>
-        <source>Changes the outcome of a transaction</source>
-        <translation>会改变事务的结果</translation>
-    </message>
-    <message>
-        <source>Repair and accept the loss</source>
-        <translation>修复并接受损失</translation>
-    </message>
-    <message>
-        <source>Removes the corrupt bytes and keeps every valid batch. In place, with undo.</source>
-        <translation>移除损坏的字节，保留所有有效批次。原地修改，可撤销。</translation>
-    </message>
-    <message>
         <source>What is lost: %1</source>
         <translation>将丢失：%1</translation>
+    </message>
+    <message>
+        <source>This plan gives up records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other problem remains after it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After this plan, the check finds no problem.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write copy</source>
+        <translation>写出拷贝</translation>
+    </message>
+    <message>
+        <source>Accept the loss…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give up %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Change %Ln file(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recover %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -27288,6 +27906,17 @@ Uses Qt %1.</source>
     <message>
         <source>Failed: %1</source>
         <translation>检查未通过：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanLadder</name>
+    <message>
+        <source>Copy command line</source>
+        <translation>复制命令行</translation>
+    </message>
+    <message>
+        <source>Show bytes</source>
+        <translation>显示字节</translation>
     </message>
 </context>
 <context>
@@ -27492,10 +28121,6 @@ Uses Qt %1.</source>
         <translation>没有方案：%1。</translation>
     </message>
     <message>
-        <source>Execute…</source>
-        <translation>执行…</translation>
-    </message>
-    <message>
         <source>Show findings</source>
         <translation>显示检查结果</translation>
     </message>
@@ -27516,28 +28141,12 @@ Uses Qt %1.</source>
         <translation>停止</translation>
     </message>
     <message>
-        <source>Write a copy of %1?</source>
-        <translation>写入 %1 的拷贝？</translation>
-    </message>
-    <message>
-        <source>Write copy</source>
-        <translation>写出拷贝</translation>
-    </message>
-    <message>
         <source>Planning the repair</source>
         <translation>正在生成修复方案</translation>
     </message>
     <message>
         <source>Folder for the copy</source>
         <translation>存放拷贝的文件夹</translation>
-    </message>
-    <message>
-        <source>On disk now</source>
-        <translation>当前磁盘上</translation>
-    </message>
-    <message>
-        <source>After this plan</source>
-        <translation>执行此方案后</translation>
     </message>
     <message>
         <source>Folder…</source>
@@ -27575,10 +28184,6 @@ Uses Qt %1.</source>
         <translation>需要 %1 的主题 ID</translation>
     </message>
     <message>
-        <source>Needs the topic id</source>
-        <translation>需要主题 ID</translation>
-    </message>
-    <message>
         <source>The copy is written to %1. %2 is not modified.</source>
         <translation>将写入 %1。%2 保持原样。</translation>
     </message>
@@ -27601,10 +28206,6 @@ Uses Qt %1.</source>
     <message>
         <source>calculating</source>
         <translation>正在计算</translation>
-    </message>
-    <message>
-        <source>Nothing is written until you choose Execute.</source>
-        <translation>“执行”之前不写入任何内容。</translation>
     </message>
     <message>
         <source>No step selected</source>
@@ -27649,18 +28250,6 @@ Uses Qt %1.</source>
         <translation>文件已恢复到更改之前。</translation>
     </message>
     <message>
-        <source>Not available here</source>
-        <translation>无法在此处执行</translation>
-    </message>
-    <message>
-        <source>Calculating</source>
-        <translation>正在计算</translation>
-    </message>
-    <message>
-        <source>No changes</source>
-        <translation>不更改任何内容</translation>
-    </message>
-    <message>
         <source>Replace original…</source>
         <translation>替换原目录…</translation>
     </message>
@@ -27669,36 +28258,12 @@ Uses Qt %1.</source>
         <translation>方案的步骤</translation>
     </message>
     <message>
-        <source>Without this plan</source>
-        <translation>不执行此方案</translation>
-    </message>
-    <message>
-        <source>Problems remain</source>
-        <translation>仍有问题</translation>
-    </message>
-    <message>
         <source>this case</source>
         <translation>此案例</translation>
     </message>
     <message>
-        <source>This plan is not enough. After it: %1</source>
-        <translation>仅靠此方案还不够。执行之后：%1</translation>
-    </message>
-    <message>
         <source>Whole case</source>
         <translation>整个案例</translation>
-    </message>
-    <message>
-        <source>%1 now</source>
-        <translation>%1 当前</translation>
-    </message>
-    <message>
-        <source>%1 afterwards</source>
-        <translation>%1 修复后</translation>
-    </message>
-    <message>
-        <source>Complete</source>
-        <translation>完整</translation>
     </message>
     <message>
         <source>Batches</source>
@@ -27736,16 +28301,100 @@ Uses Qt %1.</source>
         <source>the check was stopped</source>
         <translation>检查已停止</translation>
     </message>
-</context>
-<context>
-    <name>ui::PlanWays</name>
     <message>
-        <source>Choose a fix</source>
-        <translation>选择解决方法</translation>
+        <source>Nothing has been written yet.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Other repairs (%1)</source>
-        <translation>其他修复方式（%1）</translation>
+        <source>File changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No file changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Stages of the repair</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemRow</name>
+    <message>
+        <source>Flipped bit in a batch length</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flipped bit in a base offset</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flipped bit in a batch header</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flipped bit in a batch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of zeros in segment %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Segment %1 is missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The broker will not start.</source>
+        <translation>broker 将无法启动。</translation>
+    </message>
+    <message>
+        <source>The log dir will go offline.</source>
+        <translation>日志目录将离线。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The next startup discards %Ln record(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Consumers stop here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Consumers skip these offsets without an error.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The records can be recovered without a replica.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tiered storage has these records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The records can be copied from another replica.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %Ln record(s) need another replica.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>segment %1</source>
+        <translation>日志段 %1</translation>
     </message>
 </context>
 <context>
@@ -28110,6 +28759,37 @@ Uses Qt %1.</source>
     <message>
         <source>The outcome of its transaction is unknown: the marker cannot be read.</source>
         <translation>其事务的结果未知：无法读取事务标记。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplicaDrop</name>
+    <message>
+        <source>Folder…</source>
+        <translation>文件夹…</translation>
+    </message>
+    <message>
+        <source>Archive or segment…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a copy of another replica</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a replica…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add another…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>or drop its folder or archive here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1 from the plan</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -29317,10 +29997,6 @@ Uses Qt %1.</source>
         <translation>没有日志段：broker 会从空日志开始。</translation>
     </message>
     <message>
-        <source>No leader-epoch-checkpoint</source>
-        <translation>没有 leader-epoch-checkpoint</translation>
-    </message>
-    <message>
         <source>epoch %1</source>
         <translation>Epoch %1</translation>
     </message>
@@ -29578,10 +30254,6 @@ Uses Qt %1.</source>
         <translation>记录/小时</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>Likely roll</source>
         <translation>滚动（推断）</translation>
     </message>
@@ -29737,6 +30409,10 @@ Uses Qt %1.</source>
     <message>
         <source>Tiered</source>
         <translation>分层存储</translation>
+    </message>
+    <message>
+        <source>%1 corrupt</source>
+        <translation>%1 条损坏</translation>
     </message>
 </context>
 <context>
@@ -29904,14 +30580,6 @@ Uses Qt %1.</source>
     <message>
         <source>Records</source>
         <translation>记录</translation>
-    </message>
-</context>
-<context>
-    <name>ui::WayCard</name>
-    <message>
-        <source>%1. %2 %3</source>
-        <extracomment>a way out as a screen reader speaks it: what, how, what it costs</extracomment>
-        <translation>%1。%2 %3</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,7 @@
 
 #include "app/cli/cli.h"
 #include "app/cli/frame/cli_options.h"
+#include "core/manual/former_names.h"
 #include "core/manual/manual.h"
 #include "core/manual/pages.h"
 #include "core/manual/reference.h"
@@ -43,7 +44,12 @@ QString unresolved(QStringList names)
 {
     const core::Manual manual;
     names.removeDuplicates();
-    names.removeIf([&](const QString& name) { return !manual.find(name.toStdString()).empty(); });
+    names.removeIf([&](const QString& name) {
+        const std::vector<core::ManualEntry> found = manual.find(name.toStdString());
+        // A link to a heading that is gone still leads somewhere, but the manual itself must not have one.
+        return !found.empty() &&
+               (!name.contains(u".md") || name.contains(u' ') || found.front().link == name.toStdString());
+    });
     return names.join(u", ");
 }
 
@@ -93,6 +99,12 @@ QString consoleOutput(const QString& line, const QString& home, FileTimes& times
     if (program == u"cd") {
         times = {};
         return QDir::setCurrent(words.front()) ? QString() : u"cd failed\n"_s;
+    }
+    if (program != u"seglens" && !line.contains(u"$CASES")) {
+        const QString resources = QString::fromStdString(test::sourceDir() + "/resources/");
+        return QProcess::execute(u"sh"_s, {u"-c"_s, QString(line).replace(u"resources/"_s, resources)}) == 0
+                   ? QString()
+                   : line + u" failed\n"_s;
     }
     if (program == u"tar") {
         QDir::setCurrent(home);
@@ -186,8 +198,19 @@ private Q_SLOTS:
             QVERIFY2(manual.find(file.toStdString()).at(0).markdown.find("\n<!--") == std::string::npos, page.name);
         }
         QCOMPARE(unresolved(links), QString());
-        for (const QString& target : inReadme) {
+        for (const QString& target : inReadme + captures(link, sourceText("README.zh_CN.md"))) {
             QVERIFY2(QFileInfo::exists(QString::fromStdString(test::sourceDir() + "/") + target), qPrintable(target));
+        }
+        const QDir forDevelopers(QString::fromStdString(test::sourceDir() + "/docs"));
+        for (const QString& file : forDevelopers.entryList(QDir::Files)) {
+            QVERIFY2(inReadme.contains(u"docs/"_s + file), qPrintable(file));
+            QStringList intoManual;
+            for (const QString& target : captures(link, sourceText("docs/" + file.toStdString()))) {
+                QVERIFY2(forDevelopers.exists(target.section(u'#', 0, 0)) || target.startsWith(u'#'),
+                         qPrintable(target));
+                intoManual += captures(u"resources/docs/(.*)"_s, target);
+            }
+            QCOMPARE(unresolved(intoManual), QString());
         }
     }
 
@@ -243,15 +266,18 @@ private Q_SLOTS:
         }
     }
 
-    void workedCasesShowRealOutput()
+    void consoleBlocksShowRealOutput()
     {
         const auto back = qScopeGuard([dir = QDir::currentPath(), state = qgetenv("XDG_STATE_HOME")] {
             QDir::setCurrent(dir);
             qputenv("XDG_STATE_HOME", state);
         });
-        for (const std::string page : {"cases", "cases.zh_CN"}) {
+        std::vector<std::string> pages = {"../../README", "../../README.zh_CN"};
+        std::ranges::transform(core::manualPages(), std::back_inserter(pages), &core::ManualPage::name);
+        for (const std::string& page : pages) {
             const QTemporaryDir dir;
             const QString home = QDir(dir.path()).canonicalPath();
+            QDir::setCurrent(home);
             qputenv("XDG_STATE_HOME", QFile::encodeName(home + u"/.local/state"_s));
             QString current;
             FileTimes times;
@@ -259,7 +285,9 @@ private Q_SLOTS:
             for (const QString& line : sourceText("resources/docs/" + page + ".md").chopped(1).split(u'\n')) {
                 console = console && line != u"```";
                 if (!console || line.startsWith(u"$ ")) {
-                    current += line + u'\n' + (console ? consoleOutput(line.mid(2), home, times) : QString());
+                    const QString typed = line.mid(2).replace(u" /tmp/"_s, u' ' + home + u'/');
+                    QString shown = console ? consoleOutput(typed, home, times) : QString();
+                    current += line + u'\n' + (typed == line.mid(2) ? shown : shown.replace(u"/home/you"_s, u"/tmp"_s));
                 }
                 console = console || line == u"```console";
             }
@@ -268,21 +296,20 @@ private Q_SLOTS:
         }
     }
 
-    void readmeShowsRealOutput()
+    void formerNamesLeadSomewhere()
     {
-        const QTemporaryDir dir;
-        const auto back = qScopeGuard([before = QDir::currentPath()] { QDir::setCurrent(before); });
-        const QString home = QDir(dir.path()).canonicalPath();
-        test::copyTree(test::sourceDir() + "/resources/demo", home.toStdString() + "/demo");
-        QDir::setCurrent(home);
-        QString readme = sourceText("README.md");
-        const QRegularExpressionMatch block =
-            QRegularExpression(u"(?s)```console\n\\$ ([^\n]*)\n(.*?)```"_s).match(readme);
-        QVERIFY(block.hasMatch());
-        FileTimes times;
-        const QString shown =
-            consoleOutput(block.captured(1).replace(u"/tmp"_s, home), home, times).replace(u"/home/you"_s, u"/tmp"_s);
-        expectPage("../../README", readme.replace(block.capturedStart(2), block.capturedLength(2), shown));
+        QStringList links;
+        for (const core::FormerNames& former : core::formerNames()) {
+            links << QString::fromUtf8(former.link.data(), std::ssize(former.link));
+        }
+        QCOMPARE(unresolved(links), QString());
+        const auto leadsTo = [](const char* name) { return core::Manual().find(name).at(0).link; };
+        QCOMPARE(leadsTo("analysis-pages"), "window.md#pages");
+        QCOMPARE(leadsTo("timeline.md#absent-offsets"), "first-steps.md#4-read-the-colours");
+        QCOMPARE(leadsTo("timeline.zh_CN.md"), "first-steps.zh_CN.md");
+        QCOMPARE(leadsTo("architecture.md#one-case-one-answer"), "README.md#for-developers");
+        QCOMPARE(leadsTo("repairs.md#no-such-heading"), "repairs.md");
+        QVERIFY(core::Manual().find("nothing.md#at-all").empty());
     }
 
     void chinesePagesLinkToTranslations()
@@ -331,6 +358,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("markdown");
         QTest::newRow("project README") << sourceText("README.md");
+        QTest::newRow("Chinese project README") << sourceText("README.zh_CN.md");
         for (const core::ManualPage& page : core::manualPages()) {
             QTest::newRow(page.name) << QString::fromUtf8(page.markdown);
         }

@@ -223,7 +223,7 @@ std::string programHelp(bool all, const Wording& say)
             helpEntry("seglens help --all",
                       said(CORE_TEXT("core", "All %1 commands"), {core::arg::count(std::ssize(kGuides))}), kMoreColumn);
     }
-    text += helpEntry("seglens explain cases", said(CORE_TEXT("core", "Six worked cases (中文: add --lang zh_CN)")),
+    text += helpEntry("seglens explain cases", said(CORE_TEXT("core", "Worked cases (中文: add --lang zh_CN)")),
                       kMoreColumn);
     return text + "  seglens --version\n";
 }
