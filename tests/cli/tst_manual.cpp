@@ -201,14 +201,15 @@ private Q_SLOTS:
         for (const QString& target : inReadme + captures(link, sourceText("README.zh_CN.md"))) {
             QVERIFY2(QFileInfo::exists(QString::fromStdString(test::sourceDir() + "/") + target), qPrintable(target));
         }
-        const QDir forDevelopers(QString::fromStdString(test::sourceDir() + "/docs"));
+        const QString folder = u"resources/docs/development/"_s;
+        const QDir forDevelopers(QString::fromStdString(test::sourceDir() + '/') + folder);
         for (const QString& file : forDevelopers.entryList(QDir::Files)) {
-            QVERIFY2(inReadme.contains(u"docs/"_s + file), qPrintable(file));
+            QVERIFY2(inReadme.contains(folder + file), qPrintable(file));
             QStringList intoManual;
-            for (const QString& target : captures(link, sourceText("docs/" + file.toStdString()))) {
+            for (const QString& target : captures(link, sourceText((folder + file).toStdString()))) {
                 QVERIFY2(forDevelopers.exists(target.section(u'#', 0, 0)) || target.startsWith(u'#'),
                          qPrintable(target));
-                intoManual += captures(u"resources/docs/(.*)"_s, target);
+                intoManual += captures(u"^\\.\\./(.*)"_s, target);
             }
             QCOMPARE(unresolved(intoManual), QString());
         }
