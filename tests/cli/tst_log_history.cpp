@@ -248,7 +248,18 @@ private Q_SLOTS:
         QCOMPARE(LogAnswer(paths).problems.c_str(), problems.constData());
     }
 
-    /// Up to Kafka 1.0 the controller starts before its own broker registers. The lines follow Kafka's source.
+    /// Up to Kafka 1.0 the controller starts before its own broker registers.
+    void anOrdinaryRestartOfAnOldBrokerIsNoProblem()
+    {
+        const std::string top = recordedCase("old-restart");
+        const std::string changes = top + "/logs/state-change.log";
+        QVERIFY(mentions(std::string(asText(readFile(changes))), "from OfflinePartition to OnlinePartition failed"));
+        for (const std::string& path : {top, top + "/logs", changes}) {
+            QCOMPARE(LogAnswer({path}).problems.c_str(), "");
+        }
+    }
+
+    /// Variations of the lines of that restart.
     void anOldControllerFindsNoBrokerAtFirst()
     {
         const auto failed = [](int second) {
