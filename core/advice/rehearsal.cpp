@@ -11,7 +11,6 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMostRehearsedPartitions = 500;
 /// A rebuild writes no log, and the check has just read every batch that it needs. A rehearsal would add little, and
 /// read the segments twice more.
 constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} << 20;
@@ -27,6 +26,11 @@ bool isAutomatic(const Finding& finding)
 bool concernsBatches(const Finding& finding)
 {
     return finding.repair.verb == RepairVerb::Restore || finding.repair.verb == RepairVerb::Salvage;
+}
+
+bool isRefused(const RepairCandidate& candidate)
+{
+    return candidate.refusal.has_value();
 }
 
 using FindingKey = std::tuple<std::size_t, std::string, std::string, std::optional<Offset>>;
@@ -55,8 +59,8 @@ public:
     {
         if (mayRehearse()) {
             try {
-                state_.emplace(case_, assessment_.findings, assessment_.replicas, CaseRepair::Scope::Case, context_,
-                               events_);
+                state_.emplace(case_, assessment_.findings, assessment_.replicas, CaseRepair::Scope::Rehearsal,
+                               context_, events_);
                 chooseSteps();
                 return std::move(steps_);
             } catch (const Error& error) { // such as no room for a temporary file
@@ -151,18 +155,11 @@ private:
                     onlyIndexes && finding->repair.verb == RepairVerb::RebuildIndexes && isAutomatic(*finding);
             }
         }
-        const bool tooMany = dirs.size() > kMostRehearsedPartitions;
-        const std::uint64_t bytes = tooMany ? UINT64_MAX : bytesToRead(dirs);
         if (running) {
             whyNot_ = sentence(CORE_TEXT("core", "the broker is running"));
         } else if (!assessment_.verdict.complete) {
             whyNot_ = sentence(CORE_TEXT("core", "not everything was checked"));
-        } else if (tooMany) {
-            whyNot_ = sentence(CORE_TEXT("core", "the limit is %1 partitions"), {arg::count(kMostRehearsedPartitions)});
-        } else if (bytes > options_.rehearsalLimitBytes) {
-            whyNot_ = sentence(CORE_TEXT("core", "the logs have %1 and the limit is %2"),
-                               {arg::fileSize(bytes), arg::fileSize(options_.rehearsalLimitBytes)});
-        } else if (!onlyIndexes || bytes <= kMostRehearsedRebuildBytes) {
+        } else if (!onlyIndexes || bytesToRead(dirs) <= kMostRehearsedRebuildBytes) {
             return true;
         }
         whyNot_ = onlyIndexes ? Text() : whyNot_;
@@ -181,7 +178,12 @@ private:
         offerLossless();
         offerByName(true);
         offerLossy();
+        const std::size_t offered = steps_.size();
         offerByName(false);
+        if (steps_.size() > offered && std::ranges::any_of(candidates_, isRefused)) { // a root file was in its way
+            offerLossless();
+            offerLossy();
+        }
         for (RepairCandidate& candidate : candidates_) {
             candidate.resolved = countDecisive(candidate) == 0;
         }
@@ -432,10 +434,11 @@ private:
     void describe(Step& step, const std::vector<Text>& ways, const std::vector<const Finding*>& fixes) const
     {
         std::vector<Text> places;
+        std::set<std::string> known;
         for (const Finding* const fix : fixes) {
             const Text place = fix->partition().empty() ? sentence(CORE_TEXT("core", "the log dir"))
                                                         : sentence("%1", {arg::path(lastName(fix->partition()))});
-            if (places.size() <= kMostRehearsedPartitions && std::ranges::count(places, place) == 0) {
+            if (known.insert(lastName(fix->partition())).second) {
                 places.push_back(place);
             }
         }

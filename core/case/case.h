@@ -32,12 +32,20 @@ struct CaseView {
     std::string file = {};                             // only this file and its segment
 };
 
+/// A partition dir from --replica. A repair takes batches from it; it is neither checked nor changed.
+struct ReplicaCopy {
+    PartitionDir files;
+    std::string shown = {}; // its path in messages, not escaped
+};
+using ReplicaCopies = std::map<std::string, std::vector<ReplicaCopy>>; // by the partition dir that they are copies of
+
 struct CaseLogDir {
     std::shared_ptr<const Directory> directory;
     std::string path = {}; // within the set that it came from
     std::size_t broker = 0;
     std::vector<CaseView> views = {};      // empty: it is only context
     std::vector<KnownChange> changes = {}; // that Seglens has made here, oldest first
+    std::shared_ptr<const ReplicaCopies> copies = {};
 
     /// The partition dirs in view; nothing: all.
     std::optional<std::vector<std::string>> onlyDirs() const;
@@ -143,6 +151,8 @@ public:
     Case viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const;
     /// The case that `part` would give, without reading it again: a log dir in view, or one of its partition dirs.
     Case showing(CaseInput part) const;
+    /// With copies of the replicas of this log dir.
+    Case withCopies(std::size_t logDir, ReplicaCopies copies) const;
     /// With these directories in the place of their log dirs. `metadataChanged`: the metadata logs are read again.
     Case afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                       const RunContext& context) const;

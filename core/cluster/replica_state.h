@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/health/assessment.h"
+#include "core/health/replicas/replica_model.h"
 #include "core/report/text/json_writer.h"
 
 namespace core {
@@ -25,6 +26,7 @@ struct NamedReplica {
 struct HostMetadata {
     std::pair<std::int64_t, std::int64_t> progress = {-1, -1}; // its last epoch (-1 if corrupt) and offset
     std::shared_ptr<const ElectionRules> rules = {};           // null: it has none
+    bool dynamicQuorum = false;
 };
 
 struct LogDirReplicas {
@@ -33,8 +35,9 @@ struct LogDirReplicas {
     ReplicaState broker = {}; // what its replicas have in common
     HostMetadata metadata = {};
     std::vector<NamedReplica> replicas = {};
-    bool unused = false; // its broker has never had a replica in any of its log dirs
-    bool empty = false;  // not even formatted
+    bool unused = false;          // its broker has never had a replica in any of its log dirs
+    bool empty = false;           // not even formatted
+    std::string checkedWith = {}; // the evidence and settings of the check, as the end of a command line
 };
 
 /// Collects the replicas during a check. A partition's findings must come before the partition. Only a replica whose
@@ -62,8 +65,8 @@ private:
     std::map<std::size_t, LogDirReplicas> logDirs_;
 };
 
-/// Its leader epochs begin before its segments: its first records are lost, or in tiered storage.
-bool lacksItsStart(const ReplicaState& replica);
+/// Whether the other replicas can decide about this problem or its repair.
+bool concernsOtherReplicas(const Finding& finding);
 
 void writeLogDirReplicas(JsonWriter& json, const std::vector<LogDirReplicas>& logDirs);
 

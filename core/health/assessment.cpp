@@ -102,7 +102,7 @@ public:
                 noteOutcome(finding);
                 take(std::move(finding));
             };
-            const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.surveyedBefore};
+            const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier};
             result_.replicas = checkReplicas(case_, compared, context_, found);
         }
         for (const Broker& broker : case_.brokers()) {
@@ -476,6 +476,13 @@ private:
 };
 
 } // namespace
+
+Assessment::Assessment() = default;
+Assessment::Assessment(const Assessment& other) = default;
+Assessment::Assessment(Assessment&& other) noexcept = default;
+Assessment& Assessment::operator=(const Assessment& other) = default;
+Assessment& Assessment::operator=(Assessment&& other) noexcept = default;
+Assessment::~Assessment() = default;
 
 bool Assessment::reaches(std::optional<Severity> severity) const
 {

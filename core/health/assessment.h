@@ -6,11 +6,14 @@
 //   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/advice.
 
 #include "core/case/case.h"
-#include "core/health/replicas/replica_survey.h"
+#include "core/health/account/account.h"
 #include "core/health/step.h"
 #include "core/health/verdict.h"
 
 namespace core {
+
+struct EarlierReading;
+struct SurveyedPartition;
 
 struct AssessOptions {
     static constexpr std::uint64_t kDecodeLimitBytes = std::uint64_t{256} << 20;
@@ -25,11 +28,8 @@ struct AssessOptions {
     std::vector<CaseInput> adopt = {};      // the files of an old cluster, which are to go into this one
     /// Partitions whose replicas are returned even if they are healthy, and whose findings on other replicas count.
     std::set<std::string> followed = {};
-    /// Of the same case before a restore. Intact replicas in the log dirs that it has not changed are not read again.
-    std::span<const SurveyedPartition> surveyedBefore = {};
-    bool showsKeys = true; // findings may quote a record's key
-    /// Repairs are rehearsed if all replicas of their partitions have at most this much log.
-    std::uint64_t rehearsalLimitBytes = std::uint64_t{4} << 30;
+    const EarlierReading* earlier = nullptr; // of the same case before a repair
+    bool showsKeys = true;                   // findings may quote a record's key
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
     static AssessOptions atDepth(std::optional<Depth> depth)
@@ -80,6 +80,14 @@ struct CaseIncident {
 };
 
 struct Assessment {
+    // Out of line, so that a change to the replica model does not recompile all that reads an assessment.
+    Assessment();
+    Assessment(const Assessment& other);
+    Assessment(Assessment&& other) noexcept;
+    Assessment& operator=(const Assessment& other);
+    Assessment& operator=(Assessment&& other) noexcept;
+    ~Assessment();
+
     Text summary;                  // what was read, and the Kafka version that it was judged by
     std::vector<Finding> findings; // worst first
     std::vector<CaseIncident> incidents;
@@ -91,8 +99,8 @@ struct Assessment {
     std::optional<Error> error = {};  // Cancelled, or the first that could not be read; the rest was checked
     std::optional<Step> further = {}; // without a problem or without data files: what else could be checked
 
-    std::vector<SurveyedPartition> replicas = {}; // the partitions whose replicas lack offsets or have diverged
-    std::vector<ReplicaAccount> accounts = {};    // of the replicas in view, absent ones included
+    std::vector<SurveyedPartition> replicas;   // the partitions whose replicas lack offsets or have diverged
+    std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included
 
     bool isCancelled() const { return error && error->code == Errc::Cancelled; }
     /// Their titles state the outcome of the whole partition, beside which one broker's number would mislead.

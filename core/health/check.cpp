@@ -75,10 +75,7 @@ public:
     {
         if (!summary) {
             context_.keepError(summary.error());
-            for (const auto& check : checks_) {
-                check->unreadable(segment);
-            }
-            segment_ = nullptr;
+            skip(segment);
             return true;
         }
         start(segment);
@@ -104,6 +101,14 @@ public:
         scanned_.records += summary.value().records;
         segment_ = nullptr;
         return true;
+    }
+
+    void skip(const Segment& segment)
+    {
+        for (const auto& check : checks_) {
+            check->unreadable(segment);
+        }
+        segment_ = nullptr;
     }
 
     CheckScanned finish()
@@ -241,19 +246,29 @@ void glanceAtFiles(CheckContext& context)
     glanceLeaderEpochs(context);
 }
 
-Result<CheckScanned> walkBatches(CheckContext& context, WalkedRecoveries* recoveries, const RunContext& runContext)
+Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& options, const RunContext& runContext)
 {
     const PartitionDir& partition = context.partition();
-    CheckWalk walk(context, recoveries, runContext);
-    const Status walked = walkPartition(
-        partition, partition.segments, runContext,
-        [&](const Segment& segment, const WalkBlock& block) {
-            return walk.block(segment, block) && !runContext.stopRequested();
-        },
-        [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
-        context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview());
-    if (!walked) {
-        return walked.error();
+    CheckWalk walk(context, options.recoveries.get(), runContext);
+    const auto isRead = [&options](const Segment& segment) {
+        return options.segments == nullptr || segment.isActive() || options.segments->contains(segment.base);
+    };
+    for (auto next = partition.segments.begin(); next != partition.segments.end();) {
+        if (!isRead(*next)) {
+            walk.skip(*next++);
+            continue;
+        }
+        const auto end = std::find_if_not(next, partition.segments.end(), isRead);
+        const Status walked = walkPartition(
+            partition, {std::exchange(next, end), end}, runContext,
+            [&](const Segment& segment, const WalkBlock& block) {
+                return walk.block(segment, block) && !runContext.stopRequested();
+            },
+            [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
+            context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview());
+        if (!walked) {
+            return walked.error();
+        }
     }
     if (runContext.stopRequested()) {
         return Error{Errc::Cancelled, "check stopped"};
@@ -294,7 +309,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     }
     CheckScanned scanned;
     if (effective.depth != Depth::Glance) {
-        const auto read = [&] { return walkBatches(context, options.recoveries.get(), runContext); };
+        const auto read = [&] { return walkBatches(context, options, runContext); };
         const Result<CheckScanned> walked =
             options.cache != nullptr ? options.cache->walk(context, effective, read) : read();
         if (!walked) {

@@ -51,7 +51,7 @@ Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions&
                                       const std::function<Result<CheckScanned>()>& read)
 {
     const PartitionDir& partition = context.partition();
-    if (partition.logBytes() < leastBytes_ || !options.only.empty()) {
+    if (partition.logBytes() < leastBytes_ || !options.only.empty() || options.segments != nullptr) {
         return read();
     }
     Entry entry{hashOfInputs(partition, options,

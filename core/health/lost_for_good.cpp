@@ -38,7 +38,7 @@ public:
         }
         for (const ReplicaAccount& each : assessment.accounts) {
             if (const std::int64_t count = beyondRepair(each.account); count > 0) {
-                alone_[{each.logDir, each.name}] = count;
+                alone_[{each.logDir, each.name}] = {count, each.account.onlyRecords};
             }
         }
     }
@@ -50,12 +50,12 @@ public:
             return {lost ? lost->number : 0, exact->second};
         }
         const auto own = alone_.find({finding.logDir, finding.partition()});
-        return {own != alone_.end() ? own->second : 0};
+        return own != alone_.end() ? own->second : LostOffsets();
     }
 
 private:
     std::map<std::string, bool> compared_;
-    std::map<std::pair<std::size_t, std::string>, std::int64_t> alone_;
+    std::map<std::pair<std::size_t, std::string>, LostOffsets> alone_;
 };
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "core/repair/plan_changes.h"
 #include "core/repair/plan_guard.h"
 #include "core/repair/repair_verbs.h"
+#include "core/repair/replica_copies.h"
 #include "core/repair/spread_log_start.h"
 
 namespace core {
@@ -19,6 +20,12 @@ namespace {
 /// Each round but the last changes files, which takes at most: restore, corrections, restore, derived files, loss,
 /// restore, derived files, the rest. A compacted partition takes a round for each replica.
 constexpr int kMostRounds = 24;
+
+/// A smaller log is checked again as a whole, which takes a fraction of a second.
+constexpr std::uint64_t kLeastPartlyCheckedBytes = std::uint64_t{256} << 20;
+/// These can only be judged from all batches of a log.
+constexpr Traits kOfWholeLog =
+    Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs | Trait::LostMarker | Trait::OpenTransaction;
 
 constexpr Traits kOfDerivedFiles =
     Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
@@ -74,13 +81,6 @@ bool isSurveyOf(const SurveyedPartition& surveyed, std::size_t logDir, const std
     return surveyed.partition.name == dir && replicaIn(surveyed, logDir) < surveyed.comparison.needs.size();
 }
 
-SurveyedPartition* surveyAmong(std::vector<SurveyedPartition>& surveys, std::size_t logDir, const std::string& dir)
-{
-    const auto found =
-        std::ranges::find_if(surveys, [&](const SurveyedPartition& each) { return isSurveyOf(each, logDir, dir); });
-    return found == surveys.end() ? nullptr : &*found;
-}
-
 /// Its batches with a wrong header may hold what the other replicas lack.
 std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
 {
@@ -89,24 +89,32 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
     return found == needs.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - needs.begin()));
 }
 
-/// Salvage keeps the first batch with each offset, and that may be a foreign one. `end` and `intact` are its result.
-Status guardSalvage(const SurveyedPartition& before, Offset end, const OffsetSet& intact)
+/// Adds a survey for each of `wanted`, unless that of another replica includes it.
+void surveyMissing(const Case& files, const std::set<ReplicaKey>& wanted, std::vector<SurveyedPartition>& surveys,
+                   const EarlierReading* earlier, const RunContext& context)
 {
-    const TextArg dir = arg::path(before.partition.name);
-    const Offset reached = std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
-    if (end > reached) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
-                                           "belong to another log"),
-                         {dir, arg::offset(reached.value)});
+    std::set<ReplicaKey> covered;
+    for (const auto& [logDir, dir] : wanted) {
+        if (!covered.contains({logDir, dir})) {
+            const Case around = files.viewing({{logDir, std::vector{dir}}});
+            surveys.push_back(surveyWithPeers(around, logDir, dir, context.withoutProgress(), earlier));
+            for (const ReplicaState& each : surveys.back().partition.replicas) {
+                covered.emplace(each.place, dir);
+            }
+        }
     }
-    if (const OffsetSet displaced = outcomeOf(before.partition, before.comparison).intact - intact;
-        !displaced.empty()) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
-                         {dir, arg::text(offsetsPhrase(displaced))});
+}
+
+/// The segments whose derived files have a problem, by replica. Nothing stands for the active one.
+std::map<ReplicaKey, std::set<std::optional<Offset>>> suspectSegments(std::span<const Finding> findings)
+{
+    std::map<ReplicaKey, std::set<std::optional<Offset>>> suspect;
+    for (const Finding& finding : findings) {
+        if (isProblem(finding) && finding.has(kOfDerivedFiles)) {
+            suspect[{finding.logDir, finding.partition()}].insert(finding.segment);
+        }
     }
-    return Done{};
+    return suspect;
 }
 
 /// An absent replica counts too.
@@ -179,56 +187,53 @@ CaseRepair::CaseRepair(const Case& subject, std::vector<Finding> findings, std::
 
 Status CaseRepair::apply(const RepairRequest& request)
 {
-    constexpr Way kAll[] = {Way::Lossless, Way::Corrections, Way::Findings, Way::Lossy, Way::Salvage, Way::Rest};
-    Status done = climb(request, std::span(kAll).first(std::size(kAll) - (request.acceptLoss ? 0 : 1)));
-    if (done) {
-        explainWhatStays();
-    }
-    return done;
-}
-
-Status CaseRepair::correct(const RepairRequest& request)
-{
-    constexpr Way kOnly[] = {Way::Corrections};
-    return climb(request, kOnly);
-}
-
-Status CaseRepair::climb(const RepairRequest& request, std::span<const Way> ways)
-{
     request_ = request;
     tried_.clear();
     mayForceRecovery_.clear();
-    changedLogs_ = false;
+    changedLogs_ = correctedLogs_ = false;
     way_ = Way::Findings;
     if (events_.unmet) {
         reportUnmet(findings_, findingRequest(), request.acceptLoss, events_.unmet);
     }
+    if (hasCopies()) { // whoever names copies asks for those partitions, and is asked nothing
+        request_.asksFirst = false;
+        for (const auto& each : *subject_.logDirs()[subject_.indexOf()].copies) {
+            request_.partitions.insert(each.first);
+        }
+        if (Status read = surveyWithCopies(now_, request_.partitions, surveys_); !read) {
+            return read;
+        }
+    }
     for (int round = 0; round < kMostRounds; ++round) {
-        const Result<Changed> changed = nextRound(ways);
-        if (!changed || changed.value().empty()) {
-            if (!changed) {
-                return changed.error();
-            }
+        const Result<Changed> changed = nextRound();
+        if (!changed) {
+            return changed.error();
+        }
+        if (changed.value().empty()) {
             break;
         }
         if (Status assessed = assessAgain(changed.value()); !assessed) {
             return assessed;
         }
     }
-    for (const std::size_t logDir : mayForceRecovery_) {
-        if (Status safe = guardNextStartup(workOf(logDir), subject_.brokerOf(logDir).settings,
-                                           request.lossless || changedLogs_, context_);
-            !safe) {
-            return safe;
-        }
+    if (Status safe = guardRecoveries(); !safe) {
+        return safe;
     }
-    return context_.stopRequested() ? Status(Error{Errc::Cancelled, "planning was cancelled"}) : Done{};
+    if (context_.stopRequested()) {
+        return Error{Errc::Cancelled, "planning was cancelled"};
+    }
+    if (request_.ids.empty() && !hasCopies()) {
+        explainWhatStays();
+    }
+    return Done{};
 }
 
-Result<CaseRepair::Changed> CaseRepair::nextRound(std::span<const Way> ways)
+Result<CaseRepair::Changed> CaseRepair::nextRound()
 {
+    constexpr Way kAll[] = {Way::Lossless, Way::Corrections, Way::Findings, Way::Lossy, Way::Salvage, Way::Rest};
+    surveyed_ = SurveyIndex(surveys_);
     surveyLoneReplicas();
-    for (const Way way : ways) {
+    for (const Way way : std::span(kAll).first(std::size(kAll) - (request_.acceptLoss ? 0 : 1))) {
         way_ = way;
         Result<Changed> changed = repairsFindings(way)  ? repairFindings()
                                   : way == Way::Salvage ? salvage()
@@ -239,6 +244,21 @@ Result<CaseRepair::Changed> CaseRepair::nextRound(std::span<const Way> ways)
         }
     }
     return Changed();
+}
+
+bool CaseRepair::hasCopies() const
+{
+    return subject_.logDirs()[subject_.indexOf()].copies != nullptr;
+}
+
+std::optional<Error> CaseRepair::unusedCopies() const
+{
+    if (!hasCopies() || changedLogs_ || correctedLogs_) {
+        return std::nullopt;
+    }
+    // An earlier step of a printed procedure may have done the work.
+    const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(surveys_.front());
+    return doneBefore ? std::nullopt : std::optional(refusal().value_or(nothingToRestore(surveys_.front())));
 }
 
 std::optional<Error> CaseRepair::refusal(const std::string& dir) const
@@ -254,6 +274,12 @@ bool CaseRepair::isAsked(std::size_t logDir, const std::string& dir) const
     return dir.empty()
                ? !at.views.empty() && request_.partitions.empty()
                : at.viewOf(dir) != nullptr && (request_.partitions.empty() || request_.partitions.contains(dir));
+}
+
+bool CaseRepair::mayChangeLog(const Replica& replica) const
+{
+    return !replica.second.empty() && isAsked(replica.first, replica.second) &&
+           !subject_.brokerOf(replica.first).running;
 }
 
 bool CaseRepair::isFirstTry(const Replica& replica, Way way)
@@ -275,17 +301,15 @@ Settings CaseRepair::settingsOf(const Replica& replica) const
     return name ? broker.settingsOf(name->topic) : broker.settings;
 }
 
-SurveyedPartition* CaseRepair::surveyOf(const Replica& replica)
-{
-    return surveyAmong(surveys_, replica.first, replica.second);
-}
-
 /// Its own repairs would then destroy what proves the damage, such as an index or a checkpoint beyond the log end.
-bool CaseRepair::awaitsRestore(const Replica& replica)
+bool CaseRepair::awaitsRestore(const Replica& replica) const
 {
-    const SurveyedPartition* const surveyed = surveyOf(replica);
-    return surveyed != nullptr && surveyed->files.size() > 1 &&
-           needsRestoring(surveyed->partition, surveyed->comparison, replicaIn(*surveyed, replica.first));
+    const SurveyedPartition* const surveyed = surveyed_.find(replica);
+    if (surveyed == nullptr || surveyed->files.size() == 1) {
+        return false;
+    }
+    return needsRestoring(surveyed->partition, surveyed->comparison, replicaIn(*surveyed, replica.first)) ||
+           (hasCopies() && wrongCopyAmong(*surveyed));
 }
 
 bool CaseRepair::mayLoseAny(const Finding& finding) const
@@ -308,8 +332,8 @@ AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
     if (request_.acceptLoss || (request_.asksFirst && allRead)) {
         return AllowedLoss::Any;
     }
-    return surveyed.files.size() > 1 && (allRead || !request_.ids.empty()) ? AllowedLoss::CorruptBytes
-                                                                           : AllowedLoss::None;
+    const bool named = !request_.ids.empty() || hasCopies();
+    return surveyed.files.size() > 1 && (allRead || named) ? AllowedLoss::CorruptBytes : AllowedLoss::None;
 }
 
 /// The assessment only compares partitions of which it has several replicas.
@@ -317,26 +341,45 @@ void CaseRepair::surveyLoneReplicas()
 {
     std::set<Replica> wanted;
     for (const Finding& finding : findings_) {
-        const bool named = request_.ids.empty() || request_.ids.contains(finding.id);
+        const Replica replica{finding.logDir, finding.partition()};
         const bool lostItsEnd = request_.acceptLoss && isProblem(finding) &&
                                 finding.has(Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd);
-        if (named && !finding.partition().empty() && finding.partition() != kClusterMetadataDir &&
-            isAsked(finding.logDir, finding.partition()) && !subject_.brokerOf(finding.logDir).running &&
-            (lostItsEnd || (needsRemoving(finding) && (finding.has(Trait::LostMarker) || mayLoseAny(finding))))) {
-            wanted.emplace(finding.logDir, finding.partition());
+        const bool removes = needsRemoving(finding) && (finding.has(Trait::LostMarker) || mayLoseAny(finding));
+        const bool named = request_.ids.empty() || request_.ids.contains(finding.id);
+        if (named && (lostItsEnd || removes) && mayChangeLog(replica)) {
+            wanted.insert(replica);
         }
     }
-    for (const auto& [logDir, dir] : wanted) {
-        if (surveyOf({logDir, dir}) == nullptr) {
-            const Case around = now_.viewing({{logDir, std::vector{dir}}});
-            surveys_.push_back(surveyWithPeers(around, logDir, dir, context_.withoutProgress()));
+    std::erase_if(wanted, [this](const Replica& each) {
+        return each.second == kClusterMetadataDir || surveyed_.find(each) != nullptr;
+    });
+    surveyMissing(now_, wanted, surveys_, nullptr, context_);
+    surveyed_ = SurveyIndex(surveys_);
+}
+
+/// They take the place of all other surveys, because only the copies that were named may give batches.
+Status CaseRepair::surveyWithCopies(const Case& files, const std::set<std::string>& dirs,
+                                    std::vector<SurveyedPartition>& surveys) const
+{
+    const std::size_t logDir = subject_.indexOf();
+    surveys.clear();
+    for (const std::string& dir : dirs) {
+        if (!request_.partitions.contains(dir)) {
+            continue;
         }
+        Result<SurveyedPartition> surveyed = surveyCopies(files, logDir, dir, request_, context_.withoutProgress());
+        if (!surveyed) {
+            return surveyed.error();
+        }
+        surveys.push_back(std::move(surveyed).value());
     }
+    return Done{};
 }
 
 Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
 {
     Changed changed;
+    auto suspect = suspectSegments(findings_);
     for (SurveyedPartition& surveyed : surveys_) {
         const AllowedLoss allowed = way == Way::Lossy ? allowedLoss(surveyed) : AllowedLoss::None;
         const bool alone = surveyed.files.size() == 1;
@@ -345,18 +388,25 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
             continue;
         }
         // A marker that other files prove needs no other replica either.
-        surveyed.partition.noOtherCopies = allowed == AllowedLoss::Any || alone;
+        const bool asSurveyed = surveyed.partition.noOtherCopies;
+        surveyed.partition.noOtherCopies = asSurveyed || allowed == AllowedLoss::Any || alone;
         const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
         std::vector<std::size_t> longestFirst(surveyed.comparison.needs.size());
         std::iota(longestFirst.begin(), longestFirst.end(), std::size_t{0});
         std::ranges::stable_sort(longestFirst, std::greater(), [&](std::size_t i) { return replicas[i].end; });
         for (const std::size_t i : longestFirst) {
             const Replica replica{replicas[i].place, surveyed.partition.name};
-            if (!isAsked(replica.first, replica.second) ||
-                !needsRestoring(surveyed.partition, surveyed.comparison, i) || !isFirstTry(replica, way)) {
+            const bool asked = !replicas[i].isCopy() && isAsked(replica.first, replica.second);
+            if (!asked || !needsRestoring(surveyed.partition, surveyed.comparison, i) || !isFirstTry(replica, way)) {
                 continue;
             }
-            const Result<bool> restored = restore(surveyed, i, allowed, changed);
+            RestoreRequest request{surveyed, i, settingsOf(replica), allowed};
+            if (const std::vector<Segment>& segments = surveyed.files[i].files.segments; !segments.empty()) {
+                for (const std::optional<Offset>& segment : suspect[replica]) {
+                    request.suspect.insert(segment.value_or(segments.back().base));
+                }
+            }
+            const Result<bool> restored = restore(std::move(request), changed);
             if (!restored) {
                 return restored.error();
             }
@@ -368,16 +418,17 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
                 }
             }
         }
-        surveyed.partition.noOtherCopies = false;
+        surveyed.partition.noOtherCopies = asSurveyed;
     }
     return changed;
 }
 
-std::optional<Error> CaseRepair::obstacleToRestore(const SurveyedPartition& surveyed, std::size_t replica,
-                                                   AllowedLoss allowed) const
+std::optional<Error> CaseRepair::obstacleToRestore(const SurveyedPartition& surveyed,
+                                                   const std::vector<std::size_t>& toChange, AllowedLoss allowed) const
 {
-    std::vector<std::size_t> toChange = spreadLogStart(surveyed, replica).value_or(SpreadLogStart()).adopters;
-    toChange.insert(toChange.begin(), replica);
+    if (hasCopies()) { // the plan's preconditions tell whether the broker is running
+        return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
+    }
     for (const std::size_t i : toChange) {
         if (surveyed.partition.replicas[i].running) {
             return makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
@@ -393,34 +444,32 @@ std::optional<Error> CaseRepair::obstacleToRestore(const SurveyedPartition& surv
     return std::nullopt;
 }
 
-Result<bool> CaseRepair::restore(SurveyedPartition& surveyed, std::size_t replica, AllowedLoss allowed,
-                                 Changed& changed)
+Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
 {
+    const SurveyedPartition& surveyed = request.surveyed;
+    const std::size_t replica = request.replica;
     const Replica at{surveyed.partition.replicas[replica].place, surveyed.partition.name};
-    const PartitionDir& files = surveyed.files[replica].files;
-    RestoreRequest request{surveyed, replica, settingsOf(at), allowed};
-    for (const Finding& finding : findings_) {
-        if (finding.logDir == at.first && finding.partition() == at.second && isProblem(finding) &&
-            !files.segments.empty() && finding.has(kOfDerivedFiles)) {
-            request.suspect.insert(finding.segment.value_or(files.segments.back().base));
-        }
-    }
     LogDirWork& work = workOf(at.first);
-    const SpreadLogStart spread = spreadLogStart(surveyed, replica).value_or(SpreadLogStart());
+    // The brokers of copies are out of reach, so the plan only says how to lower their log start.
+    const SpreadLogStart spread =
+        hasCopies() ? SpreadLogStart() : spreadLogStart(surveyed, replica).value_or(SpreadLogStart());
     std::vector<Replica> adopters;
     for (const std::size_t i : spread.adopters) {
         if (const std::size_t place = surveyed.partition.replicas[i].place; isAsked(place, at.second)) {
             adopters.emplace_back(place, at.second);
         }
     }
-    request.lowersLogStart = adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
-    const std::optional<Error> obstacle = obstacleToRestore(surveyed, replica, allowed);
+    request.lowersLogStart =
+        !hasCopies() && adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
+    std::vector<std::size_t> toChange = spread.adopters;
+    toChange.insert(toChange.begin(), replica);
+    const std::optional<Error> obstacle = obstacleToRestore(surveyed, toChange, request.allowed);
     Result<RepairOutcome> outcome = obstacle ? *obstacle : restoreReplica(work.stage(), request, context_);
     if (!outcome) {
         if (outcome.error().code != Errc::Refused) {
             return outcome.error();
         }
-        if (surveyed.files.size() > 1 || allowed != AllowedLoss::None) {
+        if (surveyed.files.size() > 1 || request.allowed != AllowedLoss::None) {
             work.leaveOut(at.second, outcome.error());
             refusals_.insert_or_assign(at, outcome.error());
         }
@@ -445,8 +494,8 @@ Result<bool> CaseRepair::restore(SurveyedPartition& surveyed, std::size_t replic
 FindingRepairRequest CaseRepair::findingRequest() const
 {
     // Only a request for one directory, or for findings by name, makes repairs that are not automatic.
-    const bool takesAll =
-        !changedLogs_ && !request_.acceptLoss && (scope_ == Scope::OneDirectory || !request_.ids.empty());
+    const bool named = (scope_ == Scope::OneDirectory && !hasCopies()) || !request_.ids.empty();
+    const bool takesAll = named && !changedLogs_ && !request_.acceptLoss;
     const bool corrects = way_ == Way::Corrections;
     // A bit that is very likely right is better than a lost batch.
     const bool mayLose = !request_.lossless && (request_.acceptLoss || request_.asksFirst);
@@ -460,7 +509,7 @@ FindingRepairRequest CaseRepair::findingRequest() const
 /// Whether the way in hand is for this finding.
 bool CaseRepair::isTaken(const Finding& finding) const
 {
-    const bool onlyProblems = changedLogs_ || request_.acceptLoss;
+    const bool onlyProblems = changedLogs_ || request_.acceptLoss || hasCopies();
     const bool counts = request_.ids.contains(finding.id) || (onlyProblems ? isProblem(finding) : !finding.harmless);
     const bool inView = !subject_.logDirs()[finding.logDir].views.empty();
     const bool asked =
@@ -576,12 +625,14 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};
         const bool torn = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
-        if (!(needsRemoving(finding) || torn) || !mayLoseAny(finding) || replica.second.empty() ||
-            !isAsked(replica.first, replica.second) || subject_.brokerOf(finding.logDir).running ||
-            awaitsRestore(replica) || !isFirstTry(replica, Way::Salvage)) {
+        const bool wanted = (needsRemoving(finding) || torn) && mayLoseAny(finding);
+        if (!wanted || !mayChangeLog(replica)) {
             continue;
         }
-        const SurveyedPartition* const surveyed = surveyOf(replica);
+        if (awaitsRestore(replica) || !isFirstTry(replica, Way::Salvage)) {
+            continue;
+        }
+        const SurveyedPartition* const surveyed = surveyed_.find(replica);
         LogDirWork& work = workOf(replica.first);
         Result<RepairOutcome> outcome =
             salvageLog(work.stage(), replica.second,
@@ -609,9 +660,8 @@ Status CaseRepair::assessAgain(const Changed& changed)
     std::map<std::size_t, std::shared_ptr<const Directory>> directories;
     std::map<std::size_t, std::optional<std::vector<std::string>>> view;
     AssessOptions options = AssessOptions::atDepth(request_.depth);
-    if (way_ == Way::Lossless) {
-        options.surveyedBefore = surveys_;
-    }
+    const EarlierReading earlier = readingBefore(changed);
+    options.earlier = &earlier;
     bool metadataChanged = false;
     for (const auto& [logDir, work] : work_) {
         Result<RepairPlan> plan = work.plan("repair", {}, context_);
@@ -637,15 +687,19 @@ Status CaseRepair::assessAgain(const Changed& changed)
         }
         options.followed.insert(dir);
     }
+    for (const auto& refused : refusals_) { // a root file may have been in its way
+        if (changed.contains({refused.first.first, ""})) {
+            options.followed.insert(refused.first.second);
+        }
+    }
     Assessment result = assess(after.viewing(view), options, context_.withoutProgress());
     if (result.isCancelled()) {
         return *result.error;
     }
     useNamesOfLogDirs(result.findings, after);
-    for (const Replica& replica : changed) {
-        if (Status safe = guard(replica, after, result); !safe) {
-            return safe;
-        }
+    Status safe = hasCopies() ? surveyWithCopies(after, options.followed, result.replicas) : Done{};
+    if (safe = safe ? guardRound(changed, after, result, earlier) : safe; !safe) {
+        return safe;
     }
     const auto isFresh = [&](const Finding& finding) {
         const auto seen = view.find(finding.logDir);
@@ -673,62 +727,137 @@ Status CaseRepair::assessAgain(const Changed& changed)
     const bool newLogs = way_ != Way::Findings && way_ != Way::Rest;
     std::erase_if(tried_, [&](const auto& each) {
         const Way way = each.second;
+        if (way_ == Way::Rest && way == Way::Findings) {
+            return true; // a checkpoint that was emptied can ask for a repair in every partition
+        }
         return options.followed.contains(each.first.second) && way != Way::Salvage &&
                (newLogs || !repairsFindings(way));
     });
     now_ = std::move(after);
+    surveyed_ = SurveyIndex(surveys_);
     return Done{};
 }
 
-Status CaseRepair::guard(const Replica& replica, const Case& after, Assessment& result)
+/// Also notes whether the round has corrected a log.
+EarlierReading CaseRepair::readingBefore(const Changed& changed)
 {
-    const std::size_t logDir = replica.first;
-    const std::string& dir = replica.second;
+    EarlierReading earlier{surveyed_, way_ == Way::Lossless};
+    for (const auto& [logDir, work] : work_) {
+        const std::vector<RepairNote>& notes = work.made().notes;
+        for (const RepairNote& note : std::span(notes).subspan(std::exchange(assessedNotes_[logDir], notes.size()))) {
+            if (const FileName name = parseFileName(lastName(note.path)); name.base) {
+                earlier.changed[{logDir, note.path.substr(0, note.path.find('/'))}].insert(*name.base);
+                correctedLogs_ = correctedLogs_ || name.kind == FileKind::Log;
+            }
+        }
+    }
+    if (scope_ != Scope::Rehearsal) {
+        return earlier;
+    }
+    for (const Replica& replica : changed) {
+        const auto files = now_.logDirs()[replica.first].directory->list(replica.second);
+        const auto add = [](std::uint64_t bytes, const DirEntry& file) { return bytes + file.size; };
+        if (files && std::accumulate(files.value().begin(), files.value().end(), std::uint64_t{0}, add) >=
+                         kLeastPartlyCheckedBytes) {
+            earlier.checked[replica] = earlier.changed[replica];
+        }
+    }
+    // Every problem must show again if it is still there.
+    for (const Finding& finding : findings_) {
+        const auto checked = earlier.checked.find({finding.logDir, finding.partition()});
+        if (checked == earlier.checked.end() || !isProblem(finding) || finding.has(Trait::Replicas)) {
+            continue;
+        }
+        if (finding.segment && !finding.has(kOfWholeLog)) {
+            checked->second.insert(*finding.segment);
+        } else {
+            earlier.checked.erase(checked);
+        }
+    }
+    return earlier;
+}
+
+/// What one replica gives up is no loss while another has it.
+void CaseRepair::forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after)
+{
+    std::map<std::string, const SurveyedPartition*> surveys;
+    for (const Replica& replica : changed) {
+        if (const SurveyedPartition* const now = after.find(replica); now != nullptr && now->files.size() > 1) {
+            surveys[replica.second] = now;
+        }
+    }
+    const auto isKept = [&surveys](const LostRange& range) {
+        const auto found = surveys.find(range.dir);
+        if (found == surveys.end() || range.records > 0 || range.from >= range.to) {
+            return false;
+        }
+        const SurveyedPartition& now = *found->second;
+        // In a compacted log, the gap that the repair leaves counts as intact.
+        const auto hasIt = [&range](const ReplicaFiles& other) { return hasBatchIn(other, {range.from, range.to}); };
+        return (OffsetSet({{range.from, range.to}}) - outcomeOf(now.partition, now.comparison).intact).empty() &&
+               range.from >= now.partition.replicas.front().cleanedTo && std::ranges::any_of(now.files, hasIt);
+    };
+    for (auto& each : work_) {
+        std::erase_if(each.second.lost(), isKept);
+    }
+}
+
+Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessment& result,
+                              const EarlierReading& earlier)
+{
     if (way_ == Way::Findings && !findingRequest().lossless) {
         return Done{}; // these repairs say in their own words what they cost, such as a directory that is moved out
     }
-    const auto stopsBroker = [logDir](const Finding& each) {
-        return each.logDir == logDir && isProblem(each) && each.effect <= BrokerEffect::DirOffline;
-    };
-    if (const auto failure = std::ranges::find_if(result.findings, stopsBroker);
-        failure != result.findings.end() && std::ranges::none_of(findings_, stopsBroker)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
-                         {arg::clause(failure->sentence)});
-    }
-    const SurveyedPartition* const before = repairsFindings(way_) ? nullptr : surveyOf(replica);
-    if (before == nullptr) {
-        return Done{};
-    }
-    if (surveyAmong(result.replicas, logDir, dir) == nullptr) {
-        result.replicas.push_back(
-            surveyWithPeers(after.viewing({{logDir, std::vector{dir}}}), logDir, dir, context_.withoutProgress()));
-    }
-    const SurveyedPartition* const now = surveyAmong(result.replicas, logDir, dir);
-    if (now == nullptr || (now->comparison.needs.empty() && !before->comparison.needs.empty())) {
-        return guardOffsets(*before, {}, {});
-    }
-    const OffsetSet intact = outcomeOf(now->partition, now->comparison).intact;
-    if (way_ != Way::Lossless && replicaWithWrongHeaders(*before)) {
-        if (Status safe = guardSalvage(*before, now->comparison.end, intact); !safe) {
-            return safe;
+    std::map<std::size_t, GuardedPlan> plans;
+    Changed compared;
+    for (const Replica& replica : changed) {
+        GuardedPlan& plan = plans[replica.first];
+        plan.logDir = replica.first;
+        plan.salvages = way_ != Way::Lossless && !hasCopies();
+        if (!repairsFindings(way_) && surveyed_.find(replica) != nullptr) {
+            plan.dirs.insert(replica.second);
+            compared.insert(replica);
         }
     }
-    // What one replica gives up is no loss while another has it.
+    Changed missing = compared;
+    std::erase_if(missing, [known = SurveyIndex(result.replicas)](const Replica& each) { return known.find(each); });
+    surveyMissing(after, missing, result.replicas, &earlier, context_);
+    const SurveyIndex surveyed(result.replicas);
+    forgetLossesThatOthersHave(compared, surveyed);
     std::vector<LostRange> announced;
-    for (auto& each : work_) {
-        std::erase_if(each.second.lost(), [&](const LostRange& range) {
-            // In a compacted log, the gap that the repair leaves counts as intact.
-            const auto hasIt = [&range](const ReplicaFiles& other) {
-                return hasBatchIn(other, {range.from, range.to});
-            };
-            return range.dir == dir && range.records == 0 && range.from < range.to &&
-                   (OffsetSet({{range.from, range.to}}) - intact).empty() && now->files.size() > 1 &&
-                   range.from >= now->partition.replicas.front().cleanedTo && std::ranges::any_of(now->files, hasIt);
-        });
-        std::ranges::copy(each.second.lost(), std::back_inserter(announced));
+    for (const auto& each : work_) {
+        std::ranges::copy(each.second.made().lost, std::back_inserter(announced));
     }
-    return guardOffsets(*before, *now, announced);
+    for (auto& each : plans) {
+        each.second.announced = announced;
+        const auto safe =
+            guardPlan({now_, &surveyed_, findings_}, {after, &surveyed, result.findings}, each.second, context_);
+        if (!safe) {
+            return safe.error();
+        }
+    }
+    return Done{};
+}
+
+/// Only after the last round, because a later one may repair what a forced recovery would truncate.
+Status CaseRepair::guardRecoveries()
+{
+    using enum GuardedPlan::Recovery;
+    for (const std::size_t logDir : mayForceRecovery_) {
+        LogDirWork& work = workOf(logDir);
+        const GuardedPlan plan{.logDir = logDir,
+                               .recovery = !work.mayForceRecovery()            ? NotForced
+                                           : request_.lossless || changedLogs_ ? MustKeepAll
+                                                                               : MayDiscard};
+        const Result<std::vector<Text>> warnings = guardPlan({subject_}, {now_}, plan, context_);
+        if (!warnings) {
+            return warnings.error();
+        }
+        for (const Text& warning : warnings.value()) {
+            work.omit({}, {{}, {}, warning});
+        }
+    }
+    return Done{};
 }
 
 void CaseRepair::explainWhatStays()
@@ -736,8 +865,7 @@ void CaseRepair::explainWhatStays()
     std::set<Replica> explained;
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};
-        if (!isProblem(finding) || !asksForRepair(finding) || !isAsked(replica.first, replica.second) ||
-            !request_.ids.empty()) {
+        if (!isProblem(finding) || !asksForRepair(finding) || !isAsked(replica.first, replica.second)) {
             continue;
         }
         const auto unseen = needsRemoving(finding) || provesMissingRecords(finding)
@@ -751,7 +879,7 @@ void CaseRepair::explainWhatStays()
                        sentence(CORE_TEXT("core", "The missing records may be intact on %1. Add that log dir to the "
                                                   "paths, or a copy of the partition with --replica."),
                                 {arg::text(nodesPhrase(*unseen))})});
-        } else if (scope_ == Scope::Case && !workOf(replica.first).hasOmissions(replica.second) &&
+        } else if (scope_ != Scope::OneDirectory && !workOf(replica.first).hasOmissions(replica.second) &&
                    explained.insert(replica).second) {
             const Text why = subject_.brokerOf(replica.first).running
                                  ? sentence(CORE_TEXT("core", "The broker is running."))
@@ -807,6 +935,9 @@ Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& req
     if (std::optional<Error> refusal = unreadReplicas(subject, result)) {
         return std::move(*refusal);
     }
+    if (events.assessed) {
+        events.assessed(result);
+    }
     return result;
 }
 
@@ -845,11 +976,7 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
         }
     }
     // Whoever asks for everything must not take a few lesser repairs for the restore.
-    const bool corrects =
-        request.acceptLoss && std::ranges::any_of(plans, [](const RepairPlan& plan) {
-            return std::ranges::any_of(plan.steps, [](const PlanStep& step) { return step.file.ends_with(".log"); });
-        });
-    const bool restoredNothing = !request.lossless && request.ids.empty() && !(repair.changedLogs() || corrects);
+    const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.mendedLogs();
     if (repair.refusal() &&
         (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); }))) {
         return *repair.refusal();

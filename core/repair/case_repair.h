@@ -1,7 +1,8 @@
 #pragma once
 // The one `repair`, rehearsed on overlays. Each round takes the first of these ways that changes anything, and then
 // assesses the result. The request only says where that order ends, so a stronger option never repairs less.
-//   1. Replicas are restored from each other, where that loses nothing. Other findings can result from that damage.
+//   1. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
+//      can result from that damage.
 //   2. Logs and names are corrected from the partition's own files.
 //   3. Each other finding gets its own repair.
 //   4. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
@@ -10,6 +11,7 @@
 // so a printed command plans what was rehearsed.
 
 #include "core/health/assessment.h"
+#include "core/health/earlier_reading.h"
 #include "core/repair/log_dir_work.h"
 #include "core/repair/plan_repair.h"
 #include "core/repair/repair_findings.h"
@@ -21,6 +23,7 @@ class CaseRepair {
 public:
     enum class Scope : std::uint8_t {
         Case,        // a request that names no finding repairs the restorable and the lossless ones
+        Rehearsal,   // the same, but of a large log only the segments that change are checked again
         OneDirectory // it repairs all that have a repair, and the plan says why the others stay
     };
 
@@ -30,49 +33,54 @@ public:
 
     /// Adds to the earlier requests. After an error, this object must not be used any more.
     Status apply(const RepairRequest& request);
-    /// The same, but it only corrects logs and names.
-    Status correct(const RepairRequest& request);
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
     /// The first reason why a restore was left out, in this partition or in any.
     std::optional<Error> refusal(const std::string& dir = {}) const;
-    /// The last request restored or gave up batches.
-    bool changedLogs() const { return changedLogs_; }
+    /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
+    bool mendedLogs() const { return changedLogs_ || (correctedLogs_ && request_.acceptLoss); }
+    /// Why the last request has had no use for the copies of the case; nothing if it has, or there are none.
+    std::optional<Error> unusedCopies() const;
     /// By log dir.
     const std::map<std::size_t, LogDirWork>& work() const { return work_; }
 
 private:
-    using Replica = std::pair<std::size_t, std::string>; // log dir and partition dir; an empty one is the root
+    using Replica = ReplicaKey; // an empty partition dir is the root
     using Changed = std::set<Replica>;
     enum class Way : std::uint8_t { Lossless, Corrections, Findings, Lossy, Salvage, Rest };
 
     static bool repairsFindings(Way way) { return way == Way::Corrections || way == Way::Findings || way == Way::Rest; }
-    Status climb(const RepairRequest& request, std::span<const Way> ways);
+    bool hasCopies() const;
 
     bool isAsked(std::size_t logDir, const std::string& dir) const;
+    bool mayChangeLog(const Replica& replica) const;
     bool isFirstTry(const Replica& replica, Way way);
     LogDirWork& workOf(std::size_t logDir);
     Settings settingsOf(const Replica& replica) const;
-    SurveyedPartition* surveyOf(const Replica& replica);
-    bool awaitsRestore(const Replica& replica);
+    bool awaitsRestore(const Replica& replica) const;
 
     bool mayLoseAny(const Finding& finding) const;
     AllowedLoss allowedLoss(const SurveyedPartition& surveyed) const;
     void surveyLoneReplicas();
+    Status surveyWithCopies(const Case& files, const std::set<std::string>& dirs,
+                            std::vector<SurveyedPartition>& surveys) const;
     Result<Changed> restoreReplicas(Way way);
-    std::optional<Error> obstacleToRestore(const SurveyedPartition& surveyed, std::size_t replica,
+    std::optional<Error> obstacleToRestore(const SurveyedPartition& surveyed, const std::vector<std::size_t>& toChange,
                                            AllowedLoss allowed) const;
-    Result<bool> restore(SurveyedPartition& surveyed, std::size_t replica, AllowedLoss allowed, Changed& changed);
+    Result<bool> restore(RestoreRequest request, Changed& changed);
     FindingRepairRequest findingRequest() const;
     bool isTaken(const Finding& finding) const;
     Result<Changed> repairFindings();
     Status repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir, Changed& changed);
     Result<Changed> salvage();
-    Result<Changed> nextRound(std::span<const Way> ways);
+    Result<Changed> nextRound();
 
     Status assessAgain(const Changed& changed);
-    Status guard(const Replica& replica, const Case& after, Assessment& result);
+    EarlierReading readingBefore(const Changed& changed);
+    void forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after);
+    Status guardRound(const Changed& changed, const Case& after, Assessment& result, const EarlierReading& earlier);
+    Status guardRecoveries();
     void explainWhatStays();
 
     const Case& subject_;
@@ -82,6 +90,8 @@ private:
     Case now_; // with the overlays
     std::vector<Finding> findings_;
     std::vector<SurveyedPartition> surveys_;
+    SurveyIndex surveyed_;                             // of surveys_, while a request is applied
+    std::map<std::size_t, std::size_t> assessedNotes_; // by log dir, how many of its changes findings_ reflects
     std::map<std::size_t, LogDirWork> work_;
     std::map<Replica, Error> refusals_;
 
@@ -90,6 +100,7 @@ private:
     std::set<std::pair<Replica, Way>> tried_; // since the partition's logs last changed
     Way way_ = Way::Lossless;                 // of the last round
     bool changedLogs_ = false;
+    bool correctedLogs_ = false;
     std::set<std::size_t> mayForceRecovery_; // log dirs
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/kafka_names.h"
 #include "core/case/case.h"
 #include "core/format/file_name.h"
 #include "core/repair/plan_changes.h"
@@ -54,6 +55,13 @@ bool LogDirWork::add(const std::string& dir, RepairOutcome outcome, bool tentati
         made_.after->forget(dir); // most partitions of a large log dir
     }
     return changed;
+}
+
+bool LogDirWork::mayForceRecovery() const
+{
+    return std::ranges::any_of(made_.notes, [](const RepairNote& note) {
+        return note.path == kCleanShutdownFile || note.path == kRecoveryPointFile;
+    });
 }
 
 void LogDirWork::leaveOut(const std::string& dir, const Error& why)

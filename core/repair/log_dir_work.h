@@ -20,6 +20,8 @@ public:
 
     const RepairStage& stage() const { return stage_; }
     const RepairOutcome& made() const { return made_; }
+    /// It has removed the clean shutdown file or changed a recovery point.
+    bool mayForceRecovery() const;
     std::vector<LostRange>& lost() { return made_.lost; }
 
     /// A repair of the partition dir `dir`, or of the root if that is empty. If it is `tentative`, the next repair of

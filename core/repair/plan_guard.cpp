@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/start/start_loss.h"
@@ -22,7 +21,7 @@ SurveyedPartition surveyAlone(const std::shared_ptr<const Directory>& logDir, co
     SurveyedPartition surveyed{{dir}, {{std::move(files).value()}}};
     const SurveyOptions options = surveyOptionsFor(surveyed.files, broker.settingsOf(surveyed.files.front().files));
     if (std::optional<ReplicaState> state = surveyReplica(surveyed.files.front(), options, context)) {
-        state->recoveryCut.reset(); // guardNextStartup() asks the startup model
+        state->recoveryCut.reset(); // compareRecoveries() asks the startup model
         surveyed.partition.replicas.push_back(std::move(*state));
         surveyed.comparison = compareReplicas(surveyed.partition);
     }
@@ -51,10 +50,27 @@ Result<std::map<std::string, std::uint64_t>> discardedAtStartup(const std::share
     return discarded;
 }
 
-} // namespace
+Status compareSalvaged(const SurveyedPartition& before, const SurveyedPartition& after)
+{
+    const TextArg dir = arg::path(before.partition.name);
+    const Offset reached = std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
+    if (after.comparison.end > reached) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
+                                           "belong to another log"),
+                         {dir, arg::offset(reached.value)});
+    }
+    const OffsetSet displaced =
+        outcomeOf(before.partition, before.comparison).intact - outcomeOf(after.partition, after.comparison).intact;
+    if (!displaced.empty()) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
+                         {dir, arg::text(offsetsPhrase(displaced))});
+    }
+    return Done{};
+}
 
-Status guardOffsets(const SurveyedPartition& before, const SurveyedPartition& after,
-                    std::span<const LostRange> announced)
+Status compareOffsets(const SurveyedPartition& before, const SurveyedPartition& after, const GuardedPlan& plan)
 {
     if (before.comparison.needs.empty()) { // as with leftovers of a swap, whose verbs list their losses themselves
         return Done{};
@@ -64,8 +80,13 @@ Status guardOffsets(const SurveyedPartition& before, const SurveyedPartition& af
         return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
                          {dir});
     }
+    if (plan.salvages && std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::manual)) {
+        if (Status safe = compareSalvaged(before, after); !safe) {
+            return safe;
+        }
+    }
     std::vector<OffsetSpan> excused;
-    for (const LostRange& range : announced) {
+    for (const LostRange& range : plan.announced) {
         if (range.dir.empty() || range.dir == before.partition.name) {
             excused.push_back({range.from, range.to});
         }
@@ -75,7 +96,7 @@ Status guardOffsets(const SurveyedPartition& before, const SurveyedPartition& af
         const Offset active = each.files.segments.empty() ? Offset{} : each.files.segments.back().base;
         witnessed = std::max({witnessed, active, checkpointedEnd(each.files)});
     }
-    if (witnessed < Offset{INT64_MAX - INT32_MAX} && !announced.empty()) { // such an offset is itself the damage
+    if (witnessed < Offset{INT64_MAX - INT32_MAX} && !plan.announced.empty()) { // such an offset is itself the damage
         excused.push_back({witnessed + INT32_MAX, Offset{INT64_MAX}});
     }
     for (std::size_t i = 0; i < before.files.size(); ++i) { // no consumer could read these
@@ -100,67 +121,93 @@ Status guardOffsets(const SurveyedPartition& before, const SurveyedPartition& af
         {dir, arg::text(offsetsPhrase(OffsetSet(std::move(withBatches))))});
 }
 
-Status guardLogs(const Case& subject, std::size_t logDir, const RepairPlan& plan, const RunContext& context,
-                 std::span<const std::string> exempt)
+Status compareReplica(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                      const std::string& dir, const RunContext& context)
 {
-    std::set<std::string> dirs;
-    for (const PlanStep& step : plan.steps) {
-        const FileName name = parseFileName(step.file);
-        if (name.kind == FileKind::Log && name.state == FileState::Live && dirAfter(plan, step.dir) == step.dir &&
-            std::ranges::count(exempt, step.dir) == 0) {
-            dirs.insert(step.dir);
-        }
+    if (before.surveys == nullptr || after.surveys == nullptr) {
+        const auto alone = [&](const Case& files) {
+            return surveyAlone(files.logDirs()[plan.logDir].directory, dir, files.brokerOf(plan.logDir), context);
+        };
+        return compareOffsets(alone(before.files), alone(after.files), plan);
     }
-    const std::shared_ptr<const Directory>& before = subject.logDirs()[logDir].directory;
-    const auto after = dirs.empty() ? std::shared_ptr<const Overlay>() : directoryAfter(plan, before);
-    if (!after) {
-        return after.error();
-    }
-    const RunContext quiet = context.withoutProgress();
-    const Broker& broker = subject.brokerOf(logDir);
-    for (const std::string& dir : dirs) {
-        Status safe = guardOffsets(surveyAlone(before, dir, broker, quiet),
-                                   surveyAlone(after.value(), dir, broker, quiet), plan.lost);
-        if (context.stopRequested()) {
-            return Error{Errc::Cancelled, "planning was cancelled"};
-        }
-        if (!safe) {
-            return safe;
-        }
+    const SurveyedPartition* const was = before.surveys->find({plan.logDir, dir});
+    const SurveyedPartition* const now = after.surveys->find({plan.logDir, dir});
+    const SurveyedPartition unread;
+    return compareOffsets(was != nullptr ? *was : unread, now != nullptr ? *now : unread, plan);
+}
+
+Status compareBrokerStarts(const GuardedFiles& before, const GuardedFiles& after, std::size_t logDir)
+{
+    const auto stopsBroker = [logDir](const Finding& each) {
+        return each.logDir == logDir && isProblem(each) && each.effect <= BrokerEffect::DirOffline;
+    };
+    const auto failure = std::ranges::find_if(after.findings, stopsBroker);
+    if (failure != after.findings.end() && std::ranges::none_of(before.findings, stopsBroker)) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
+                         {arg::clause(failure->sentence)});
     }
     return Done{};
 }
 
-Status guardNextStartup(LogDirWork& work, const Settings& settings, bool lossless, const RunContext& context)
+Result<std::vector<Text>> compareRecoveries(const Case& before, const Case& after, const GuardedPlan& plan,
+                                            const RunContext& context)
 {
-    if (std::ranges::none_of(work.made().notes, [](const RepairNote& note) {
-            return note.path == kCleanShutdownFile || note.path == kRecoveryPointFile;
-        })) {
-        return Done{};
+    const Settings& settings = before.brokerOf(plan.logDir).settings;
+    const auto with = discardedAtStartup(after.logDirs()[plan.logDir].directory, settings, context);
+    auto without = with && !with.value().empty()
+                       ? discardedAtStartup(before.logDirs()[plan.logDir].directory, settings, context)
+                       : with;
+    if (!without) {
+        return without.error();
     }
-    const auto after = discardedAtStartup(work.made().after, settings, context);
-    auto before = after && !after.value().empty()
-                      ? discardedAtStartup(work.made().after->baseDirectory(), settings, context)
-                      : after;
-    if (!before) {
-        return before.error();
-    }
-    for (const auto& [dir, records] : after.value()) {
-        const std::uint64_t without = before.value()[dir];
-        if (records <= without) {
-            continue;
+    std::vector<Text> warnings;
+    for (const auto& [dir, records] : with.value()) {
+        if (const std::uint64_t anyway = without.value()[dir]; records > anyway) {
+            warnings.push_back(sentence(
+                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
+                                  "startup: %2 instead of %3. Repair that partition first."),
+                {arg::path(dir), arg::count(static_cast<std::int64_t>(records)),
+                 arg::count(static_cast<std::int64_t>(anyway))}));
         }
-        const Text warning =
-            sentence(CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
-                                       "startup: %2 instead of %3. Repair that partition first."),
-                     {arg::path(dir), arg::count(static_cast<std::int64_t>(records)),
-                      arg::count(static_cast<std::int64_t>(without))});
-        if (lossless) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"), {arg::text(warning)});
-        }
-        work.omit({}, {{}, {}, warning});
     }
-    return Done{};
+    if (!warnings.empty() && plan.recovery == GuardedPlan::Recovery::MustKeepAll) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"), {arg::text(warnings.front())});
+    }
+    return warnings;
+}
+
+} // namespace
+
+Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                                    const RunContext& context)
+{
+    Status safe = compareBrokerStarts(before, after, plan.logDir);
+    for (auto dir = plan.dirs.begin(); safe && dir != plan.dirs.end(); ++dir) {
+        safe = compareReplica(before, after, plan, *dir, context.withoutProgress());
+    }
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "planning was cancelled"};
+    }
+    if (!safe) {
+        return safe.error();
+    }
+    if (plan.recovery == GuardedPlan::Recovery::NotForced) {
+        return std::vector<Text>();
+    }
+    return compareRecoveries(before.files, after.files, plan, context);
+}
+
+std::set<std::string> dirsWithChangedLogs(const RepairPlan& plan)
+{
+    std::set<std::string> dirs;
+    for (const PlanStep& step : plan.steps) {
+        const FileName name = parseFileName(step.file);
+        if (name.kind == FileKind::Log && name.state == FileState::Live && dirAfter(plan, step.dir) == step.dir) {
+            dirs.insert(step.dir);
+        }
+    }
+    return dirs;
 }
 
 } // namespace core

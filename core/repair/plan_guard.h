@@ -1,24 +1,39 @@
 #pragma once
-// Holds the result of a plan against what the plan announces. If the result is worse, nothing is written.
+// The one guard of all repairs. It compares what the next start would leave of the records without a plan and with it.
+// If that is worse than the plan announces, or cannot be computed, nothing is written.
 
 #include "core/case/case.h"
-#include "core/health/replicas/replica_survey.h"
-#include "core/repair/log_dir_work.h"
+#include "core/change/plan.h"
+#include "core/health/catalogue/finding.h"
+#include "core/health/earlier_reading.h"
 
 namespace core {
 
-/// Refused if offsets with batches are gone after a change, or if only then a start can discard them, and `announced`
-/// does not name them. Also refused if the partition could be surveyed before the change and not after it.
-Status guardOffsets(const SurveyedPartition& before, const SurveyedPartition& after,
-                    std::span<const LostRange> announced);
+/// The files before or after a plan, with what is already known of them.
+struct GuardedFiles {
+    const Case& files;
+    const SurveyIndex* surveys = nullptr; // null: each replica is read, and counts alone
+    std::span<const Finding> findings = {};
+};
 
-/// Refused if the plan for this log dir takes batches out of a log without saying so. Each replica counts alone,
-/// so those that other replicas have overruled are `exempt`.
-Status guardLogs(const Case& subject, std::size_t logDir, const RepairPlan& plan, const RunContext& context,
-                 std::span<const std::string> exempt = {});
+/// What a plan does to one log dir.
+struct GuardedPlan {
+    /// A plan that forces log recovery makes the broker truncate at any corruption that is left, in every partition.
+    enum class Recovery : std::uint8_t { NotForced, MayDiscard, MustKeepAll };
 
-/// A plan that forces log recovery makes the broker truncate at any corruption that is left, in every partition of the
-/// log dir. The plan then says so, and a lossless one is refused.
-Status guardNextStartup(LogDirWork& work, const Settings& settings, bool lossless, const RunContext& context);
+    std::size_t logDir = 0;
+    std::set<std::string> dirs = {}; // the partition dirs whose batches it changes
+    std::span<const LostRange> announced = {};
+    bool salvages = false; // it keeps the first batch with each offset, and that may be a foreign one
+    Recovery recovery = Recovery::NotForced;
+};
+
+/// Refused if the broker no longer starts, if offsets with batches are gone or only now can be discarded by a start and
+/// are not announced, or if a partition can no longer be read. Otherwise the warnings that the plan must show.
+Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                                    const RunContext& context);
+
+/// The partition dirs in which the plan changes a .log file, except for those that it renames.
+std::set<std::string> dirsWithChangedLogs(const RepairPlan& plan);
 
 } // namespace core

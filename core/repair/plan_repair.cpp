@@ -5,13 +5,14 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
+#include "core/change/plan_after.h"
 #include "core/io/path.h"
 #include "core/payload/cluster_state.h"
 #include "core/repair/case_repair.h"
 #include "core/repair/place.h"
-#include "core/repair/plan_copies.h"
 #include "core/repair/plan_guard.h"
 #include "core/repair/repair_verbs.h"
+#include "core/repair/replica_copies.h"
 #include "core/start/start_node.h"
 
 namespace core {
@@ -63,11 +64,8 @@ public:
             return *error_;
         }
         Status safe = checkMetadataLog();
-        if (safe && request_.verb == Verb::Truncate) {
-            safe = guardNextStartup(work_, case_.brokerOf(logDir_).settings, false, context_);
-        }
         Result<RepairPlan> plan = safe ? work_.plan(commandName(request_.verb), commandLine(), context_) : safe.error();
-        safe = plan && !request_.isCopy() ? guardLogs(case_, logDir_, plan.value(), context_) : Done{};
+        safe = plan && !request_.isCopy() ? guard(plan.value()) : Done{};
         return safe ? resultOf(std::move(plan), work_.made().after) : safe.error();
     }
 
@@ -124,6 +122,27 @@ private:
         options.checksIdentity = !isSingle();
         options.predictsNext = false;
         return options;
+    }
+
+    Status guard(RepairPlan& plan) const
+    {
+        GuardedPlan guarded{logDir_, dirsWithChangedLogs(plan), plan.lost};
+        if (request_.verb == Verb::Truncate && work_.mayForceRecovery()) {
+            guarded.recovery = GuardedPlan::Recovery::MayDiscard;
+        }
+        const auto directory = directoryAfter(plan, target_.logDir);
+        if (!directory) {
+            return directory.error();
+        }
+        const Case after = case_.afterChanges({{logDir_, directory.value()}}, false, context_);
+        const Result<std::vector<Text>> warnings = guardPlan({case_}, {after}, guarded, context_);
+        if (!warnings) {
+            return warnings.error();
+        }
+        for (const Text& warning : warnings.value()) {
+            plan.omissions.push_back({{}, {}, warning});
+        }
+        return Done{};
     }
 
     /// A gap in the metadata log stops the node. Only a single voter, which has no other copy, may try that.
@@ -195,24 +214,45 @@ private:
         }
     }
 
+    /// Copies can bring a partition dir that is not there to be checked.
+    Case withoutAbsentDirs(const Case& inView) const
+    {
+        std::optional<std::vector<std::string>> dirs = inView.logDirs()[logDir_].onlyDirs();
+        if (dirs && target_.dirs.empty()) {
+            std::erase_if(*dirs, [this](const std::string& dir) {
+                const auto entry = target_.logDir->find(dir);
+                return entry && !entry.value();
+            });
+        }
+        return inView.viewing({{logDir_, std::move(dirs)}});
+    }
+
     Result<RequestedPlan> repairAllFindings()
     {
-        const Case inView =
-            case_.viewing({{logDir_, target_.dirs.empty() ? std::nullopt : std::optional(target_.dirs)}});
-        Result<Assessment> found = Assessment();
-        if (target_.findings) {
+        const Result<Case> inView =
+            request_.replicas.empty()
+                ? case_.viewing({{logDir_, target_.dirs.empty() ? std::nullopt : std::optional(target_.dirs)}})
+                : caseWithCopies(case_, target_, request_.replicas, context_);
+        Result<Assessment> found = inView ? Result<Assessment>(Assessment()) : inView.error();
+        if (found && target_.findings) {
             found.value().findings = std::move(*target_.findings);
             std::erase_if(found.value().findings, [this](const Finding& each) { return each.logDir != logDir_; });
-        } else if (found = assessForRepair(inView, request_, context_, events_); !found) {
+        } else if (found) {
+            found = assessForRepair(withoutAbsentDirs(inView.value()), request_, context_, events_);
+        }
+        if (!found) {
             return found.error();
         }
-        CaseRepair repair(inView, std::move(found.value().findings), std::move(found.value().replicas),
+        CaseRepair repair(inView.value(), std::move(found.value().findings), std::move(found.value().replicas),
                           CaseRepair::Scope::OneDirectory, context_, events_);
         if (const Status done = repair.apply(request_); !done) {
             return done.error();
         }
+        if (std::optional<Error> unused = repair.unusedCopies()) {
+            return std::move(*unused);
+        }
         const LogDirWork& work = repair.work().at(logDir_);
-        if (work.made().notes.empty() && (repair.refusal() || request_.acceptLoss)) {
+        if (work.made().notes.empty() && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
             return repair.refusal().value_or(
                 makeError(Errc::Refused, CORE_TEXT("core", "%1 has no corrupt data to remove"), {arg::path(path())}));
         }
@@ -283,9 +323,6 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
     if (!root) {
         return makeError(Errc::Unsupported,
                          CORE_TEXT("core", "a repair needs one log dir or partition directory on disk"));
-    }
-    if (!request.replicas.empty()) {
-        return planRestore(subject, target, request, context);
     }
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);

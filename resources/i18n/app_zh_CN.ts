@@ -25701,10 +25701,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>One bit of the field %1 is flipped.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Show records</source>
         <translation>显示记录</translation>
     </message>
@@ -25718,6 +25714,18 @@
     </message>
     <message>
         <source>All facts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the %1 field.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is lost: %1</source>
+        <translation>将丢失：%1</translation>
+    </message>
+    <message>
+        <source>Add a replica…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -28396,6 +28404,22 @@ Uses Qt %1.</source>
         <source>segment %1</source>
         <translation>日志段 %1</translation>
     </message>
+    <message>
+        <source>Consumers can skip records or get errors.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lookups by time can skip records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>read_committed consumers get wrong records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The broker serves the wrong value.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::QuickRebuild</name>
@@ -29871,7 +29895,6 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>%1 · %2 bytes selected</source>
-        <extracomment>%1 is &quot;offset N · byte N&quot;</extracomment>
         <translation>%1 · 已选 %2 字节</translation>
     </message>
     <message>
@@ -29913,6 +29936,11 @@ Uses Qt %1.</source>
     <message>
         <source>offset %1</source>
         <translation>偏移量 %1</translation>
+    </message>
+    <message>
+        <source>%1 · 1 byte selected</source>
+        <extracomment>%1 is &quot;offset N · byte N&quot;</extracomment>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -49,6 +49,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     section("lessons", bench::measureLessons);
     section("merge", bench::measureMerge, dir.path());
     section("restore", bench::measureRestore, dir.path());
+    section("rehearsal", bench::measureRehearsal, dir.path());
     section("commands", bench::measureCommands, dir.path());
     section("static", bench::measureStatic, workloads);
     section("walk", bench::measureWalk, workloads);
@@ -82,7 +83,7 @@ int main(int argc, char** argv)
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands"}));
+                               "check", "recovery", "kafka", "commands", "rehearsal"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

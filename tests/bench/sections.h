@@ -43,6 +43,8 @@ void measureLessons(const Options& options);
 void measureMerge(const Options& options, const std::string& root);
 /// `repair` of three replicas of twice the size, against `check`.
 void measureRestore(const Options& options, const std::string& root);
+/// `check` of three large replicas with one corrupt batch, against healthy ones; and of many damaged partitions.
+void measureRehearsal(const Options& options, const std::string& root);
 /// `check` of a server.log.
 void measureLogs(const Options& options, const std::string& root);
 /// Whole commands on a copy of JSON records, and on an archive of it.

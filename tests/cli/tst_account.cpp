@@ -143,6 +143,46 @@ private Q_SLOTS:
         QCOMPARE(run("check case --config cleanup.policy=delete").exitCode, 1);
     }
 
+    void compactionThatIsOnlyLikelyIsCalledInferred()
+    {
+        PartitionBuilder partition;
+        SegmentBuilder& segment = partition.segment(0);
+        for (std::int64_t base = 0; base <= 120; base += 10) {
+            BuiltBatch batch;
+            batch.records = {{"key " + std::to_string(base), "value", 1'700'000'000'000}};
+            segment.gap(base - segment.nextOffset()).batch(batch);
+        }
+        fs::remove_all("case");
+        fs::create_directories("case/orders-0");
+        for (const auto& [name, bytes] : partition.files()) {
+            writeFile("case/" + name, bytes);
+        }
+        VERIFY_HAS(run("check case/orders-0").out, "13 readable, 108 removed by compaction (inferred).");
+        VERIFY_HAS(run("check case").out, "108 of the 121 offsets of orders-0 have no record, probably");
+        VERIFY_HAS(run("check case/orders-0 --config cleanup.policy=compact").out, "108 removed by compaction.");
+    }
+
+    void whatWasGivenUpIsNotLostAgain()
+    {
+        fs::remove_all("case");
+        copyNodes(fixture("clusters/healthy-base"), "case", {"plain-0"});
+        const auto zero = [](const std::string& node, std::size_t at) {
+            const std::string log = "case/" + node + "/plain-0/" + segmentName(0, ".log");
+            ByteVector bytes = readFile(log);
+            zeroRange(bytes, bytes.size() * at / 10, 16);
+            writeFile(log, bytes);
+        };
+        for (const char* const node : {"kafka-1", "kafka-2", "kafka-3"}) {
+            zero(node, 3);
+        }
+        QCOMPARE(run("repair case --partition plain-0 --accept-loss --yes").exitCode, 0);
+        zero("kafka-2", 8);
+        const CliRun repaired = run("repair case --partition plain-0 --lossless --yes");
+        QVERIFY2(repaired.exitCode == 0, repaired.err.c_str());
+        const std::string log = "/plain-0/" + segmentName(0, ".log");
+        QVERIFY(readFile("case/kafka-2" + log) == readFile("case/kafka-1" + log));
+    }
+
     void theCheckpointOfAVanishedDirectoryIsAWitness()
     {
         const std::string cluster = original("leader-dir-deleted");

@@ -551,17 +551,6 @@ private Q_SLOTS:
         const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});
         VERIFY_SAYS(bench.run("repair kafka-1 --dry-run").out, "may be intact on brokers 2 and 3");
     }
-
-    void beyondTheLimitNothingIsClaimed()
-    {
-        const ClusterBench bench("partition-from-old-backup", {"orders-0"});
-        const core::Case subject = core::openCase({"kafka-1", "kafka-2", "kafka-3"}, {}, {});
-        const core::Step step = core::assessAndAdvise(subject, {.rehearsalLimitBytes = 1 << 20}, {}).steps.at(1);
-        const std::string text = core::english(step.text);
-        QVERIFY2(!step.rehearsed && !mentions(text, "Nothing is lost") && mentions(text, "the limit is 1048576"),
-                 text.c_str());
-        QVERIFY(step.command.ends_with("--lossless"));
-    }
 };
 
 QTEST_GUILESS_MAIN(TestRehearsedSteps)

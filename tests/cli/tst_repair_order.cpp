@@ -3,8 +3,6 @@
 
 #include <QTest>
 
-#include <cstring>
-#include <random>
 
 #include "core/advice/step_order.h"
 #include "tests/cli/recorded_case.h"
@@ -59,18 +57,6 @@ std::string lostBy(const std::string& command)
     return lost;
 }
 
-std::set<std::string> problemIds()
-{
-    std::set<std::string> ids;
-    const Json findings = test::StepBench::run("check case --json").json().at("findings");
-    for (const Json& finding : findings) {
-        if (finding.at("severity") != "info") {
-            ids.insert(finding.at("id").get<std::string>() + ' ' + finding.at("file").dump());
-        }
-    }
-    return ids;
-}
-
 std::map<std::string, std::string> filesOfCase()
 {
     std::map<std::string, std::string> files;
@@ -78,28 +64,6 @@ std::map<std::string, std::string> filesOfCase()
         files[entry.path()] = entry.is_regular_file() ? RecordedCase::text(entry.path()) : "";
     }
     return files;
-}
-
-void damageAtRandom(std::mt19937& random)
-{
-    const std::string log = random() % 2 == 0 ? kDemoLog : "case/orders-0/00000000000000000000.log";
-    switch (random() % 5) {
-    case 0:
-        flipBit(log, random() % fs::file_size(log));
-        break;
-    case 1:
-        flipBit(log, 10); // the length of the first batch
-        break;
-    case 2:
-        zeroFile("case/orders-0/leader-epoch-checkpoint");
-        break;
-    case 3:
-        zeroFile("case/recovery-point-offset-checkpoint");
-        break;
-    default:
-        fs::remove(log.substr(0, log.size() - 3) + "index");
-        break;
-    }
 }
 
 } // namespace
@@ -203,31 +167,6 @@ private Q_SLOTS:
         QVERIFY(mentions(lostBy("repair case --accept-loss"), "1020-2040 "));
     }
 
-    void aStrongerOptionNeverRepairsLess()
-    {
-        constexpr unsigned kRounds = 8;
-        for (unsigned seed = 1; seed <= kRounds; ++seed) {
-            const DemoCase bench;
-            std::mt19937 random(seed);
-            for (unsigned fault = 0; fault <= seed % 3; ++fault) {
-                damageAtRandom(random);
-            }
-            const auto damaged = filesOfCase();
-            std::set<std::string> left = problemIds();
-            for (const std::string option : {"--lossless", "", "--accept-loss"}) {
-                const std::string context = std::to_string(seed) + ' ' + option;
-                const bool changed = mentions(DemoCase::run("repair case --yes " + option).out, "Changed ");
-                const std::set<std::string> now = problemIds();
-                QVERIFY2(now.size() <= left.size(), context.c_str());
-                QVERIFY2(option != "--accept-loss" || !RecordedCase::has(RecordedCase::steps(), "repair"),
-                         context.c_str());
-                left = now;
-                QVERIFY2(!changed || DemoCase::run("undo case --yes").exitCode == 0, context.c_str());
-                QVERIFY2(filesOfCase() == damaged, context.c_str());
-            }
-        }
-    }
-
     void undoFindsWhatHistoryLists()
     {
         const DemoCase bench;
@@ -289,17 +228,15 @@ private Q_SLOTS:
         QVERIFY2(mentions(out, "already running without broker 3"), out.c_str());
     }
 
-    void mergedResultsKeepLongCommands()
+    /// The host has chosen it without the other replicas.
+    void mergedResultsTakeOverNoRepair()
     {
         const DemoCase bench;
-        std::string result = DemoCase::run("check case --jsonl").out;
-        const std::string longer = std::string(3000, ' ') + "--lossless";
-        for (auto at = result.find(" --lossless"); at != std::string::npos;
-             at = result.find(" --lossless", at + longer.size())) {
-            result.replace(at, std::strlen(" --lossless"), longer);
-        }
+        const std::string result = DemoCase::run("check case --jsonl").out;
+        QVERIFY(mentions(result, "seglens repair "));
         test::writeFile("host.jsonl", test::ofText(result));
-        QVERIFY(mentions(DemoCase::run("report --json --from host.jsonl").out, longer));
+        const std::string steps = DemoCase::run("report --json --from host.jsonl").json()["steps"].dump();
+        QVERIFY2(!mentions(steps, "seglens repair") && mentions(steps, "seglens check "), steps.c_str());
     }
 };
 

@@ -199,13 +199,11 @@ core::Assessment readCase(const CaseReading& work, const core::RunContext& conte
 core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,
                         const ReplicaShare& share)
 {
-    core::Assessment part{.summary = whole.summary,
-                          .findings = {},
-                          .incidents = {},
-                          .verdict = {},
-                          .coverage = whole.coverage,
-                          .outlook = share.outlook,
-                          .scanned = share.scanned};
+    core::Assessment part;
+    part.summary = whole.summary;
+    part.coverage = whole.coverage;
+    part.outlook = share.outlook;
+    part.scanned = share.scanned;
     const std::string prefix = dir.substr(0, dir.rfind('/') + 1);
     Renumbering findings;
     for (std::size_t i = 0; i < whole.findings.size(); ++i) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
 #include "core/segment/open_input.h"
 #include "ui/document/names.h"

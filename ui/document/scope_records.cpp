@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/case/case_schemas.h"
+#include "core/health/replicas/replica_survey.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 

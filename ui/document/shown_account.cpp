@@ -1,24 +1,12 @@
 #include "ui/document/shown_account.h"
 
 #include <algorithm>
-#include <map>
 
 #include "core/health/account/account_text.h"
 #include "core/health/account/make_account.h"
 #include "ui/document/document.h"
 
 namespace ui {
-
-namespace {
-
-core::Text phraseOfCount(const core::Account& account, const Fate& fate, std::int64_t count, bool inferred)
-{
-    const core::AccountRange all{
-        .offsets = {{}, core::Offset{count}}, .state = fate.state, .unless = fate.unless, .inferred = inferred};
-    return core::sumPhrase({{all}, account.byRetention});
-}
-
-} // namespace
 
 std::vector<AbsentRange> absentRanges(const core::Account& account, std::int64_t firstBase)
 {
@@ -46,28 +34,8 @@ const AbsentRange* absentAt(std::span<const AbsentRange> ranges, std::int64_t of
 core::Text countPhrase(const core::Account& account, const AbsentRange& range)
 {
     const core::AccountRange* const whole = account.at(core::Offset{range.from});
-    return phraseOfCount(account, range.fate, range.to - range.from, whole != nullptr && whole->inferred);
-}
-
-std::vector<SumPart> sumParts(const core::Account& account)
-{
-    struct Count {
-        std::int64_t offsets = 0;
-        bool inferred = false;
-    };
-    std::map<std::pair<core::AccountRange::Unless, core::OffsetState>, Count> counts;
-    for (const core::AccountRange& range : account.ranges) {
-        Count& own = counts[{range.unless, range.state}];
-        own = {own.offsets + range.offsets.size() - range.holes, own.inferred || range.inferred};
-        counts[{core::AccountRange::Unless::Nothing, range.holeState}].offsets += range.holes;
-    }
-    std::vector<SumPart> parts;
-    for (const auto& [key, count] : counts) {
-        if (const Fate fate{key.second, key.first}; count.offsets > 0) {
-            parts.push_back({fate, phraseOfCount(account, fate, count.offsets, count.inferred)});
-        }
-    }
-    return parts;
+    const bool inferred = whole != nullptr && whole->inferred;
+    return core::partPhrase(account, {range.fate.state, range.fate.unless, range.to - range.from, inferred});
 }
 
 std::optional<std::int64_t> nextRangeOf(const core::Account& account, const Fate& fate, std::int64_t offset)

@@ -40,12 +40,6 @@ const AbsentRange* absentAt(std::span<const AbsentRange> ranges, std::int64_t of
 /// "1,566 missing"
 core::Text countPhrase(const core::Account& account, const AbsentRange& range);
 
-struct SumPart {
-    Fate fate = {};
-    core::Text words = {};
-};
-/// core::sumPhrase(), part by part.
-std::vector<SumPart> sumParts(const core::Account& account);
 /// Where the first range with this fate after `offset` begins. The first one follows the last.
 std::optional<std::int64_t> nextRangeOf(const core::Account& account, const Fate& fate, std::int64_t offset);
 

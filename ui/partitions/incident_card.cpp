@@ -9,6 +9,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/document/document.h"

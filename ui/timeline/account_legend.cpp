@@ -3,6 +3,7 @@
 #include <QAbstractButton>
 #include <QPainter>
 
+#include "core/health/account/account_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/style_paint.h"
@@ -35,6 +36,10 @@ void paintFate(QPainter& painter, const QRectF& box, const Fate& fate)
         return;
     }
     const Tints tints = Tints::current();
+    if (fate.state == State::GivenUp) {
+        drawPanel(&painter, box.toRect(), tints.background(Look::Loss), tints.foreground(Look::Loss), 2);
+        return;
+    }
     const bool here = fate.state == State::Readable || fate.state == State::Present;
     const bool kept = here || fate.state == State::Tiered;
     const bool routine = kept || fate.state == State::Deleted || fate.state == State::Compacted;
@@ -46,7 +51,7 @@ void paintFate(QPainter& painter, const QRectF& box, const Fate& fate)
 
 QColor inkOf(const Fate& fate)
 {
-    const std::optional<core::Harm> harm = harmOfFate(fate);
+    const auto harm = fate.state == core::OffsetState::GivenUp ? core::Harm::Missing : harmOfFate(fate);
     const bool here = fate.state == core::OffsetState::Readable || fate.state == core::OffsetState::Present;
     return harm ? Tints::current().foreground(lookOf(*harm)) : Tints::current().color(here ? Tint::Text : Tint::Text2);
 }
@@ -92,7 +97,7 @@ void AccountLegend::setAccount(const core::Account* account)
 {
     auto* const row = static_cast<QBoxLayout*>(layout());
     row->setContentsMargins(TimelinePainter::gutter() - scaled(kFateInset), 0, 8, 2);
-    const std::vector<SumPart> sum = account != nullptr ? sumParts(*account) : std::vector<SumPart>();
+    const auto sum = account != nullptr ? core::sumParts(*account) : std::vector<core::SumPart>();
     while (parts_.size() < sum.size()) {
         auto* const part = new Part(this);
         part->setAttribute(Qt::WA_Hover);
@@ -109,8 +114,8 @@ void AccountLegend::setAccount(const core::Account* account)
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         parts_[i]->setVisible(i < sum.size());
         if (i < sum.size()) {
-            parts_[i]->fate = sum[i].fate;
-            parts_[i]->setText(localized(sum[i].words));
+            parts_[i]->fate = {sum[i].state, sum[i].unless};
+            parts_[i]->setText(localized(core::partPhrase(*account, sum[i])));
             parts_[i]->setAccessibleName(parts_[i]->text());
             parts_[i]->setToolTip(tr("%1: go to the next range").arg(parts_[i]->text()));
             parts_[i]->updateGeometry();

@@ -65,7 +65,7 @@ struct AccountRange {
     OffsetState state = OffsetState::Missing;
     Site site = Site::InSegment;
     Unless unless = Unless::Nothing;
-    bool inferred = false;
+    bool inferred = false;       // of a readable range: the state of its holes is
     bool uploaded = false;       // tiered storage has it
     bool onOtherReplica = false; // intact
     bool correctable = false;    // a header field or one bit is wrong, and the right value is known
@@ -85,6 +85,7 @@ struct AccountRange {
 struct Account {
     std::vector<AccountRange> ranges = {}; // in order and without a gap, from offset 0
     bool byRetention = false;              // otherwise a request may have deleted the beginning
+    bool onlyRecords = false;              // without markers and compaction, each offset was a record
 
     Offset logStart() const;
     Offset end() const { return ranges.empty() ? Offset{} : ranges.back().offsets.to; }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 namespace core {
 
@@ -59,33 +60,48 @@ Text joinedSentences(const Text& first, const Text& second)
 
 } // namespace
 
+std::vector<SumPart> sumParts(const Account& account)
+{
+    std::map<std::pair<AccountRange::Unless, OffsetState>, SumPart> byFate;
+    const auto add = [&byFate](SumPart part) {
+        if (part.offsets > 0) {
+            SumPart& known = byFate[{part.unless, part.state}];
+            known = {part.state, part.unless, known.offsets + part.offsets, known.inferred || part.inferred};
+        }
+    };
+    for (const AccountRange& range : account.ranges) {
+        const bool isRead = range.state == OffsetState::Readable;
+        add({range.state, range.unless, range.offsets.size() - range.holes, range.inferred && !isRead});
+        add({range.holeState, AccountRange::Unless::Nothing, range.holes, range.inferred});
+    }
+    std::vector<SumPart> parts;
+    parts.reserve(byFate.size());
+    for (const auto& each : byFate) {
+        parts.push_back(each.second);
+    }
+    return parts;
+}
+
+Text partPhrase(const Account& account, const SumPart& part)
+{
+    const char* words = wordsOf(part.state).count;
+    if (part.unless != AccountRange::Unless::Nothing) {
+        words = kUnlessWords.at(static_cast<std::size_t>(part.unless)).count;
+    } else if (part.state == OffsetState::Deleted && account.byRetention) {
+        words = CORE_TEXT("core", "%1 deleted by retention");
+    }
+    const Text phrase = sentence(words, {arg::count(part.offsets)});
+    // Only a guess that excuses absent records must not pass for a fact. A finding says how sure a loss is.
+    const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
+    return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
+}
+
 Text sumPhrase(const Account& account)
 {
     Text sum;
-    const auto add = [&sum](const char* words, std::int64_t count) {
-        const Text part = sentence(words, {arg::count(count)});
-        if (count > 0) {
-            sum = sum.empty() ? part : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(sum), arg::text(part)});
-        }
-    };
-    std::array<std::int64_t, kUnlessWords.size()> unless{};
-    bool tieredIsInferred = false;
-    for (const AccountRange& range : account.ranges) {
-        unless.at(static_cast<std::size_t>(range.unless)) += range.offsets.size();
-        tieredIsInferred = tieredIsInferred || (range.state == OffsetState::Tiered && range.inferred);
-    }
-    for (std::size_t i = 0; i < kStateWords.size(); ++i) {
-        const auto state = static_cast<OffsetState>(i);
-        const char* words = kStateWords.at(i).count;
-        if (state == OffsetState::Deleted && account.byRetention) {
-            words = CORE_TEXT("core", "%1 deleted by retention");
-        } else if (state == OffsetState::Tiered && tieredIsInferred) {
-            words = CORE_TEXT("core", "%1 in tiered storage (inferred)");
-        }
-        add(words, account.count(state) - (state == OffsetState::Missing ? unless[1] + unless[2] : 0));
-    }
-    for (std::size_t i = 1; i < unless.size(); ++i) {
-        add(kUnlessWords.at(i).count, unless.at(i));
+    for (const SumPart& part : sumParts(account)) {
+        const Text words = partPhrase(account, part);
+        sum = sum.empty() ? words : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(sum), arg::text(words)});
     }
     return sum;
 }

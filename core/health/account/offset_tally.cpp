@@ -44,6 +44,7 @@ void OffsetTally::addBatch(const BatchHeader& header, std::optional<Offset> firs
     if (header.isLegacy() || from != reached_ || thinned != 0 || header.hasDeleteHorizon()) {
         marksEnd_ = std::max(marksEnd_, header.nextOffset());
     }
+    hasTransactions_ = hasTransactions_ || header.isTransactional() || header.isControl();
     const bool broken = std::exchange(corruptTo_, std::nullopt).has_value();
     Stretch* stretch = intactStretch();
     if (stretch == nullptr || (broken && inSegment_ < 2 * kMostPerSegment)) {
@@ -82,6 +83,11 @@ void OffsetTally::endSegment()
         stretches_.push_back({Stretch::Kind::Corrupt, segment_, {reached_, nextBase_.value_or(*corruptTo_)}});
         endsInCorruption_ = !nextBase_;
     }
+}
+
+void OffsetTally::addIntact(Offset segment, OffsetSpan offsets)
+{
+    stretches_.push_back({Stretch::Kind::Intact, segment, offsets});
 }
 
 void OffsetTally::addUnread(const Segment& segment, Offset end)

@@ -44,12 +44,15 @@ public:
     /// `claimed` are the offsets that a header among these bytes names.
     void addCorruptBytes(OffsetSpan claimed = {});
     void endSegment();
+    /// Instead of the above: valid batches of a segment that were read before.
+    void addIntact(Offset segment, OffsetSpan offsets);
     /// Instead of the above, or of their rest after a read error. Its batches end before `end`.
     void addUnread(const Segment& segment, Offset end);
 
     const std::vector<Stretch>& stretches() const { return stretches_; }
     /// After the last batch that looks as if the cleaner had touched it.
     Offset marksEnd() const { return marksEnd_; }
+    bool hasTransactions() const { return hasTransactions_; }
     /// The log ends in bytes that hold no valid batch.
     bool endsInCorruption() const { return endsInCorruption_; }
 
@@ -65,6 +68,7 @@ private:
     std::size_t inSegment_ = 0;       // stretches
     std::size_t listedGaps_ = 0;
     Offset marksEnd_;
+    bool hasTransactions_ = false;
     bool endsInCorruption_ = false;
 };
 

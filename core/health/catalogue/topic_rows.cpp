@@ -510,7 +510,12 @@ const CheckRow kTopicRows[] = {
      .text = {.message = {CORE_TEXT("core", "Compaction removed {removed} of the {written} records of {dir}.")},
               .cause = CORE_TEXT("core", "cleanup.policy includes compact, and later records have the same keys."),
               .fix = {.how = CORE_TEXT("core", "If consumers need every record, set cleanup.policy=delete. The removed "
-                                               "records do not come back.")}}},
+                                               "records do not come back.")}},
+     .variants = {{.variant = "inferred",
+                   .message = {CORE_TEXT("core", "{removed} of the {written} offsets of {dir} have no record, probably "
+                                                 "because of compaction.")},
+                   .cause = CORE_TEXT("core", "The topic's cleanup.policy is unknown, but only compaction leaves "
+                                              "this many gaps between intact batches.")}}},
     {.info = {"keys-moved", Depth::Walk, CORE_TEXT("core", "Keys moved to other partitions"),
               CORE_TEXT("core", "Adding partitions changes where a key is written, but its old records stay. Consumers "
                                 "can see them out of order, and compaction never removes the last old value."),

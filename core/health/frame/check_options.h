@@ -41,6 +41,8 @@ struct CheckOptions {
     /// Receives what the startup prediction needs of the segments that log recovery will read.
     std::shared_ptr<WalkedRecoveries> recoveries = {};
     GivenUp givenUp = {};
+    /// The batches of other closed segments are not read; null: all are. It outlives the check.
+    const std::set<Offset>* segments = nullptr;
 };
 
 /// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole

@@ -54,14 +54,17 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const ReplicaState& replica = partition.replicas[i];
         const ReplicaNeeds& needs = comparison.needs[i];
         const OffsetSet own = intactOffsetsOf(replica, needs);
-        outcome.intact = outcome.intact | own;
-        outcome.existed = outcome.existed | own | OffsetSet(needs.lost);
-        if (!own.empty() && !(partition.partialCopies && i > 0)) {
+        if (!own.empty() && !(partition.partialCopies && replica.isCopy())) {
             outcome.retainedFrom = std::max(outcome.retainedFrom, replica.start);
+        }
+        if (!replica.isCopy()) {
+            outcome.intact = outcome.intact | own;
+            outcome.existed = outcome.existed | own | OffsetSet(needs.lost);
         }
     }
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
-        if (!partition.replicas[i].running && comparison.needs[i].electable.value_or(true)) {
+        const bool starts = !partition.replicas[i].running && !partition.replicas[i].isCopy();
+        if (starts && comparison.needs[i].electable.value_or(true)) {
             const Offset end = endAfterStartup(partition.replicas[i], comparison.needs[i]);
             outcome.leads.push_back({i, outcome.intact.from(end).empty() ? std::nullopt : std::optional(end)});
         }

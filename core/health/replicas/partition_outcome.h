@@ -13,7 +13,7 @@ struct PartitionOutcome {
         std::optional<Offset> cut = {}; // nothing: it reaches the end of the history
     };
 
-    OffsetSet existed = {};   // by the batches, segment names and checkpoints of any replica
+    OffsetSet existed = {};   // by the files of any replica, without the gaps that their accounts explain
     OffsetSet intact = {};    // on at least one replica
     Offset acknowledged = {}; // the offsets below were; later ones may have been
     Offset retainedFrom = {}; // retention has deleted the earlier offsets from some replica

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <span>
 
+#include "core/health/account/make_account.h"
+
 namespace core {
 
 namespace {
@@ -31,7 +33,48 @@ OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
     return a - (a - b);
 }
 
+OffsetSet explainedOffsets(const ReplicaFiles& replica, const Case& subject, const RunContext& context)
+{
+    OffsetTally tally;
+    for (const BatchRun& run : replica.runs) {
+        tally.addIntact(run.segment, run.offsets);
+    }
+    const Account account = accountOf(replica.files, tally, circumstancesIn(subject, replica.files, context), context);
+    std::vector<OffsetSpan> spans;
+    for (const AccountRange& range : account.ranges) {
+        // Compaction is not among them: a survey leaves only those of its gaps as holes that are in doubt.
+        const bool explains = range.state == OffsetState::Tiered || range.state == OffsetState::GivenUp ||
+                              range.state == OffsetState::NotSent;
+        if (explains) {
+            spans.push_back(range.offsets);
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
 } // namespace
+
+void explainHoles(SurveyedPartition& surveyed, const Case& subject, const RunContext& context)
+{
+    bool any = false;
+    for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
+        ReplicaState& state = surveyed.partition.replicas[i];
+        std::vector<OffsetSpan> gaps;
+        for (const ReplicaHole& hole : state.holes) {
+            if (hole.bytes == 0) {
+                gaps.push_back(hole.offsets);
+            }
+        }
+        if (!gaps.empty() && !state.isCopy()) {
+            state.explained =
+                commonOffsets(OffsetSet(std::move(gaps)), explainedOffsets(surveyed.files[i], subject, context));
+            any = any || !state.explained.empty();
+        }
+    }
+    if (any) {
+        surveyed.comparison = compareReplicas(surveyed.partition);
+    }
+}
 
 void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::size_t replica)
 {

@@ -5,9 +5,11 @@
 
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/replicas/absence_findings.h"
 #include "core/health/replicas/metadata_findings.h"
+#include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/insight/group_table.h"
@@ -27,22 +29,26 @@ bool agreesInContent(const SurveyedPartition& surveyed)
     const auto isContradicted = [](const ReplicaFiles& each) {
         return !each.foreign.empty() || !each.disputed.empty();
     };
-    return surveyed.files.size() > 1 && std::ranges::none_of(surveyed.partition.replicas, isCleaned) &&
+    return std::ranges::none_of(surveyed.partition.replicas, isCleaned) &&
            std::ranges::none_of(surveyed.files, isContradicted);
 }
 
-/// The earlier survey of a stopped replica without holes, if its log dir is still the same object.
-std::optional<ReplicaState> takeUnchanged(const SurveyedPartition& earlier, ReplicaFiles& replica)
+/// The earlier survey of a stopped replica, if its runs and digests still hold for the segments that have not changed.
+std::optional<EarlierSurvey> earlierSurveyOf(const ReplicaKey& replica, const SurveyOptions& options,
+                                             const EarlierReading* earlier)
 {
-    for (std::size_t i = 0; i < earlier.files.size(); ++i) {
-        const ReplicaState& state = earlier.partition.replicas[i];
-        if (earlier.files[i].files.directory == replica.files.directory && !state.running && !state.absent &&
-            state.holes.empty()) {
-            replica = earlier.files[i];
-            return state;
-        }
+    const SurveyedPartition* const surveyed = earlier != nullptr ? earlier->surveys.find(replica) : nullptr;
+    if (surveyed == nullptr || options.compacted || !agreesInContent(*surveyed)) {
+        return std::nullopt;
     }
-    return std::nullopt;
+    const std::vector<ReplicaState>& states = surveyed->partition.replicas;
+    const auto state = std::ranges::find(states, replica.first, &ReplicaState::place);
+    if (state->running || (surveyed->digested != options.digested && states.size() > 1)) {
+        return std::nullopt;
+    }
+    const auto changed = earlier->changed.find(replica);
+    return EarlierSurvey{surveyed->files[static_cast<std::size_t>(state - states.begin())], *state,
+                         changed != earlier->changed.end() ? changed->second : std::set<Offset>()};
 }
 
 struct ReplicaPlace {
@@ -78,13 +84,14 @@ public:
     }
 
     /// `alone`: the log dir of the replica that is read if there are no others.
-    SurveyedPartition surveyOf(const std::string& dir, std::optional<std::size_t> alone) const
+    SurveyedPartition surveyOf(const std::string& dir, std::optional<std::size_t> alone,
+                               const EarlierReading* earlier) const
     {
         const auto places = replicaPlaces();
         if (places.contains(dir)) {
-            return survey(dir, places.at(dir));
+            return survey(dir, places.at(dir), earlier);
         }
-        return alone && listed_.at(*alone).has(dir) ? survey(dir, {{*alone}}) : SurveyedPartition();
+        return alone && listed_.at(*alone).has(dir) ? survey(dir, {{*alone}}, earlier) : SurveyedPartition();
     }
 
 private:
@@ -94,7 +101,7 @@ private:
             if (context_.stopRequested()) {
                 return;
             }
-            SurveyedPartition surveyed = survey(dir, places, options.surveyedBefore);
+            SurveyedPartition surveyed = survey(dir, places, options.earlier);
             report(surveyed, options);
             const auto differs = [](const ReplicaNeeds& needs) {
                 return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt || needs.otherTopic;
@@ -138,7 +145,9 @@ private:
         for (const Broker* const broker : brokers_) {
             for (const std::size_t i : broker->logDirs) {
                 for (const std::string& dir : listed_.at(i).dirs) {
-                    add(dir, *broker, {i});
+                    if (!lacksSegments(case_, i, dir)) {
+                        add(dir, *broker, {i});
+                    }
                 }
             }
             for (const auto& [dir, i] : absentOf(*broker)) {
@@ -183,7 +192,7 @@ private:
     }
 
     SurveyedPartition survey(const std::string& dir, const std::vector<ReplicaPlace>& places,
-                             std::span<const SurveyedPartition> before = {}) const
+                             const EarlierReading* earlier) const
     {
         const Settings settings = settingsOfTopic(brokers_.front()->settings, cluster_.get(),
                                                   parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
@@ -200,30 +209,26 @@ private:
             }
         }
         leaveOutScrubbed(all, read);
-        SurveyOptions& options = surveyed.options = surveyOptionsFor(all, settings);
+        SurveyOptions options = surveyOptionsFor(all, settings);
         const bool topicKnown = surveyed.partition.assignment.has_value();
         options.mayBeTiered = tieringOf(settings, topicKnown) != Tri::No;
         const bool anyRunning =
             std::ranges::any_of(all, [](const ReplicaFiles& each) { return each.files.root->lock == LockState::Held; });
-        const auto earlier = std::ranges::find_if(before, [&](const SurveyedPartition& each) {
-            return each.partition.name == dir && !options.compacted && agreesInContent(each) &&
-                   listed_.contains(each.partition.replicas.front().place);
-        });
-        if (earlier != before.end()) { // what a restore has added is a copy of the others
-            options.digested = earlier->options.digested;
+        if (earlier != nullptr && earlier->onlyCopied && !options.compacted) { // copies need no comparison
+            const SurveyedPartition* const before = earlier->surveys.find({places.front().logDir, dir});
+            options.digested = before != nullptr && agreesInContent(*before) ? before->digested : options.digested;
         }
+        surveyed.digested = options.digested;
         // Of equal donors the first is taken. In a compacted log a missing segment leaves no hole, so size must decide.
         std::vector<std::size_t> order(all.size());
         std::iota(order.begin(), order.end(), std::size_t{0});
         std::ranges::stable_sort(order, std::greater(),
                                  [&](std::size_t i) { return options.compacted ? all[i].files.logBytes() : 0; });
         for (const std::size_t i : order) {
+            const std::optional<EarlierSurvey> known = earlierSurveyOf({read[i].logDir, dir}, options, earlier);
             std::optional<ReplicaState> state =
-                earlier != before.end() ? takeUnchanged(*earlier, all[i]) : std::nullopt;
-            if (!state) {
-                state = read[i].absent ? absentReplica(all[i].files, surveyed.partition.assignment)
-                                       : surveyReplica(all[i], options, context_);
-            }
+                read[i].absent ? absentReplica(all[i].files, surveyed.partition.assignment)
+                               : surveyReplica(all[i], options, context_, known ? &*known : nullptr);
             if (state) {
                 state->place = read[i].logDir;
                 state->cleanShutdown = cleanShutdownOf(read[i].logDir);
@@ -240,6 +245,7 @@ private:
             draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
             sink_(surveyed.partition.replicas[conflict.replica].place, std::move(draft).finish());
         }
+        explainHoles(surveyed, case_, context_);
         return surveyed;
     }
 
@@ -319,7 +325,7 @@ bool hasOnlyPartitionsInView(const Case& subject, const Broker& broker)
 }
 
 SurveyedPartition surveyInCluster(const Case& subject, std::size_t logDir, const std::string& dir, bool evenAlone,
-                                  const RunContext& context)
+                                  const RunContext& context, const EarlierReading* earlier = nullptr)
 {
     const Broker& own = subject.brokerOf(logDir);
     std::vector<const Broker*> brokers;
@@ -330,7 +336,7 @@ SurveyedPartition surveyInCluster(const Case& subject, std::size_t logDir, const
     }
     const RootSink ignore = [](std::size_t, const Finding&) {};
     return ClusterCheck(subject, std::move(brokers), context, ignore)
-        .surveyOf(dir, evenAlone ? std::optional(logDir) : std::nullopt);
+        .surveyOf(dir, evenAlone ? std::optional(logDir) : std::nullopt, earlier);
 }
 
 } // namespace
@@ -362,9 +368,9 @@ SurveyedPartition surveyPartition(const Case& subject, const std::string& dir, c
 }
 
 SurveyedPartition surveyWithPeers(const Case& subject, std::size_t logDir, const std::string& dir,
-                                  const RunContext& context)
+                                  const RunContext& context, const EarlierReading* earlier)
 {
-    return surveyInCluster(subject, logDir, dir, true, context);
+    return surveyInCluster(subject, logDir, dir, true, context, earlier);
 }
 
 ReplicaState brokerStateOf(const Case& subject, std::size_t logDir, const RootState& root)
@@ -410,10 +416,12 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
         return isScrubbedLogDir(*subject.logDirs()[each.logDirs.front()].directory);
     };
     const bool alone = nodes.size() == 1; // even if the copy lacks meta.properties
+    const auto isPartial = [&](std::size_t i) { return lacksSegments(subject, i, lastName(finding.partition())); };
     std::erase_if(nodes, [&](std::int32_t node) {
         return alone || std::ranges::any_of(subject.brokers(), [&](const Broker& each) {
                    return each.clusterId == broker.clusterId && each.nodeId == node &&
-                          (isScrubbed(broker) || !isScrubbed(each));
+                          (isScrubbed(broker) || !isScrubbed(each)) &&
+                          (&each == &broker || std::ranges::none_of(each.logDirs, isPartial));
                });
     });
     return nodes;

@@ -3,6 +3,7 @@
 
 #include "core/health/account/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
+#include "core/health/earlier_reading.h"
 #include "core/health/replicas/replica_survey.h"
 
 namespace core {
@@ -10,7 +11,7 @@ namespace core {
 struct ReplicaCheckOptions {
     std::set<std::string> kept = {}; // the partitions that are returned even if they are healthy
     bool showsKeys = true;
-    std::span<const SurveyedPartition> surveyedBefore = {};
+    const EarlierReading* earlier = nullptr;
 };
 
 /// Covers the partitions that have a replica in view; the others of their replicas are read too. Corruption and read
@@ -22,7 +23,7 @@ std::vector<SurveyedPartition> checkReplicas(const Case& subject, const ReplicaC
 SurveyedPartition surveyPartition(const Case& subject, const std::string& dir, const RunContext& context);
 /// The same for the cluster of this log dir, and also if the case has no other replica.
 SurveyedPartition surveyWithPeers(const Case& subject, std::size_t logDir, const std::string& dir,
-                                  const RunContext& context);
+                                  const RunContext& context, const EarlierReading* earlier = nullptr);
 
 /// stateOfBroker() for a log dir of the case. With ELR, a broker is clean only if all its log dirs name the same epoch.
 ReplicaState brokerStateOf(const Case& subject, std::size_t logDir, const RootState& root);

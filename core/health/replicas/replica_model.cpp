@@ -113,6 +113,7 @@ public:
             needs.comparable = i == result_.reference || common <= std::max(replica.start, reference.start) ||
                                lastComparable(replica, reference);
             needs.divergedAt = divergenceOf(replica, reference);
+            explained_ = explained_ | replica.explained;
             result_.end = std::max(result_.end, std::min(replica.end, needs.divergedAt.value_or(replica.end)));
             if (!needs.divergedAt) {
                 result_.committed = std::max(result_.committed, replica.highWatermark.value_or(Offset{}));
@@ -248,7 +249,9 @@ private:
         ReplicaNeeds& needs = result_.needs[target];
         const auto lose = [&](const std::vector<OffsetSpan>& lost, const ReplicaHole& hole) {
             needs.manual = needs.manual || (hole.holdsBatches && !lost.empty());
-            needs.lost.insert(needs.lost.end(), lost.begin(), lost.end());
+            // Corrupt bytes are still to be given up, whatever became of their offsets elsewhere.
+            const OffsetSet left = OffsetSet(lost) - (hole.bytes == 0 ? explained_ : OffsetSet());
+            needs.lost.insert(needs.lost.end(), left.spans().begin(), left.spans().end());
         };
         const Offset others = firstOffsetOfOthers(target);
         const bool startsEmpty = replica.absent || needs.otherTopic;
@@ -294,6 +297,7 @@ private:
     const PartitionReplicas& partition_;
     const std::vector<ReplicaState>& replicas_;
     std::string topicId_;
+    OffsetSet explained_; // on any replica. These are copied if one has them, and otherwise no loss
     ReplicaComparison result_;
 };
 

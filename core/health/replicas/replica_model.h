@@ -34,6 +34,9 @@ struct ExtraKeys {
 };
 
 struct ReplicaState {
+    /// The place of a copy from --replica. It gives batches, but no broker starts on it.
+    static constexpr std::size_t kCopy = SIZE_MAX;
+
     std::size_t place = 0; // its log dir in the case, or its host
     std::optional<std::int32_t> node = {};
     bool absent = false;
@@ -56,7 +59,9 @@ struct ReplicaState {
     std::optional<ExtraKeys> extraKeys = {};
     std::optional<Offset> claimedStart = {}; // of a running replica: its leader epochs begin there, before its log
     bool keepsItsStart = false;              // retention would not remove its first records
+    OffsetSet explained = {};                // of its holes, what its account does not call corrupt or missing
 
+    bool isCopy() const { return place == kCopy; }
     /// Its own files show that it was longer.
     bool lostItsEnd() const { return !running && (formerEnd > end || tail.bytes > 0); }
     /// It was elected at its log end, and nothing was written since.

@@ -35,8 +35,10 @@ std::optional<Offset> claimedStartOf(const PartitionDir& partition, Tri tiered)
 
 class ReplicaSurveyor {
 public:
-    ReplicaSurveyor(ReplicaFiles& replica, const SurveyOptions& options, const RunContext& context)
+    ReplicaSurveyor(ReplicaFiles& replica, const SurveyOptions& options, const RunContext& context,
+                    const EarlierSurvey* earlier = nullptr)
         : replica_(replica)
+        , earlier_(earlier)
         , files_(replica.files)
         , runs_(replica.runs)
         , options_(options)
@@ -46,6 +48,7 @@ public:
         state_.cleanedTo = options.cleanedTo;
         runs_.clear();
         replica_.digest = 0;
+        replica_.blocks.clear();
         replica_.gaplessFrom = {};
     }
 
@@ -73,12 +76,58 @@ private:
     /// A place in the log: segment and position.
     using Place = std::pair<Offset, std::uint64_t>;
 
+    /// The earlier runs of a segment that has not changed, if they fill it. Otherwise empty.
+    std::span<const BatchRun> knownRuns(const Segment& segment) const
+    {
+        if (earlier_ == nullptr || earlier_->changed.contains(segment.base)) {
+            return {};
+        }
+        const std::vector<BatchRun>& all = earlier_->files.runs;
+        const std::span runs(std::ranges::lower_bound(all, segment.base, {}, &BatchRun::segment),
+                             std::ranges::upper_bound(all, segment.base, {}, &BatchRun::segment));
+        std::uint64_t bytes = 0;
+        for (const BatchRun& run : runs) {
+            bytes += run.bytes;
+        }
+        return bytes == segment.log.size ? runs : std::span<const BatchRun>();
+    }
+
+    void takeKnown(const Segment& segment, std::span<const BatchRun> runs)
+    {
+        runs_.insert(runs_.end(), runs.begin(), runs.end());
+        const std::vector<BlockDigest>& blocks = earlier_->files.blocks;
+        for (auto block = std::ranges::lower_bound(blocks, segment.base, {}, &BlockDigest::segment);
+             block != blocks.end() && block->segment == segment.base; ++block) {
+            addDigest(*block);
+        }
+        state_.transactional = state_.transactional || earlier_->state.transactional;
+        expected_ = runs.back().offsets.to;
+        afterValid_ = {segment.base, segment.log.size};
+    }
+
     bool walk()
+    {
+        for (auto next = files_.segments.begin(); next != files_.segments.end();) {
+            const std::span<const BatchRun> known = knownRuns(*next);
+            if (!known.empty() && (runs_.empty() || known.front().offsets.from >= runs_.back().offsets.to)) {
+                takeKnown(*next++, known);
+                continue;
+            }
+            const auto end = std::find_if(next + 1, files_.segments.end(),
+                                          [this](const Segment& each) { return !knownRuns(each).empty(); });
+            if (!read({std::exchange(next, end), end})) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    bool read(std::span<const Segment> segments)
     {
         bool whole = true;
         const Segment* current = nullptr;
         const Status walked = walkPartition(
-            files_, files_.segments, context_,
+            files_, segments, context_,
             [&](const Segment& segment, const WalkBlock& block) {
                 if (std::exchange(current, &segment) != &segment) {
                     sequence_.start(segment, ends_);
@@ -183,7 +232,8 @@ private:
         if (from >= options_.digested.from && header.nextOffset() <= options_.digested.to) {
             const auto content =
                 header.isScrubbed() ? static_cast<std::uint32_t>(header.maxTimestamp.value) : header.crc;
-            replica_.digest += hashOf(static_cast<std::uint64_t>(header.lastOffset.value), content);
+            addDigest({segment.base, header.lastOffset.value / BlockDigest::kOffsets,
+                       hashOf(static_cast<std::uint64_t>(header.lastOffset.value), content)});
         }
         if (adjacent && runs_.back().epoch == header.partitionLeaderEpoch && (from == before || isCompacted())) {
             runs_.back().bytes += header.size;
@@ -192,6 +242,17 @@ private:
             return;
         }
         runs_.push_back({segment.base, pos, header.size, {from, header.nextOffset()}, header.partitionLeaderEpoch});
+    }
+
+    void addDigest(const BlockDigest& part)
+    {
+        std::vector<BlockDigest>& blocks = replica_.blocks;
+        replica_.digest += part.digest;
+        if (!blocks.empty() && blocks.back().segment == part.segment && blocks.back().block == part.block) {
+            blocks.back().digest += part.digest;
+        } else if (blocks.size() < kMostRuns) {
+            blocks.push_back(part);
+        }
     }
 
     bool isCompacted() const { return options_.compacted || state_.cleanedTo > Offset{}; }
@@ -320,6 +381,7 @@ private:
     }
 
     ReplicaFiles& replica_;
+    const EarlierSurvey* earlier_;
     const PartitionDir& files_;
     std::vector<BatchRun>& runs_;
     const SurveyOptions& options_;
@@ -437,9 +499,9 @@ ReplicaState glanceReplica(const PartitionDir& partition)
 }
 
 std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOptions& options,
-                                          const RunContext& context)
+                                          const RunContext& context, const EarlierSurvey* earlier)
 {
-    return ReplicaSurveyor(replica, options, context).run();
+    return ReplicaSurveyor(replica, options, context, earlier).run();
 }
 
 MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed)

@@ -1,6 +1,8 @@
 #pragma once
 // Reads a replica's files into the state that replica_model.h compares, and keeps where its intact batches are.
 
+#include <set>
+
 #include "core/health/account/witnesses.h"
 #include "core/health/producers/lost_markers.h"
 #include "core/health/replicas/replica_model.h"
@@ -28,6 +30,15 @@ struct SegmentSpan {
     friend auto operator<=>(const SegmentSpan&, const SegmentSpan&) = default;
 };
 
+/// The digest of a segment's batches that end in one block of offsets. Blocks are alike on all replicas.
+struct BlockDigest {
+    static constexpr std::int64_t kOffsets = std::int64_t{1} << 14;
+
+    Offset segment = {};
+    std::int64_t block = 0;
+    std::uint64_t digest = 0;
+};
+
 struct ReplicaFiles {
     PartitionDir files = {};
     std::string shown = {}; // its path in messages, not escaped
@@ -36,6 +47,7 @@ struct ReplicaFiles {
     Offset gaplessFrom = {};               // from here on, it has a record at every offset outside its holes
     std::vector<SegmentSpan> foreign = {}; // in order. A survey takes the batches in them for corrupt bytes
     OffsetSet disputed = {};               // another replica has other batches there, and nothing decides
+    std::vector<BlockDigest> blocks = {};  // the parts of `digest`, in order
 };
 
 struct SurveyOptions {
@@ -49,7 +61,14 @@ struct SurveyedPartition {
     PartitionReplicas partition = {};
     std::vector<ReplicaFiles> files = {}; // by replica
     ReplicaComparison comparison = {};
-    SurveyOptions options = {};
+    OffsetSpan digested = {};
+};
+
+/// An earlier survey of a replica, with the same SurveyOptions::digested, and the segments that have changed since.
+struct EarlierSurvey {
+    const ReplicaFiles& files;
+    const ReplicaState& state;
+    std::set<Offset> changed = {};
 };
 
 /// The partition dir `dir` of a log dir that does not have it.
@@ -69,9 +88,10 @@ void addBeginning(ReplicaState& state, const PartitionDir& partition, const Sett
 /// Takes every batch for intact, and reads none.
 ReplicaState glanceReplica(const PartitionDir& partition);
 /// Reads every batch, and fills in the runs and the digest. Nothing if a file is unreadable or about to be replaced,
-/// if the damage is scattered over too many places, or if `context` is stopped.
+/// if the damage is scattered over too many places, or if `context` is stopped. Segments that were intact in `earlier`,
+/// and have not changed, are not read.
 std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOptions& options,
-                                          const RunContext& context);
+                                          const RunContext& context, const EarlierSurvey* earlier = nullptr);
 
 /// The replicas as witnesses of transaction markers.
 MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed);

@@ -1,6 +1,7 @@
 #include "core/health/replicas/replica_vote.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/io/pages_behind.h"
 
@@ -26,6 +27,36 @@ bool isSameBatch(const BatchHeader& a, const BatchHeader& b)
     return a.baseOffset == b.baseOffset && a.lastOffset == b.lastOffset &&
            (sameContent || ((isRewritten(a) || isRewritten(b)) && a.partitionLeaderEpoch == b.partitionLeaderEpoch &&
                             a.producerId == b.producerId && a.baseSequence == b.baseSequence));
+}
+
+bool covers(const OffsetSet& set, OffsetSpan offsets)
+{
+    const auto span = std::ranges::upper_bound(set.spans(), offsets.from, {}, &OffsetSpan::to);
+    return span != set.spans().end() && span->from <= offsets.from && offsets.to <= span->to;
+}
+
+/// Where the digests show that all these replicas have the same batches. A block at each end is left to the vote,
+/// which asks whether the logs agree again behind a difference.
+OffsetSet agreedOffsets(const SurveyedPartition& surveyed, const std::vector<std::size_t>& replicas)
+{
+    std::map<std::int64_t, std::vector<std::uint64_t>> digests;
+    for (std::size_t i = 0; i < replicas.size(); ++i) {
+        for (const BlockDigest& part : surveyed.files[replicas[i]].blocks) {
+            digests.try_emplace(part.block, replicas.size()).first->second[i] += part.digest;
+        }
+    }
+    const auto agrees = [&digests](std::int64_t block) {
+        const auto found = digests.find(block);
+        return found != digests.end() &&
+               std::ranges::adjacent_find(found->second, std::not_equal_to()) == found->second.end();
+    };
+    std::vector<OffsetSpan> spans;
+    for (const auto& each : digests) {
+        if (const std::int64_t block = each.first; agrees(block - 1) && agrees(block) && agrees(block + 1)) {
+            spans.push_back({{block * BlockDigest::kOffsets}, {(block + 1) * BlockDigest::kOffsets}});
+        }
+    }
+    return OffsetSet(std::move(spans));
 }
 
 /// Adjacent batches of one replica that no other replica confirms, and what speaks against them.
@@ -55,9 +86,10 @@ struct Unconfirmed {
 /// The intact batches of one replica, in order.
 class Voter {
 public:
-    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters, Offset from)
+    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters, Offset from, const OffsetSet& agreed)
         : replica_(replica)
         , files_(&files)
+        , agreed_(&agreed)
         , checkpointedEnd_(checkpointedEnd(files.files))
         , othersInGap_(voters)
     {
@@ -143,6 +175,11 @@ private:
         return stretches_.back();
     }
 
+    bool isWholeSegment(const BatchRun& run) const
+    {
+        return run.segment != segment_ && run.bytes == files_->files.segment(run.segment)->log.size;
+    }
+
     void advance()
     {
         if (front_) {
@@ -152,6 +189,9 @@ private:
         std::uint64_t pos = previous_ ? previous_->end() : 0;
         gapBytes_ = 0;
         if (previous_ && pos >= runs[run_].pos + runs[run_].bytes) {
+            ++run_;
+        }
+        while (run_ < runs.size() && isWholeSegment(runs[run_]) && covers(*agreed_, runs[run_].offsets)) {
             ++run_;
         }
         if (run_ == runs.size()) {
@@ -174,6 +214,7 @@ private:
 
     std::size_t replica_;
     const ReplicaFiles* files_;
+    const OffsetSet* agreed_;
     ReplicaState checkpoint_; // only its epochs
     Offset checkpointedEnd_;
     std::size_t run_ = 0;
@@ -192,7 +233,7 @@ private:
 };
 
 /// False if the files could not be read to their end.
-bool holdVote(std::vector<Voter>& voters, Offset cleanedTo, const RunContext& context)
+bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleanedTo, const RunContext& context)
 {
     std::vector<const BatchHeader*> against;
     while (!context.stopRequested() && std::ranges::none_of(voters, &Voter::failed)) {
@@ -203,7 +244,7 @@ bool holdVote(std::vector<Voter>& voters, Offset cleanedTo, const RunContext& co
             return true;
         }
         const BatchHeader& batch = *next.front();
-        bool confirmed = false;
+        bool confirmed = covers(agreed, {batch.baseOffset, batch.nextOffset()}); // the others may have skipped it
         bool alone = true;
         against.clear();
         for (Voter& other : voters) {
@@ -226,16 +267,22 @@ bool holdVote(std::vector<Voter>& voters, Offset cleanedTo, const RunContext& co
 
 std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context)
 {
-    std::vector<Voter> voters;
+    std::vector<std::size_t> replicas;
     Offset cleanedTo;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         if (!surveyed.comparison.needs[i].otherTopic && !surveyed.files[i].runs.empty()) {
-            voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from);
+            replicas.push_back(i);
             cleanedTo = std::max(cleanedTo, surveyed.partition.replicas[i].cleanedTo);
         }
     }
+    const OffsetSet agreed = agreedOffsets(surveyed, replicas);
+    std::vector<Voter> voters;
+    voters.reserve(replicas.size());
+    for (const std::size_t i : replicas) {
+        voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from, agreed);
+    }
     std::vector<std::size_t> changed;
-    if (voters.size() < 2 || !holdVote(voters, cleanedTo, context)) {
+    if (voters.size() < 2 || !holdVote(voters, agreed, cleanedTo, context)) {
         return changed;
     }
     for (const Voter& voter : voters) {

@@ -6,8 +6,9 @@
 
 namespace core {
 
-/// Reads the batch headers of all replicas side by side, from the runs that reach `from` on, adds to
-/// ReplicaFiles::foreign and sets `disputed`. Returns the replicas to which it added; they must be surveyed again.
+/// Reads the batch headers of all replicas side by side, from the runs that reach `from` on and except for segments
+/// on which their digests agree. Adds to ReplicaFiles::foreign and sets `disputed`. Returns the replicas to which it
+/// added; they must be surveyed again.
 std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context);
 
 } // namespace core

@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_commands.h"
+#include "core/health/account/account_text.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
 #include "core/segment/setting_value.h"
@@ -84,11 +85,14 @@ void checkRemovedRecords(const TopicContext& topic, const Account& account)
     }
     constexpr std::int64_t kFewestRemoved = 100;
     const std::int64_t written = account.end() - account.logStart();
-    if (const std::int64_t removed = account.count(OffsetState::Compacted);
-        removed > std::max(written / 2, kFewestRemoved)) {
-        topic.check.report(topic.draft("compaction-removed-records", Severity::Info)
-                               .fact("removed", removed)
-                               .fact("written", written));
+    for (const SumPart& part : sumParts(account)) {
+        if (part.state == OffsetState::Compacted && part.offsets > std::max(written / 2, kFewestRemoved)) {
+            FindingDraft note = topic.draft("compaction-removed-records", Severity::Info);
+            if (part.inferred) {
+                note.variant("inferred");
+            }
+            topic.check.report(std::move(note.fact("removed", part.offsets).fact("written", written)));
+        }
     }
     if (written > 0 || account.end() == Offset{0} || topic.partition.logBytes() > 0) {
         return;

@@ -193,7 +193,7 @@ private:
     }
 
     /// Of a single partition. Someone who gave a folder that only happens to hold one can do without it.
-    void addSum(Paragraphs& out) const
+    void addSum(Paragraphs& out, Spare ifWanted = Spare::Detail) const
     {
         if (assessment_.accounts.size() != 1 || assessment_.accounts.front().account.ranges.empty()) {
             return;
@@ -203,7 +203,7 @@ private:
         place.dir = only.name;
         place.input = static_cast<std::uint32_t>(only.input);
         const bool wanted = layout_.originOf(place).dir.empty() || !problems_.empty();
-        out.push_back({.text = say(sumSentence(only.account)), .spare = wanted ? Spare::Detail : Spare::Aside});
+        out.push_back({.text = say(sumSentence(only.account)), .spare = wanted ? ifWanted : Spare::Aside});
     }
 
     /// A normal state that looks odd can be what the user asks about, but only if there is no problem.
@@ -390,7 +390,7 @@ private:
         }
         Paragraphs shortest = whatWasRead();
         shortest.push_back(shortestAllClear());
-        addSum(shortest);
+        addSum(shortest, Spare::Never);
         addNotes(shortest);
         return fitted(std::move(shortest), kHealthyLines);
     }

@@ -1,13 +1,17 @@
 #pragma once
 // Which offsets of which replicas the findings of a report concern.
 
+#include "core/health/replicas/replica_model.h"
 #include "core/report/ticket/report.h"
 #include "core/report/ticket/report_front.h"
 
 namespace core {
 
-/// A row per replica of the partition with this directory name.
-std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir);
+/// A row per replica of the partition with this directory name. `accounts` gets one for each.
+std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir,
+                                      std::vector<RowAccount>* accounts = nullptr);
+/// Replaces what the row says about corrupt and missing offsets, unless the account has none.
+void paintAccount(TimelineRow& row, const Account& account);
 
 /// The offsets and segments of a replica, named after its directory.
 TimelineRow intactRow(const ReportPartition& replica);

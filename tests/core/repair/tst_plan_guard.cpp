@@ -3,6 +3,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "core/change/plan_after.h"
 #include "core/health/replicas/partition_outcome.h"
 #include "core/repair/plan_guard.h"
 #include "core/repair/plan_repair.h"
@@ -69,9 +70,12 @@ private Q_SLOTS:
                                                  {.verb = core::RepairRequest::Verb::Truncate, .to = {25}}, {})
                                     .value()
                                     .plan;
-        QVERIFY(core::guardLogs(subject, 0, plan, {}));
+        const core::Case after = subject.afterChanges(
+            {{0, core::directoryAfter(plan, subject.logDirs().front().directory).value()}}, false, {});
+        const core::GuardedPlan truncation{0, core::dirsWithChangedLogs(plan), plan.lost};
+        QVERIFY(core::guardPlan({subject}, {after}, truncation, {}));
         plan.lost.front().from = {27};
-        const core::Status guarded = core::guardLogs(subject, 0, plan, {});
+        const auto guarded = core::guardPlan({subject}, {after}, truncation, {});
         QVERIFY(!guarded && guarded.error().code == core::Errc::Refused);
         QVERIFY2(guarded.error().detail.find("offsets 25 to 26 of log-0") != std::string::npos,
                  guarded.error().detail.c_str());
@@ -81,8 +85,11 @@ private Q_SLOTS:
     {
         core::SurveyedPartition before{{"orders-0", {replicaTo(1, 100)}}, {core::ReplicaFiles()}};
         before.comparison = compareReplicas(before.partition);
-        QVERIFY(core::guardOffsets(before, before, {}));
-        const core::Status guarded = core::guardOffsets(before, {}, {});
+        const core::Case files = core::caseOf(core::diskDirectory(test::fixture("little-log/steps") + "/clean", true));
+        const core::SurveyIndex read({&before, 1});
+        const core::SurveyIndex unread;
+        QVERIFY(core::guardPlan({files, &read}, {files, &read}, {0, {"orders-0"}}, {}));
+        const auto guarded = core::guardPlan({files, &read}, {files, &unread}, {0, {"orders-0"}}, {});
         QVERIFY(!guarded && guarded.error().code == core::Errc::Refused);
     }
 };

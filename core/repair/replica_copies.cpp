@@ -1,12 +1,10 @@
-#include "core/repair/plan_copies.h"
+#include "core/repair/replica_copies.h"
 
 #include <algorithm>
 
-#include "core/health/replicas/replica_check.h"
+#include "core/health/account/expected_replicas.h"
+#include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_contents.h"
-#include "core/repair/case_repair.h"
-#include "core/repair/plan_guard.h"
-#include "core/repair/restore.h"
 #include "core/segment/open_input.h"
 #include "core/segment/scrubbed.h"
 
@@ -15,14 +13,14 @@ namespace core {
 namespace {
 
 /// The partition dirs in a path of --replica. Of a single file, only its segment counts.
-Result<std::vector<ReplicaFiles>> copiesAt(const std::string& path, const RunContext& context)
+Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunContext& context)
 {
     const Result<Opened> opened = openInput(path, context);
     if (!opened || (opened.value().archive != nullptr && opened.value().archive->damage)) {
         return opened ? *opened.value().archive->damage : opened.error();
     }
     const Opened& input = opened.value();
-    std::vector<ReplicaFiles> copies;
+    std::vector<ReplicaCopy> copies;
     for (const LogDirSet::Member& member : logDirsIn(input.directory)) {
         const auto root = readRoot(*member.directory);
         const Result<LogDirListing> listing = !root ? root.error()
@@ -52,10 +50,106 @@ Result<std::vector<ReplicaFiles>> copiesAt(const std::string& path, const RunCon
     return copies;
 }
 
-/// The first of `files` is the replica to restore.
-Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool absent, const Broker& broker,
+/// A log dir that was just formatted has no checkpoints that list its partitions, and perhaps no metadata either.
+bool mayBelongIn(const std::string& dir, const RootState& root, const Broker& broker)
+{
+    const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+    if (!root.meta || !name || name->state != PartitionDirState::Live ||
+        !(root.highWatermarks.entries.empty() || root.highWatermarks.find(name->topic, name->partition))) {
+        return false;
+    }
+    if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
+        return true;
+    }
+    const std::optional<Assignment> assignment = assignmentOf(*broker.cluster, dir, broker.settings);
+    return assignment && assignment->state.hasReplica(broker.nodeId.value_or(-1));
+}
+
+/// The partition dirs that the log dir lacks and that these copies may bring.
+std::set<std::string> expectedDirs(const Case& subject, std::size_t logDir, const RootState& root,
+                                   const ReplicaCopies& copies)
+{
+    const Broker& broker = subject.brokerOf(logDir);
+    auto places = absentReplicas(subject, broker, broker.cluster.get()).logDirs;
+    if (copies.size() == 1) {
+        if (broker.kraft) { // among other partitions, it may belong in a metadata.log.dir
+            places.emplace(kClusterMetadataDir, logDir);
+        }
+        if (const std::string& dir = copies.begin()->first; mayBelongIn(dir, root, broker)) {
+            places.emplace(dir, logDir);
+        }
+    }
+    std::set<std::string> dirs;
+    for (const auto& [dir, place] : places) {
+        if (place == logDir) {
+            dirs.insert(dir);
+        }
+    }
+    return dirs;
+}
+
+} // namespace
+
+Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const std::vector<std::string>& paths,
+                            const RunContext& context)
+{
+    const std::size_t logDir = subject.indexOf(target.logDir.get());
+    const auto root = readRoot(*target.logDir);
+    const Result<LogDirListing> listing = root ? listLogDir(*target.logDir) : root.error();
+    if (!listing) {
+        return listing.error();
+    }
+    ReplicaCopies copies;
+    for (const std::string& path : paths) {
+        Result<std::vector<ReplicaCopy>> found = copiesAt(path, context.withoutProgress());
+        if (!found) {
+            return found.error();
+        }
+        for (ReplicaCopy& copy : found.value()) { // the copy of a single partition may have any name
+            const bool single = target.dirs.size() == 1 && found.value().size() == 1;
+            copies[single ? target.dirs.front() : copy.files.dir].push_back(std::move(copy));
+        }
+    }
+    std::set<std::string> wanted(target.dirs.begin(), target.dirs.end());
+    if (wanted.empty()) {
+        wanted = expectedDirs(subject, logDir, *root.value(), copies);
+        wanted.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
+    }
+    std::erase_if(copies, [&wanted](const auto& each) { return !wanted.contains(each.first); });
+    if (copies.empty()) {
+        const std::string path = target.logDir->displayPath(target.dirs.size() == 1 ? target.dirs.front() : "");
+        return makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)});
+    }
+    std::vector<std::string> dirs;
+    for (const auto& each : copies) {
+        dirs.push_back(each.first);
+    }
+    return subject.viewing({{logDir, std::move(dirs)}}).withCopies(logDir, std::move(copies));
+}
+
+Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context)
 {
+    const Broker& broker = subject.brokerOf(logDir);
+    const CaseLogDir& at = subject.logDirs()[logDir];
+    const auto root = readRoot(*at.directory);
+    const auto entry = root ? at.directory->find(dir) : root.error();
+    if (!entry) {
+        return entry.error();
+    }
+    const bool absent = !entry.value();
+    Result<PartitionDir> replica =
+        absent ? absentPartition(at.directory, dir, root.value()) : glancePartition(at.directory, dir, root.value());
+    if (!replica) {
+        return replica.error();
+    }
+    std::vector<ReplicaFiles> files{{std::move(replica).value(), at.directory->displayPath(dir)}};
+    for (const ReplicaCopy& copy : at.copies->at(dir)) {
+        if (bringsFiller(copy.files, files.front().files)) {
+            return scrubbedSource(copy.shown);
+        }
+        files.push_back({copy.files, copy.shown});
+    }
     const Settings settings = broker.settingsOf(files.front().files);
     SurveyOptions options = surveyOptionsFor(files, settings);
     options.mayBeTiered = tieringOf(settings, broker.cluster != nullptr || settings.topics != nullptr) != Tri::No;
@@ -78,6 +172,7 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
                                    {arg::path(each.shown)});
         }
         state->node.reset(); // whoever names a copy wants all that it has, whether this replica can be elected or not
+        state->place = &each == files.data() ? logDir : ReplicaState::kCopy;
         surveyed.partition.replicas.push_back(std::move(*state));
     }
     // The topic ID that counts is that of the replica to restore, unless a copy has the one in the metadata. No copies
@@ -119,22 +214,8 @@ Result<SurveyedPartition> surveyCopies(std::vector<ReplicaFiles> files, bool abs
     surveyed.partition.partialCopies = !expired;
     surveyed.files = std::move(files);
     compareContents(surveyed, options, context);
+    explainHoles(surveyed, subject, context);
     return surveyed;
-}
-
-/// A log dir that was just formatted has no checkpoints that list its partitions, and perhaps no metadata either.
-bool mayBelongIn(const std::string& dir, const RootState& root, const Broker& broker)
-{
-    const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-    if (!root.meta || !name || name->state != PartitionDirState::Live ||
-        !(root.highWatermarks.entries.empty() || root.highWatermarks.find(name->topic, name->partition))) {
-        return false;
-    }
-    if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
-        return true;
-    }
-    const std::optional<Assignment> assignment = assignmentOf(*broker.cluster, dir, broker.settings);
-    return assignment && assignment->state.hasReplica(broker.nodeId.value_or(-1));
 }
 
 bool isAsCompleteAsCopies(const SurveyedPartition& surveyed)
@@ -169,7 +250,6 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
                      {copy, arg::offset(lost.from.value), arg::offset(lost.to.value - 1)});
 }
 
-/// A copy of something else was probably named by mistake, and the right one may have the records.
 std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
 {
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
@@ -189,158 +269,6 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
         }
     }
     return std::nullopt;
-}
-
-/// `work` has the corrections that come first, if any.
-Result<RequestedPlan> restoreFromCopies(const Case& subject, const RepairTarget& target, const RepairRequest& request,
-                                        LogDirWork work, const RunContext& context)
-{
-    const std::shared_ptr<const Directory> corrected =
-        work.made().notes.empty() ? target.logDir : std::make_shared<const Overlay>(*work.made().after);
-    const RunContext quiet = context.withoutProgress();
-    const std::size_t logDir = subject.indexOf(target.logDir.get());
-    const Broker& broker = subject.brokerOf(logDir);
-    const auto root = readRoot(*target.logDir);
-    const Result<LogDirListing> listing = root ? listLogDir(*target.logDir) : root.error();
-    if (!listing) {
-        return listing.error();
-    }
-    const std::vector<std::string>& present = target.dirs.empty() ? listing.value().partitionDirs : target.dirs;
-    std::map<std::string, std::vector<ReplicaFiles>> copies;
-    for (const std::string& path : request.replicas) {
-        Result<std::vector<ReplicaFiles>> found = copiesAt(path, quiet);
-        if (!found) {
-            return found.error();
-        }
-        for (ReplicaFiles& copy : found.value()) { // the copy of a single partition may have any name
-            const bool single = target.dirs.size() == 1 && found.value().size() == 1;
-            copies[single ? target.dirs.front() : copy.files.dir].push_back(std::move(copy));
-        }
-    }
-    auto expected = absentReplicas(subject, broker, broker.cluster.get()).logDirs;
-    if (copies.size() == 1) {
-        if (broker.kraft) { // among other partitions, it may belong in a metadata.log.dir
-            expected.emplace(kClusterMetadataDir, logDir);
-        }
-        if (const std::string& dir = copies.begin()->first; mayBelongIn(dir, *root.value(), broker)) {
-            expected.emplace(dir, logDir);
-        }
-    }
-    const AllowedLoss allowed = request.lossless     ? AllowedLoss::None
-                                : request.acceptLoss ? AllowedLoss::Any
-                                                     : AllowedLoss::CorruptBytes;
-    std::vector<std::string> replaced; // whole, so that their own offsets say nothing about the result
-    std::optional<Error> refusal;
-    std::optional<Error> nothing;
-    bool lostInCopies = false;
-    bool restoredBefore = false;
-    for (auto& [dir, files] : copies) {
-        const bool absent = std::ranges::count(present, dir) == 0;
-        if (absent && (!target.dirs.empty() || !expected.contains(dir) || expected.at(dir) != logDir)) {
-            continue;
-        }
-        Result<PartitionDir> own =
-            absent ? absentPartition(target.logDir, dir, root.value()) : glancePartition(corrected, dir, root.value());
-        if (!own) {
-            return own.error();
-        }
-        for (const ReplicaFiles& copy : files) {
-            if (bringsFiller(copy.files, own.value())) {
-                return scrubbedSource(copy.shown);
-            }
-        }
-        files.insert(files.begin(), {std::move(own).value(), target.logDir->displayPath(dir)});
-        const Result<SurveyedPartition> surveyed = surveyCopies(std::move(files), absent, broker, request, quiet);
-        if (!surveyed) {
-            return surveyed.error();
-        }
-        const SurveyedPartition& one = surveyed.value();
-        if (const std::optional<Error> wrong = request.acceptLoss ? wrongCopyAmong(one) : std::nullopt) {
-            refusal = refusal.value_or(*wrong);
-            work.leaveOut(dir, *wrong);
-            continue;
-        }
-        if (one.comparison.needs.empty() || !needsRestoring(one.partition, one.comparison, 0)) {
-            nothing = nothing.value_or(nothingToRestore(one));
-            restoredBefore = copies.size() == 1 && isAsCompleteAsCopies(one);
-            lostInCopies =
-                lostInCopies ||
-                (!one.comparison.needs.empty() && !one.comparison.needs.back().otherTopic &&
-                 (!one.comparison.needs.front().lost.empty() || one.partition.replicas.front().tail.bytes > 0));
-            continue;
-        }
-        Result<RepairOutcome> outcome =
-            restoreReplica(work.stage(), {one, 0, broker.settingsOf(one.files.front().files), allowed}, context);
-        if (outcome) {
-            work.add(dir, std::move(outcome).value());
-            const ReplicaNeeds& needs = one.comparison.needs.front();
-            if (needs.otherTopic || needs.outdated || needs.dropsTail || !one.files.front().foreign.empty() ||
-                one.partition.replicas.front().cleanedTo > Offset{}) {
-                replaced.push_back(dir);
-            }
-        } else if (outcome.error().code == Errc::Refused) {
-            refusal = refusal.value_or(outcome.error());
-            work.leaveOut(dir, outcome.error());
-        } else {
-            return outcome.error();
-        }
-    }
-    const std::string path = target.logDir->displayPath(target.dirs.size() == 1 ? target.dirs.front() : "");
-    Result<RepairPlan> plan = work.plan("repair", commandLineOf(request, path), context);
-    if (!plan) {
-        return plan.error();
-    }
-    if (plan.value().steps.empty() && request.acceptLoss && !refusal && lostInCopies) {
-        RepairRequest alone = request;
-        alone.replicas.clear();
-        return planRepair(subject, target, alone, context);
-    }
-    // An earlier step of a printed procedure may have done the work.
-    if (plan.value().steps.empty() && !(request.lossless && restoredBefore)) {
-        return refusal.value_or(nothing.value_or(
-            makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)})));
-    }
-    if (const Status safe = guardLogs(subject, logDir, plan.value(), context, replaced); !safe) {
-        return safe.error();
-    }
-    return RequestedPlan{std::move(plan).value(), work.made().after};
-}
-
-} // namespace
-
-Result<RequestedPlan> planRestore(const Case& subject, const RepairTarget& target, const RepairRequest& request,
-                                  const RunContext& context)
-{
-    Result<RequestedPlan> copied =
-        restoreFromCopies(subject, target, request, {subject, target.logDir, false}, context);
-    if (!copied || !request.acceptLoss || copied.value().plan.lost.empty()) {
-        return copied;
-    }
-    // Nothing is given up that the partition's own files can correct.
-    std::set<std::string> losing;
-    for (const LostRange& range : copied.value().plan.lost) {
-        losing.insert(range.dir);
-    }
-    const std::size_t logDir = subject.indexOf(target.logDir.get());
-    std::erase_if(losing, [&](const std::string& dir) {
-        const auto entry = target.logDir->find(dir);
-        return !entry || !entry.value();
-    });
-    if (losing.empty()) {
-        return copied;
-    }
-    const Case inView = subject.viewing({{logDir, std::vector(losing.begin(), losing.end())}});
-    const RepairEvents events;
-    Result<Assessment> found = assessForRepair(inView, request, context, events);
-    if (!found) {
-        return found.error();
-    }
-    CaseRepair repair(inView, std::move(found.value().findings), {}, CaseRepair::Scope::OneDirectory, context, events);
-    if (const Status done = repair.correct(request); !done) {
-        return done.error();
-    }
-    const LogDirWork& work = repair.work().at(logDir);
-    return work.made().notes.empty() ? copied : restoreFromCopies(subject, target, request, work, context);
 }
 
 } // namespace core

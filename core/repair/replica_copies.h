@@ -1,0 +1,25 @@
+#pragma once
+// The copies of `repair --replica` as members of a case: which partition each stands for, and how it compares with the
+// replica. They may be a few segments of a replica, and never prove that every replica was read.
+
+#include "core/health/replicas/replica_survey.h"
+#include "core/repair/plan_repair.h"
+
+namespace core {
+
+/// `paths` are log dirs, partition dirs, archives or segment files. Only the partitions that have a copy stay in view,
+/// also if the target lacks them. Refused if no copy belongs to the target.
+Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const std::vector<std::string>& paths,
+                            const RunContext& context);
+
+/// The replica comes first, and then its copies.
+Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
+                                       const RepairRequest& request, const RunContext& context);
+
+/// A copy of something else was probably named by mistake, and the right one may have the records.
+std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed);
+bool isAsCompleteAsCopies(const SurveyedPartition& surveyed);
+/// Why the copies add nothing.
+Error nothingToRestore(const SurveyedPartition& surveyed);
+
+} // namespace core

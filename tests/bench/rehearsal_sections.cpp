@@ -1,0 +1,90 @@
+// What it costs that `check` rehearses its repairs, for large replicas and for many.
+
+#include <filesystem>
+#include <fmt/format.h>
+#include <fstream>
+
+#include "tests/bench/measure.h"
+#include "tests/bench/sections.h"
+
+namespace bench {
+
+namespace {
+
+/// Three brokers whose files are hard links to those of the log dir `source`.
+void linkBrokers(const std::string& source, const std::string& cluster)
+{
+    namespace fs = std::filesystem;
+    fs::create_directories(cluster);
+    for (const char* const node : {"1", "2", "3"}) {
+        const fs::path logDir = fs::path(cluster) / node;
+        fs::copy(source, logDir, fs::copy_options::recursive | fs::copy_options::create_hard_links);
+        fs::remove(logDir / "meta.properties");
+        std::ofstream(logDir / "meta.properties") << "version=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\nnode.id=" << node;
+        std::ofstream(logDir / ".kafka_cleanshutdown").flush();
+    }
+}
+
+/// The other links keep the intact file.
+void corruptCopyOf(const std::string& log)
+{
+    namespace fs = std::filesystem;
+    fs::copy(log, log + ".new");
+    fs::rename(log + ".new", log);
+    std::fstream(log, std::ios::in | std::ios::out | std::ios::binary)
+            .seekp(static_cast<std::streamoff>(fs::file_size(log) / 2))
+        << "corrupt!";
+}
+
+std::function<void()> checkOfCluster(const Options& options, const std::string& cluster, int exitCode)
+{
+    return [&options, cluster, exitCode] {
+        expect(runChild({options.seglens, "check", cluster}).exitCode == exitCode, "check of " + cluster + " failed");
+    };
+}
+
+void measureLargeReplicas(const Options& options, const std::string& dir)
+{
+    const Workload log = writeSegments(dir + "/source", "orders", 8, 2 * options.bytes);
+    linkBrokers(dir + "/source", dir + "/healthy");
+    linkBrokers(dir + "/source", dir + "/corrupt");
+    corruptCopyOf(dir + "/corrupt/1" + log.logs.at(3).substr((dir + "/source").size()));
+    printHeading("check of three replicas of 8 segments with one corrupt batch, over healthy ones");
+    printPeak("check", runChild({options.seglens, "check", dir + "/corrupt"}), std::uint64_t{200} << 20);
+    compare({"one corrupt batch", 1.25, 3 * log.bytes, checkOfCluster(options, dir + "/corrupt", 1),
+             checkOfCluster(options, dir + "/healthy", 0)},
+            options.repeats);
+}
+
+void measureManyReplicas(const Options& options, const std::string& dir)
+{
+    const auto clusterOf = [&dir](std::uint64_t partitions) {
+        const std::string source = fmt::format("{}/source-{}", dir, partitions);
+        std::string cluster = fmt::format("{}/cluster-{}", dir, partitions);
+        writeLogDir(source, partitions);
+        linkBrokers(source, cluster);
+        for (std::uint64_t i = 0; i < partitions; ++i) {
+            corruptCopyOf(fmt::format("{}/{}/orders-{}/{:020}.log", cluster, 1 + i % 3, i, 0));
+        }
+        return cluster;
+    };
+    printHeading("check of 2,000 partitions with a corrupt replica each, over 200");
+    compare({"ten times as many", 12, 0, checkOfCluster(options, clusterOf(2000), 1),
+             checkOfCluster(options, clusterOf(200), 1)},
+            options.repeats);
+}
+
+} // namespace
+
+void measureRehearsal(const Options& options, const std::string& root)
+{
+    if (options.seglens.empty()) {
+        return;
+    }
+    const std::string dir = root + "/rehearsal";
+    measureLargeReplicas(options, dir);
+    measureManyReplicas(options, dir);
+    std::filesystem::remove_all(dir);
+}
+
+} // namespace bench
