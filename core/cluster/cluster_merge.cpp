@@ -9,6 +9,7 @@
 #include "core/cluster/host_steps.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
+#include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/report/ticket/report_damage.h"
 
@@ -21,6 +22,7 @@ constexpr std::size_t kMostKeptRepeats = 10'000;
 // The next merge has the steps for the others.
 constexpr std::size_t kMostAdvisedPartitions = 20;
 constexpr std::size_t kMostAdvisedHosts = 5;
+constexpr std::size_t kMostCheckedHosts = 20;
 constexpr std::size_t kMostProcedures = 500;
 
 /// File names without their extension, or the whole paths where those would be ambiguous.
@@ -45,42 +47,10 @@ std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
     return names;
 }
 
-bool needsAFix(const Finding& finding)
-{
-    return isProblem(finding) && finding.repair.verb != RepairVerb::None;
-}
-
-/// Foreign batches with higher offsets make a replica's own later ones seem out of place, and its host takes them for
-/// the log. Where the others have everything, nothing after its first corrupt bytes is believed; its restore holds the
-/// vote.
-void distrustDisplacedLogs(std::vector<ReplicaState>& replicas)
-{
-    const auto isDisplaced = [](const ReplicaState& replica) {
-        return std::ranges::any_of(replica.holes, [&replica](const ReplicaHole& hole) {
-            return hole.bytes > 0 && (replica.tail.holdsBatches || (hole.holdsBatches && hole.offsets.size() == 0));
-        });
-    };
-    for (ReplicaState& replica : replicas) {
-        if (!isDisplaced(replica)) {
-            continue;
-        }
-        OffsetSet intact;
-        for (const ReplicaState& other : replicas) {
-            if (!isDisplaced(other) && other.topicId == replica.topicId && !firstEpochConflict(other, replica)) {
-                intact = intact | intactOffsetsOf(other, {});
-            }
-        }
-        const auto first = std::ranges::find_if(replica.holes, &ReplicaHole::bytes);
-        const OffsetSpan rest{first->offsets.from, intact.empty() ? Offset{} : intact.spans().back().to};
-        if (rest.size() > 0 && rest.to >= replica.highWatermark.value_or(replica.end) &&
-            (OffsetSet({rest}) - intact).empty()) {
-            *first = {rest, first->bytes, true};
-            replica.holes.erase(first + 1, replica.holes.end());
-            replica.end = replica.formerEnd = rest.to;
-            replica.tail = {};
-        }
-    }
-}
+struct HostedPartition : PartitionReplicas {
+    ReplicaComparison comparison = {};
+    std::set<Offset> markers = {}; // of transactions, which a host lacks and can write again
+};
 
 struct ReplicaRef {
     std::string_view partition;
@@ -109,10 +79,12 @@ void settleGivenUp(std::vector<ReplicaState>& replicas, const OffsetSet& givenUp
     }
 }
 
-struct HostedLogDir : ResultLogDir {
-    std::size_t host = 0;
-    std::size_t firstHost = 0; // with this node ID
-};
+bool isCheckpointed(const NamedReplica& replica)
+{
+    const ReplicaState& state = replica.state;
+    const bool startsInSegment = !state.segments.empty() && replica.logStart > state.segments.front();
+    return state.highWatermark || state.cleanedTo > Offset{} || startsInSegment;
+}
 
 struct HostedCluster {
     std::vector<std::uint32_t> places;
@@ -128,11 +100,13 @@ struct MergedCause {
     bool compared = false;
     std::map<std::size_t, std::size_t> lastOnHost = {}; // its last finding on each
     std::vector<HostProcedure> procedures = {};
-    std::size_t advised = 0; // partitions or hosts
+    std::size_t advised = 0;                 // partitions or hosts
+    std::set<std::size_t> checkedHosts = {}; // whose own check gives the steps
 };
 
 struct LocalIncident : HostIncident {
-    bool superseded = false; // by what all replicas show together
+    bool superseded = false;                 // by what all replicas show together
+    std::set<std::size_t> checkedHosts = {}; // besides its own
 };
 
 Text hostsPhrase(const std::vector<std::string>& hosts)
@@ -188,17 +162,20 @@ public:
     {
         const std::size_t host = report_.hosts.size();
         report_.hosts.push_back(std::move(result.summary));
+        std::set<std::string, std::less<>> ofEarlierTopics;
         for (HostIncident& incident : result.incidents) {
             for (Finding& finding : incident.findings) {
+                if (finding.has(Trait::ForeignTopicId)) {
+                    ofEarlierTopics.insert(lastName(finding.partition()));
+                }
                 finding.input = static_cast<std::uint32_t>(host);
             }
-            waits_ =
-                waits_ || (isProblem(incident.findings.front()) && incident.findings.front().has(Trait::ComesFirst));
             localByPartition_.emplace(lastName(incident.findings.front().partition()), local_.size());
             local_.push_back({std::move(incident)});
         }
         for (ResultLogDir& logDir : result.logDirs) {
             addLogDir(host, std::move(logDir));
+            logDirs_.back().ofEarlierTopics = ofEarlierTopics;
         }
     }
 
@@ -222,6 +199,7 @@ public:
         std::vector<std::vector<HostProcedure>> procedures;
         procedures.reserve(causes.size());
         for (MergedCause* const cause : causes) {
+            addChecks(*cause);
             describeRepeats(*cause);
             cause->incident.index = assessment.incidents.size();
             assessment.incidents.push_back(std::move(cause->incident));
@@ -239,12 +217,12 @@ private:
         std::size_t first = host;
         if (!shared.empty) {
             HostedCluster& cluster = clusters_[shared.clusterId];
-            cluster.places.push_back(static_cast<std::uint32_t>(places_.size()));
+            cluster.places.push_back(static_cast<std::uint32_t>(logDirs_.size()));
             if (shared.metadata.progress > cluster.newest.progress) {
                 cluster.newest = shared.metadata;
             }
             if (shared.broker.node) {
-                cluster.placeOfNode.emplace(*shared.broker.node, places_.size());
+                cluster.placeOfNode.emplace(*shared.broker.node, logDirs_.size());
             }
             const std::int64_t node = shared.broker.node ? *shared.broker.node : -1 - static_cast<std::int64_t>(host);
             first = nodes_.emplace(std::pair(shared.clusterId, node), host).first->second;
@@ -253,8 +231,7 @@ private:
             report_.hosts[host].notes.push_back("It has the same node ID as " + report_.hosts[first].name +
                                                 ", so their replicas were not compared with each other.");
         }
-        places_.push_back({host, report_.hosts[host].name, shared.path});
-        logDirs_.push_back({std::move(logDir), host, first});
+        logDirs_.push_back({std::move(logDir), host, first, report_.hosts[host].name});
     }
 
     /// Every finding of `incident` counts for its host.
@@ -319,22 +296,38 @@ private:
         cause.procedures.push_back(std::move(steps));
     }
 
+    /// Each host is checked once, for all its problems.
+    void addChecks(MergedCause& cause)
+    {
+        for (const std::size_t host : cause.checkedHosts) {
+            if (!checks_.contains(host) && checks_.size() == kMostCheckedHosts) {
+                advise(cause, nextMerge(cause.incident.first.severity));
+                return;
+            }
+            const auto [check, isNew] = checks_.try_emplace(host);
+            if (isNew) {
+                check->second = checkOnHost(host, troubles_[host], report_.hosts, logDirs_);
+            }
+            advise(cause, check->second);
+        }
+    }
+
     void takeLocalIncidents()
     {
-        std::set<std::size_t> restored; // hosts
-        for (const LocalIncident& incident : local_) {
-            if (const std::size_t host = incident.findings.front().input; incident.superseded) {
-                report_.hosts[host].action.clear(); // it was for that replica alone
-                restored.insert(host);
-            }
-        }
         std::set<std::pair<const MergedCause*, std::size_t>> advised;
         for (LocalIncident& incident : local_) {
+            const Finding finding = incident.findings.front();
             if (incident.superseded) {
+                report_.hosts[finding.input].action.clear(); // it was for that replica alone
                 continue;
             }
+            const bool needsCheck = isProblem(finding) && incident.need != HostIncident::Need::Nothing;
+            if (needsCheck) {
+                noteTrouble(finding.input, lastName(finding.partition()),
+                            std::ranges::any_of(incident.findings, concernsOtherReplicas),
+                            incident.need == HostIncident::Need::Stop);
+            }
             incident.findings.resize(1);
-            const Finding finding = incident.findings.front();
             const CheckInfo* const check = findCheck(finding.id);
             incident.title = !incident.title.empty() ? incident.title : check == nullptr ? finding.id : check->title;
             if (incident.consequence.empty()) {
@@ -343,24 +336,37 @@ private:
             if (incident.why.empty()) {
                 incident.why = {finding.sentence};
             }
-            std::vector<Step> steps = std::move(incident.steps);
-            // The host planned such a repair together with those that the comparison has replaced.
-            const bool rewritten = rewritten_.contains({finding.input, lastName(finding.partition())});
-            const bool outdated = restored.contains(finding.input) && isProblem(finding) &&
-                                  (steps.empty() || std::ranges::any_of(steps, [rewritten](const Step& step) {
-                                       return step.kind == StepSpec::Repair && (rewritten || !step.loses.empty());
-                                   }));
-            if (steps.empty() && !finding.repair.how.empty()) {
-                steps = {{finding.repair.how}};
+            HostProcedure advice = std::move(incident.advice);
+            // The log may not be among the paths of the check.
+            const bool lacksAdvice = advice.empty() && (!needsCheck || finding.has(Trait::Logged));
+            if (lacksAdvice && !finding.repair.how.empty()) {
+                advice = {{finding.repair.how}};
             }
+            std::set<std::size_t> others = std::move(incident.checkedHosts);
             MergedCause& cause = count(std::move(incident), false);
+            if (needsCheck) {
+                cause.checkedHosts.insert(finding.input);
+                cause.checkedHosts.merge(others);
+            }
             // All hosts say the same about a topic or a client.
             const bool once = !isProblem(finding) || finding.has(Trait::Topic | Trait::OpenTransaction);
-            if (advised.emplace(&cause, once ? 0 : finding.input).second && mayAdvise(cause, kMostAdvisedHosts)) {
-                advise(cause, outdated
-                                  ? nextMerge(cause.incident.first.severity)
-                                  : stepsOnHost(std::move(steps), finding.input, report_.hosts[finding.input].name));
+            if (!advice.empty() && advised.emplace(&cause, once ? 0 : finding.input).second &&
+                mayAdvise(cause, kMostAdvisedHosts)) {
+                for (Step& step : advice) {
+                    step.text = onHost(report_.hosts[finding.input].name, step.text);
+                }
+                advise(cause, std::move(advice));
             }
+        }
+    }
+
+    void noteTrouble(std::size_t host, const std::string& partition, bool compared, bool needsStop)
+    {
+        HostTrouble& trouble = troubles_[host];
+        trouble.partitions.insert(partition);
+        trouble.needsStop = trouble.needsStop || needsStop;
+        if (compared) {
+            trouble.compared.insert(partition);
         }
     }
 
@@ -401,6 +407,27 @@ private:
         return brokers;
     }
 
+    /// Adds the partitions as the result of this log dir has them. Returns min.insync.replicas by topic.
+    static std::map<std::string, std::int64_t> addAssignments(ClusterState& cluster, const HostedLogDir& logDir)
+    {
+        std::map<std::string, std::int64_t> minIsr;
+        for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
+            const std::optional<Assignment> assignment = logDir.replicas.unpack(i, {}).assignment;
+            const std::string_view dir = logDir.replicas.partition(i);
+            const std::optional<PartitionDirName> name = assignment ? parsePartitionDirName(dir) : std::nullopt;
+            if (assignment && dir == kClusterMetadataDir) {
+                for (const std::int32_t voter : assignment->state.replicas) { // a result has no directory IDs
+                    cluster.quorum.voters[voter] = logDir.shared.metadata.dynamicQuorum ? "unknown" : "";
+                }
+            } else if (name) {
+                cluster.topicIdByName[name->topic] = cluster.topics[name->topic].name = name->topic;
+                cluster.topics[name->topic].partitions[name->partition] = assignment->state;
+                minIsr[name->topic] = assignment->minIsr;
+            }
+        }
+        return minIsr;
+    }
+
     /// By the assignments in the node's own result.
     Text warningFor(const std::string& clusterId, std::int32_t node) const
     {
@@ -416,22 +443,23 @@ private:
             if (!broker.running && !stopped_.contains(logDir.host)) { // the steps start those first
                 down.insert(*broker.node);
             }
-            for (std::size_t i = 0; broker.node == node && i < logDir.replicas.size(); ++i) {
-                const std::optional<Assignment> assignment = logDir.replicas.unpack(i, broker).assignment;
-                const std::string_view dir = logDir.replicas.partition(i);
-                const std::optional<PartitionDirName> name = assignment ? parsePartitionDirName(dir) : std::nullopt;
-                if (assignment && dir == kClusterMetadataDir) {
-                    for (const std::int32_t voter : assignment->state.replicas) {
-                        cluster.quorum.voters[voter];
-                    }
-                } else if (name) {
-                    cluster.topics[name->topic].name = name->topic;
-                    cluster.topics[name->topic].partitions[name->partition] = assignment->state;
-                    minIsr[name->topic] = assignment->minIsr;
-                }
+            if (broker.node == node) {
+                minIsr.merge(addAssignments(cluster, logDir));
             }
         }
         return stopWarning(cluster, node, down, [&minIsr](const std::string& topic) { return minIsr[topic]; });
+    }
+
+    /// The newest metadata has the last word on each partition.
+    ClusterState stateOf(const HostedCluster& hosted) const
+    {
+        std::vector<std::uint32_t> places = hosted.places;
+        std::ranges::stable_sort(places, {}, [this](std::uint32_t i) { return logDirs_[i].shared.metadata.progress; });
+        ClusterState cluster;
+        for (const std::uint32_t place : places) {
+            addAssignments(cluster, logDirs_[place]);
+        }
+        return cluster;
     }
 
     void comparePartitions(HostedCluster& cluster)
@@ -464,8 +492,9 @@ private:
         std::vector<OffsetSpan> givenUp;
         bool usable = true;
         for (const ReplicaRef& ref : listed) {
-            const HostedLogDir& logDir = logDirs_[ref.place];
+            HostedLogDir& logDir = logDirs_[ref.place];
             NamedReplica replica = logDir.replicas.unpack(ref.index, logDir.shared.broker);
+            logDir.hasCheckpoints = logDir.hasCheckpoints || isCheckpointed(replica);
             report_.counts.replicas += replica.state.absent ? 0 : 1;
             report_.counts.running += replica.state.running && !replica.state.absent ? 1 : 0;
             if (replica.assignment && logDir.shared.metadata.progress >= assignedBy.progress) {
@@ -479,12 +508,6 @@ private:
                            return logDirs_[each.place].host == logDir.firstHost && each.node == replica.state.node;
                        })) {
                 partition.markers.insert(replica.markers.begin(), replica.markers.end());
-                if (replica.state.cleanedTo > Offset{}) {
-                    partition.checkpoints.emplace(ref.place, kCleanerPointFile);
-                }
-                if (!replica.state.segments.empty() && replica.logStart > replica.state.segments.front()) {
-                    partition.checkpoints.emplace(ref.place, kLogStartFile);
-                }
                 partition.replicas.push_back(std::move(replica.state));
                 std::ranges::transform(replica.givenUp, std::back_inserter(givenUp), &ReplicaHole::offsets);
             }
@@ -508,6 +531,7 @@ private:
                 supersede(partition.name, {&replica, 1}, {Trait::Replicas});
             } else if (isAssigned(replica) && !replica.topicId.empty() && replica.topicId == assignment.topicId) {
                 supersede(partition.name, {&replica, 1}, kNotAssignedHere);
+                logDirs_[replica.place].ofEarlierTopics.erase(partition.name);
             }
         }
         std::erase_if(partition.replicas, [&](const ReplicaState& each) { return each.absent && !isAssigned(each); });
@@ -564,8 +588,9 @@ private:
             return;
         }
         const auto& [clusterId, cluster] = *clusters_.begin();
+        const ClusterState state = emptyPlaces.empty() ? ClusterState() : stateOf(cluster);
         for (const auto& [host, place] : emptyPlaces) {
-            const std::string& name = places_[place].name; // of several, only a name such as kafka-2 tells which
+            const std::string& name = logDirs_[place].name; // of several, only a name such as kafka-2 tells which
             const std::string digits = name.substr(name.find_last_not_of("0123456789") + 1);
             const bool alone = emptyPlaces.size() == 1;
             const auto unseen = std::ranges::find_if(cluster.replicasOfUnseen, [&](const auto& each) {
@@ -574,11 +599,12 @@ private:
             if (unseen == cluster.replicasOfUnseen.end()) {
                 continue;
             }
-            std::vector findings{emptyLogDirFinding(unseen->first, places_[place].path,
-                                                    cluster.newest.rules != nullptr ? clusterId : "", unseen->second)};
+            const Finding empty = emptyLogDirFinding(unseen->first, logDirs_[place].shared.path,
+                                                     cluster.newest.rules != nullptr ? clusterId : "", unseen->second);
+            std::vector findings{withEmptyStart(empty, unseen->first, &state)};
             findings.front().input = static_cast<std::uint32_t>(host);
             advise(countCompared(findings, incidentsOf(findings).front(), 1),
-                   adviceFor(findings.front(), places_[place]));
+                   adviceFor(findings.front(), logDirs_[place]));
         }
     }
 
@@ -615,21 +641,7 @@ private:
                 return hole.bytes == 0 && hole.offsets.from >= std::max(first, own) && hole.offsets.from < cleanedTo;
             });
         }
-        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
-            if (std::ranges::any_of(incident->findings,
-                                    [](const Finding& each) { return each.has(Trait::LeaderEpochs); })) {
-                partition.withBadEpochFile.insert(replica->place);
-            }
-        }
-        distrustDisplacedLogs(partition.replicas);
-        distrustForeignEpochs(partition);
         const ReplicaComparison& comparison = partition.comparison = compareReplicas(partition);
-        const auto isChecked = [](const HostSummary& host) { return host.status == HostSummary::Status::Checked; };
-        const auto loses = [](const ReplicaNeeds& needs) { return !needs.lost.empty(); };
-        if (std::ranges::any_of(comparison.needs, loses)) { // without the metadata, any host may have a replica
-            partition.allRead =
-                partition.assignment ? partition.isComplete() : usable && std::ranges::all_of(report_.hosts, isChecked);
-        }
         std::erase_if(partition.markers, [&comparison](Offset marker) {
             return std::ranges::none_of(comparison.needs, [marker](const ReplicaNeeds& needs) {
                 return (OffsetSet({{marker, marker + 1}}) - OffsetSet(needs.lost)).empty();
@@ -659,8 +671,9 @@ private:
         std::vector<std::pair<LocalIncident*, const ReplicaState*>> incidents;
         for (auto [each, end] = localByPartition_.equal_range(partition); each != end; ++each) {
             LocalIncident& incident = local_[each->second];
-            const auto replica = std::ranges::find(replicas, incident.findings.front().input,
-                                                   [this](const ReplicaState& one) { return places_[one.place].host; });
+            const auto replica =
+                std::ranges::find(replicas, incident.findings.front().input,
+                                  [this](const ReplicaState& one) { return logDirs_[one.place].host; });
             if (replica != replicas.end() && !incident.superseded) {
                 incidents.emplace_back(&incident, &*replica);
             }
@@ -679,13 +692,13 @@ private:
     {
         std::vector<Finding> findings;
         const auto placeOf = [&](std::size_t replica) { return partition.replicas[replica].place; };
-        ReplicaWords words{[&](std::size_t replica) { return places_[placeOf(replica)].name + ":" + partition.name; }};
+        ReplicaWords words{[&](std::size_t replica) { return logDirs_[placeOf(replica)].name + ":" + partition.name; }};
         for (const Offset marker : partition.markers) {
             words.markers.push_back({.marker = TxnMarker{marker}});
         }
         reportReplicas(partition, partition.comparison, words, [&](std::size_t replica, Finding finding) {
             finding.logDir = static_cast<std::uint32_t>(placeOf(replica));
-            finding.input = static_cast<std::uint32_t>(places_[finding.logDir].host);
+            finding.input = static_cast<std::uint32_t>(logDirs_[finding.logDir].host);
             findings.push_back(std::move(finding));
         });
         constexpr std::size_t kMaxTimelines = 1000;
@@ -693,7 +706,7 @@ private:
             std::vector<TimelineRow>& rows = report_.timelines[partition.name] =
                 comparedRows(partition, partition.comparison);
             for (std::size_t i = 0; i < rows.size(); ++i) {
-                rows[i].name = sentence("%1", {arg::name(places_[placeOf(i)].name)});
+                rows[i].name = sentence("%1", {arg::name(logDirs_[placeOf(i)].name)});
             }
         }
         return findings;
@@ -729,50 +742,43 @@ private:
         return incidents;
     }
 
-    /// Its repair gives a replica what the others need from it: batches with a wrong header, or its topic ID.
-    bool preparesDonor(const HostedPartition& partition, const LocalIncident& incident) const
+    /// The hosts whose replicas must be checked beside the others; none if advice is enough. `findings` are those of
+    /// the comparison, followed by the hosts' own.
+    std::set<std::size_t> hostsToCheck(const HostedPartition& partition, std::span<const Finding> findings,
+                                       const std::map<std::size_t, LocalIncident*>& local)
     {
-        const Finding& finding = incident.findings.front();
-        const auto isOwn = [&](const ReplicaState& each) { return places_[each.place].host == finding.input; };
-        const auto i =
-            static_cast<std::size_t>(std::ranges::find_if(partition.replicas, isOwn) - partition.replicas.begin());
-        const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
-        return isProblem(finding) && i < partition.comparison.needs.size() &&
-               std::ranges::count(incident.steps, StepSpec::Repair, &Step::kind) > 0 &&
-               (partition.comparison.needs[i].manual ||
-                (finding.has(Trait::PartitionMetadata) && std::ranges::none_of(partition.replicas, hasId)));
-    }
-
-    bool awaitsHosts(const HostedPartition& partition)
-    {
-        return std::ranges::any_of(localIncidentsOf(partition.name, partition.replicas),
-                                   [&](const auto& each) { return preparesDonor(partition, *each.first); });
-    }
-
-    /// Batches that contradict their replica's own leader-epoch-checkpoint may be foreign, so they cannot overrule two
-    /// replicas that agree. The restore of that replica holds the vote.
-    void distrustForeignEpochs(HostedPartition& partition)
-    {
-        for (const auto& [incident, found] : localIncidentsOf(partition.name, partition.replicas)) {
-            ReplicaState& replica = partition.replicas[static_cast<std::size_t>(found - partition.replicas.data())];
-            std::vector<const ReplicaState*> against;
-            for (const ReplicaState& other : partition.replicas) {
-                if (other.topicId == replica.topicId && firstEpochConflict(other, replica)) {
-                    against.push_back(&other);
-                }
+        std::set<std::size_t> hosts;
+        for (const Finding& finding : findings) {
+            if (isProblem(finding) && finding.repair.verb == RepairVerb::Restore) {
+                hosts.insert(finding.input);
             }
-            if (!incident->findings.front().has(Trait::LeaderEpochs) || against.size() < 2 ||
-                firstEpochConflict(*against[0], *against[1])) {
-                continue;
-            }
-            const ReplicaState& other = *against[against[0]->end < against[1]->end ? 1 : 0];
-            const Offset from = std::max(replica.start, *firstEpochConflict(other, replica));
-            std::erase_if(replica.holes, [from](const ReplicaHole& hole) { return hole.offsets.to > from; });
-            replica.holes.push_back({{from, other.end}, 1, true});
-            replica.end = replica.formerEnd = other.end;
-            replica.epochs = other.epochs;
-            replica.tail = {};
         }
+        for (const auto& [at, incident] : local) {
+            if (incident->need != HostIncident::Need::Nothing &&
+                std::ranges::any_of(incident->findings, concernsOtherReplicas)) {
+                hosts.insert(findings[at].input);
+            }
+        }
+        // Offsets do not show what a compacted replica lacks, nor where a lost marker must be written again.
+        const bool onlyBytesTell = std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
+                                   std::ranges::any_of(partition.replicas, [](const ReplicaState& each) {
+                                       return each.cleanedTo > Offset{} || each.transactional;
+                                   });
+        const bool needsCheck = !hosts.empty();
+        for (const ReplicaState& replica : partition.replicas) {
+            const std::size_t host = logDirs_[replica.place].host;
+            const bool differs = replica.absent || std::ranges::any_of(findings, [host](const Finding& each) {
+                                     return each.input == host && isProblem(each);
+                                 });
+            const bool mayChange = differs || onlyBytesTell;
+            if (needsCheck && mayChange && !replica.running) {
+                hosts.insert(host);
+            }
+            if (differs || hosts.contains(host)) {
+                noteTrouble(host, partition.name, hosts.contains(host), hosts.contains(host));
+            }
+        }
+        return hosts;
     }
 
     /// The findings of a partition form the same incidents as in a check of its files.
@@ -780,27 +786,27 @@ private:
     {
         std::vector<Finding> findings = findingsOf(partition);
         const std::size_t compared = findings.size();
-        if (partition.isComplete() && std::ranges::none_of(findings, needsAFix)) {
-            stopAskingForReplicas(partition);
-        }
         for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
             // It may only lack the marker, and the host that is ahead tells whether there is one.
             incident->superseded = incident->findings.front().has(Trait::OpenTransaction) &&
                                    lagsBehind(partition, partition.comparison, *replica);
         }
-        if (findings.empty()) {
-            return;
+        if (compared > 0) {
+            supersede(partition.name, partition.replicas, {Trait::Replicas}); // one host cannot know who can be elected
         }
-        const bool waits = waits_ || awaitsHosts(partition);
-        supersede(partition.name, partition.replicas, {Trait::Replicas}); // one host cannot know who can be elected
         const std::map<std::size_t, LocalIncident*> local = addLocalFindings(partition, findings);
-        bool restored = false;
+        const std::set<std::size_t> hosts = hostsToCheck(partition, findings, local);
+        for (const auto& each : local) {
+            each.second->checkedHosts = hosts;
+        }
         for (const Incident& incident : incidentsOf(findings)) {
             if (incident.cause >= compared) {
                 continue;
             }
+            // A note must not hide the problems that the hosts have found.
+            const bool isNote = incident.kind != Incident::Kind::Problem;
             for (const std::size_t i : incident.related) {
-                if (local.contains(i) && !preparesDonor(partition, *local.at(i))) {
+                if (local.contains(i) && (!isNote || hosts.empty())) {
                     local.at(i)->superseded = true;
                 }
             }
@@ -809,33 +815,10 @@ private:
             }
             const Finding& finding = findings[incident.cause];
             MergedCause& cause = countCompared(findings, incident, compared);
-            const bool restores = finding.repair.verb == RepairVerb::Restore && isProblem(finding);
-            if ((restores && std::exchange(restored, true)) ||
-                !mayAdvise(cause, restores && waits ? 0 : kMostAdvisedPartitions)) {
-                continue;
-            }
-            for (HostProcedure& steps :
-                 restores ? restoresOf(partition, finding, std::span(findings).first(compared), places_, restores_)
-                          : std::vector<HostProcedure>{adviceFor(finding, places_[finding.logDir])}) {
-                for (const Step& step : steps) {
-                    if (restores && step.kind == StepSpec::Stop) {
-                        rewritten_.emplace(step.brokers.front(), partition.name);
-                    }
-                }
-                advise(cause, std::move(steps));
-            }
-        }
-    }
-
-    /// Every replica was compared, and none can add anything.
-    void stopAskingForReplicas(const HostedPartition& partition)
-    {
-        for (const auto& [incident, replica] : localIncidentsOf(partition.name, partition.replicas)) {
-            const Finding& cause = incident->findings.front();
-            const auto i = static_cast<std::size_t>(replica - partition.replicas.data());
-            const bool hasDonor = i < partition.comparison.needs.size() && !partition.comparison.needs[i].fills.empty();
-            if (cause.has(Trait::OffsetGap | Trait::MissingRecords) && !cause.has(Trait::CorruptLog) && !hasDonor) {
-                incident->steps = {{sentence(kNoOtherReplica)}};
+            if (!isNote && !hosts.empty()) {
+                cause.checkedHosts.insert(hosts.begin(), hosts.end());
+            } else if (mayAdvise(cause, kMostAdvisedPartitions)) {
+                advise(cause, adviceFor(finding, logDirs_[finding.logDir]));
             }
         }
     }
@@ -846,13 +829,11 @@ private:
     std::map<CauseKey, MergedCause> causes_;
     std::map<std::string, HostedCluster> clusters_;
     std::map<std::pair<std::string, std::int64_t>, std::size_t> nodes_; // the first host of each
-    std::vector<HostLogDir> places_;
-    std::vector<HostedLogDir> logDirs_;                       // by place
-    std::set<std::size_t> stopped_;                           // hosts, by some step
-    std::set<std::pair<std::size_t, std::string>> rewritten_; // host and partition, by a restore
+    std::vector<HostedLogDir> logDirs_;                                 // by place
+    std::map<std::size_t, HostTrouble> troubles_;                       // by host
+    std::map<std::size_t, HostProcedure> checks_;                       // by host
+    std::set<std::size_t> stopped_;                                     // hosts, by some step
     std::size_t procedures_ = 0;
-    std::size_t restores_ = 0;
-    bool waits_ = false; // a host has a problem whose steps decide what is still to be restored
 };
 
 } // namespace

@@ -16,13 +16,7 @@ void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident&
     if (!cause.has(Trait::Replicas) || rows == report.timelines.end()) {
         return;
     }
-    std::vector<Step> steps;
-    std::ranges::copy_if(report.assessment.steps, std::back_inserter(steps),
-                         [&cause](const Step& step) { return step.partition == cause.dir; });
-    if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, steps)) {
-        if (risk->saved) {
-            risk->result = sentence(CORE_TEXT("core", "The repair fixes this, if its own check on the host passes."));
-        }
+    if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, {})) {
         page.risks.push_back(std::move(*risk));
     }
     if (page.replicas.empty()) {
@@ -44,8 +38,8 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
     }
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
-        if (step.kind == StepSpec::Fetch || step.kind == StepSpec::Export) {
-            step.incidents.clear(); // the page lists every repair, and so what must come before it
+        if (step.kind != StepSpec::Own) {
+            step.incidents.clear(); // the page lists every start, and so what must come before it
         }
     }
     page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})

@@ -24,7 +24,6 @@ constexpr std::size_t kMaxFindings = 100'000;
 constexpr std::size_t kMaxTextBytes = 2000;
 constexpr std::size_t kMaxCommandBytes = std::size_t{128} << 10;
 constexpr std::size_t kMaxNotes = 20;
-constexpr std::size_t kMaxSteps = 1000;
 
 /// Empty unless it is an array.
 std::vector<JsonNode> elementsOf(const JsonNode& value)
@@ -199,7 +198,8 @@ HostMetadata readMetadata(const JsonNode& json)
         rules.asOf = TimestampMs{*time};
     }
     return {{naturalOf(json["epoch"]).value_or(-1), naturalOf(json["offset"]).value_or(-1)},
-            std::make_shared<const ElectionRules>(std::move(rules))};
+            std::make_shared<const ElectionRules>(std::move(rules)),
+            isTrue(json["dynamicQuorum"])};
 }
 
 ResultLogDir readLogDir(const JsonNode& json)
@@ -217,6 +217,9 @@ ResultLogDir readLogDir(const JsonNode& json)
     }
     logDir.unused = isTrue(json["unused"]);
     logDir.empty = isTrue(json["empty"]);
+    if (valueOr(json["checkedWith"], std::string_view()).size() <= kMaxCommandBytes) {
+        logDir.checkedWith = textOf(json["checkedWith"], kMaxCommandBytes);
+    }
     PackedReplicas replicas;
     for (const JsonNode& replica : elementsOf(json["replicas"])) {
         if (valueOr(replica["dir"], std::string_view("/")).find('/') == std::string_view::npos) { // it goes into paths
@@ -227,53 +230,28 @@ ResultLogDir readLogDir(const JsonNode& json)
     return {std::move(logDir), std::move(replicas)};
 }
 
-/// Seglens 0.2 wrote no kind, and never rehearsed a repair.
-std::string_view kindOfOldStep(std::string_view text, std::string_view command)
+/// Seglens 0.2 wrote no kinds, so its steps are left out.
+void takeSteps(HostIncident& incident, std::span<const JsonNode> steps)
 {
-    if (command.empty()) {
-        return text.starts_with("Stop the broker.") || text.starts_with("Stop broker") ||
-                       text.starts_with("Keep the broker stopped.") || text.starts_with("Keep the brokers stopped.")
-                   ? "stop"
-                   : "advice";
-    }
-    const auto runs = [command](const char* verb) { return command.starts_with(fmt::format("seglens {} ", verb)); };
-    return runs("check")                                                         ? "check"
-           : runs("records")                                                     ? "export"
-           : command.ends_with(" --replica COPY")                                ? "fetch"
-           : std::ranges::any_of(std::array{"repair", "salvage", "place"}, runs) ? "repair"
-                                                                                 : "advice";
-}
-
-void addStep(std::vector<Step>& steps, const JsonNode& json)
-{
-    const std::string text = textOf(json["text"]);
-    Step step{storedSentence(text), textOf(json["command"], kMaxCommandBytes), storedTextOf(json["loses"])};
-    if (valueOr(json["command"], std::string_view()).size() >
-        kMaxCommandBytes) { // a part of it would do something else
-        steps.push_back({.text = sentence(CORE_TEXT("core", "Run seglens check there for a command that is too long "
-                                                            "to show here.")),
-                         .kind = StepSpec::Hold});
-        steps.resize(std::min(steps.size(), kMaxNotes));
+    using Need = HostIncident::Need;
+    if (steps.empty() || !isPresent(steps.front()["kind"])) {
         return;
     }
-    const bool old = !isPresent(json["kind"]);
-    const std::string_view kind = old ? kindOfOldStep(text, step.command) : valueOr(json["kind"], std::string_view());
-    for (const auto& [name, each] : {std::pair("stop", StepSpec::Stop), std::pair("repair", StepSpec::Repair),
-                                     std::pair("check", StepSpec::Recheck), std::pair("export", StepSpec::Export),
-                                     std::pair("fetch", StepSpec::Fetch), std::pair("hold", StepSpec::Hold)}) {
-        step.kind = kind == name ? each : step.kind;
+    incident.need = Need::Nothing;
+    for (const JsonNode& json : steps) {
+        const std::string kind = textOf(json["kind"]);
+        const bool needsCluster = isTrue(json["needsCluster"]);
+        // A part of a command would do something else.
+        const bool fits = valueOr(json["command"], std::string_view()).size() <= kMaxCommandBytes;
+        if (!fits || (kind != "advice" && !needsCluster)) {
+            incident.need = std::max(incident.need, kind == "stop" ? Need::Stop : Need::Check);
+        } else if (incident.advice.size() < kMaxNotes) {
+            incident.advice.push_back({storedSentence(textOf(json["text"])), textOf(json["command"], kMaxCommandBytes),
+                                       storedTextOf(json["loses"]), StepSpec::Own, needsCluster});
+        }
     }
-    if (step.kind == StepSpec::Recheck && (text == "Check again." || text.starts_with("Check again, then start"))) {
-        step.kind = StepSpec::Check; // it has no advice of its own
-    }
-    if (old && step.kind == StepSpec::Repair) {
-        step.text = sentence(CORE_TEXT("core", "%1 Seglens 0.2 did not rehearse this, so read the plan first."),
-                             {arg::text(storedSentence(text.substr(0, text.find(" Nothing is lost"))))});
-    }
-    step.needsCluster = isTrue(json["needsCluster"]);
-    step.rehearsed = isTrue(json["rehearsed"]);
-    if (kind != "start" && steps.size() < kMaxNotes) { // the merge decides when brokers start
-        steps.push_back(std::move(step));
+    if (incident.need != Need::Nothing) {
+        incident.advice.clear();
     }
 }
 
@@ -429,8 +407,11 @@ private:
         finding.sentence = storedTextOf(json["sentence"]);
         finding.cause = storedTextOf(json["cause"]);
         finding.repair.how = storedTextOf(json["repair"]["how"]);
-        const HostIncident& told = told_.emplace_back(
-            HostIncident{.title = textOf(json["title"]), .place = joinPath(joinPath(path, finding.dir), finding.file)});
+        const bool hasFix = isProblem(finding) && textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
+        const HostIncident& told =
+            told_.emplace_back(HostIncident{.title = textOf(json["title"]),
+                                            .place = joinPath(joinPath(path, finding.dir), finding.file),
+                                            .need = hasFix ? HostIncident::Need::Stop : HostIncident::Need::Nothing});
         if (const CheckRow* const row = findRow(finding.id)) {
             const auto* const variant = std::ranges::find_if(row->variants, [&told](const FindingText& each) {
                 return each.title != nullptr && each.title == told.title;
@@ -447,17 +428,7 @@ private:
     /// The host's own titles and steps, which belong to the findings that lead its incidents.
     void readIncidents(const JsonNode& json)
     {
-        const std::vector<JsonNode> shared = elementsOf(json["steps"]);
-        std::map<std::int64_t, std::vector<Step>> steps; // by incident
-        for (const JsonNode& step : std::span(shared).first(std::min(shared.size(), kMaxSteps))) {
-            const std::vector<JsonNode> served = elementsOf(step["incidents"]);
-            for (const JsonNode& incident : std::span(served).first(std::min(served.size(), kMaxNotes))) {
-                addStep(steps[naturalOf(incident).value_or(-1)], step);
-            }
-        }
-        std::int64_t index = 0;
         for (const JsonNode& incident : elementsOf(json["incidents"])) {
-            const auto ofProblem = steps.find(index++);
             const auto first = byPosition_.find(naturalOf(incident["findings"].at(0)).value_or(-1));
             if (first == byPosition_.end()) {
                 continue;
@@ -470,13 +441,7 @@ private:
                     told.why.push_back(storedSentence(textOf(reason)));
                 }
             }
-            if (ofProblem != steps.end()) {
-                told.steps = std::move(ofProblem->second);
-                continue;
-            }
-            for (const JsonNode& step : elementsOf(incident["steps"])) {
-                addStep(told.steps, step);
-            }
+            takeSteps(told, elementsOf(incident["steps"]));
         }
     }
 
@@ -525,7 +490,7 @@ private:
             unlisted.severity = worst;
             unlisted.sentence = storedSentence(summary.sentence);
             unlisted.repair.how = storedSentence(summary.action);
-            result_.incidents.push_back({{unlisted}, worst});
+            result_.incidents.push_back({.findings = {unlisted}, .severity = worst, .need = HostIncident::Need::Stop});
         }
     }
 

@@ -29,7 +29,10 @@ struct HostIncident {
     // A host tells these only of the first of its repeats, and Seglens 0.1 of none.
     Text consequence = {};
     std::vector<Text> why = {};
-    std::vector<Step> steps = {};
+    std::vector<Step> advice = {}; // its steps, if they are nothing else
+    /// What its steps need of the host. The merge takes over no repair: the host chose it without the other replicas.
+    enum class Need : std::uint8_t { Nothing, Check, Stop };
+    Need need = Need::Nothing;
 };
 
 struct ResultLogDir {

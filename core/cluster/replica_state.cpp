@@ -3,6 +3,10 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
+#include "core/case/option_words.h"
+#include "core/evidence/case_evidence.h"
+#include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/input/log_dir_set.h"
 #include "core/segment/cleanup_policy.h"
@@ -121,6 +125,9 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     json.member("offset", metadata.progress.second);
     json.member("time", valueOf(metadata.rules->asOf));
     json.member("eligibleLeaders", metadata.rules->eligibleLeaders);
+    if (metadata.dynamicQuorum) {
+        json.member("dynamicQuorum", true);
+    }
     writeNumbers(json, "brokerEpochs", metadata.rules->brokerEpochs, [](const auto& each) {
         return std::array{std::int64_t{each.first}, each.second};
     });
@@ -162,15 +169,44 @@ bool hasGapAboveCleaned(PartitionDir partition)
     return false;
 }
 
-} // namespace
+/// Its leader epochs begin before its segments: its first records are lost, or in tiered storage.
+bool lacksItsStart(const ReplicaState& replica)
+{
+    return !replica.epochs.empty() && !replica.segments.empty() &&
+           replica.epochs.front().startOffset < replica.segments.front();
+}
 
-void ReplicaCollector::add(const Finding& finding)
+bool mayShowLostBatches(const Finding& finding)
 {
     constexpr Traits kOfBatches = Trait::CorruptLog | Trait::CorruptHeader | Trait::LeaderEpochs | Trait::OffsetGap |
                                   Trait::MissingRecords | Trait::BeyondLogEnd | Trait::DanglingEntry;
     // In a compacted log, only the time index shows that a segment has lost its end.
     const bool cutOff = finding.has(Trait::TimeIndex) && !finding.has(Trait::Preallocated | Trait::MissingIndex);
-    if (isProblem(finding) && (finding.has(kOfBatches) || cutOff || finding.severity == Severity::Loss)) {
+    return finding.has(kOfBatches) || cutOff || finding.severity == Severity::Loss;
+}
+
+std::string evidenceWords(const Case& subject)
+{
+    std::string words;
+    for (const std::string& path : subject.evidence().paths) {
+        if (const std::optional<std::string> real = realPath(path)) {
+            words += ' ' + shellPath(*real);
+        }
+    }
+    return words + settingWords(subject.given().settings);
+}
+
+} // namespace
+
+bool concernsOtherReplicas(const Finding& finding)
+{
+    constexpr Traits kShared = Trait::PartitionMetadata | Trait::ForeignTopicId | Trait::LostMarker | Trait::Replicas;
+    return isProblem(finding) && (mayShowLostBatches(finding) || finding.has(kShared));
+}
+
+void ReplicaCollector::add(const Finding& finding)
+{
+    if (isProblem(finding) && mayShowLostBatches(finding)) {
         damaged_.emplace(finding.logDir, finding.partition());
     }
 }
@@ -184,10 +220,12 @@ LogDirReplicas& ReplicaCollector::entryOf(std::size_t logDir, const RootState& r
         at->second = {clusterId == nullptr ? "" : escapeName(*clusterId),
                       escapeName(case_.logDirs()[logDir].directory->diskPath().value_or("")),
                       brokerStateOf(case_, logDir, root)};
+        at->second.checkedWith = evidenceWords(case_);
         if (broker.cluster != nullptr) {
             at->second.metadata = {
                 {broker.cluster->isWhole() ? broker.cluster->lastEpoch : -1, broker.cluster->asOf.value},
-                std::make_shared<const ElectionRules>(electionRulesOf(*broker.cluster))};
+                std::make_shared<const ElectionRules>(electionRulesOf(*broker.cluster)),
+                hasDynamicQuorum(*broker.cluster)};
         }
     }
     return at->second;
@@ -273,12 +311,6 @@ std::vector<LogDirReplicas> ReplicaCollector::finish() &&
     return all;
 }
 
-bool lacksItsStart(const ReplicaState& replica)
-{
-    return !replica.epochs.empty() && !replica.segments.empty() &&
-           replica.epochs.front().startOffset < replica.segments.front();
-}
-
 void writeLogDirReplicas(JsonWriter& json, const std::vector<LogDirReplicas>& logDirs)
 {
     json.beginArray();
@@ -291,6 +323,9 @@ void writeLogDirReplicas(JsonWriter& json, const std::vector<LogDirReplicas>& lo
         json.member("cleanShutdown", logDir.broker.cleanShutdown);
         if (logDir.unused || logDir.empty) {
             json.member(logDir.empty ? "empty" : "unused", true);
+        }
+        if (!logDir.checkedWith.empty()) {
+            json.member("checkedWith", logDir.checkedWith);
         }
         if (logDir.metadata.rules != nullptr) {
             writeMetadata(json, logDir.metadata);

@@ -9913,10 +9913,6 @@
         <translation>%1 条损坏</translation>
     </message>
     <message>
-        <source>Offsets of %1, not to scale</source>
-        <translation>%1 的偏移量，未按比例绘制</translation>
-    </message>
-    <message>
         <source>Offsets of %1</source>
         <translation>%1 的偏移量</translation>
     </message>
@@ -24052,6 +24048,196 @@
         <source>There is no other replica, so offset %2 is lost, and its gap stays. Without the zeros, consumers reach the batches after it. On real files, run seglens repair with --accept-loss.</source>
         <translation>没有其他副本，所以偏移量 %2 已丢失，它的空缺会保留下来。去掉这些零之后，消费者可以读到后面的批次。对真实文件，请运行 seglens repair 并加上 --accept-loss。</translation>
     </message>
+    <message>
+        <source>What was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What remains to do</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in %1 more ranges</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Records that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is %1, and should be %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records cannot be restored from these files.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records cannot be restored from these files.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records are lost for good.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records are lost for good.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These records are damaged on a replica, and can be restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Further damage to %1 can be repaired without loss.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files are repaired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Partition %1 is repaired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 partitions are repaired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The repair gave up no record.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The other %n records in the partition are readable.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All other records are readable.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs of %1 were damaged in %n places.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 These are the first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before the last repair: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Corrupt data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log lacked %1, at %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That made %1 unreadable, at %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A correction recovered %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Their checksums confirm it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A copy from another replica restored %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The repair gave up %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No intact copy of them was supplied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files were repaired.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The originals are in the backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files were checked again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No problems remain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the brokers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Consumers will skip the lost offsets without an error.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send the lost records again. If the producing application still has them, use the time spans above. Some records at both ends of each will then exist twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send the lost records again, if the producing application still has them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find out what removed the records from %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Have the disks of %1 checked. Also find out what removed the missing records.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Have the disks of %1 checked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -27597,6 +27783,10 @@ Uses Qt %1.</source>
         <source>Log end offset</source>
         <translation>日志末端偏移量</translation>
     </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>broker %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PartitionsView</name>
@@ -27793,10 +27983,6 @@ Uses Qt %1.</source>
     <message>
         <source>Checking the result</source>
         <translation>正在检查结果</translation>
-    </message>
-    <message>
-        <source>Loses records</source>
-        <translation>会丢失记录</translation>
     </message>
     <message>
         <source>What is lost: %1</source>
@@ -28184,10 +28370,6 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>The topic id of %1 is needed</source>
         <translation>需要 %1 的主题 ID</translation>
     </message>
@@ -28210,10 +28392,6 @@ Uses Qt %1.</source>
     <message>
         <source>Checking the result of the plan</source>
         <translation>正在检查方案执行后的剩余问题</translation>
-    </message>
-    <message>
-        <source>calculating</source>
-        <translation>正在计算</translation>
     </message>
     <message>
         <source>No step selected</source>
@@ -30467,11 +30645,6 @@ Uses Qt %1.</source>
     <message>
         <source>Plan repair…</source>
         <translation>查看修复方案…</translation>
-    </message>
-    <message>
-        <source>With this plan:</source>
-        <extracomment>before what would be after the repair plan: &quot;With this plan: Starts · Loses nothing&quot;</extracomment>
-        <translation>按此方案：</translation>
     </message>
     <message>
         <source>Report…</source>

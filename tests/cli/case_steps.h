@@ -1,6 +1,7 @@
 #pragma once
 // A scratch working directory with its own backup folder, in which printed steps are run as they are.
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QtGlobal>
 
@@ -74,6 +75,24 @@ public:
             }
         }
         return {};
+    }
+
+    /// Runs the fetches and repairs as printed, and follows each check that has steps of its own. The hosts of merged
+    /// results, which are named host1 and so on, are all this one. Returns the commands that fail.
+    static std::string followRepairs(const Json& steps)
+    {
+        std::string failures;
+        for (const Json& step : steps) {
+            QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
+            if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) {
+                failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
+            } else if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
+                command.replace(QStringLiteral(" scp "), QStringLiteral(" cp "))
+                    .remove(QRegularExpression(QStringLiteral("host\\d:|'")));
+                failures += follow({{"steps", Json::array({{{"command", command.toStdString()}}})}});
+            }
+        }
+        return failures;
     }
 
 private:

@@ -1,6 +1,5 @@
 // report --from, on results of real brokers' log dirs.
 
-#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -31,22 +30,6 @@ public:
                             test::ofText(run(fmt::format("check --jsonl hosts/kafka-{}", node)).out));
         }
         return run("report --json --from host1.jsonl host2.jsonl host3.jsonl").json();
-    }
-
-    /// Runs the fetches and repairs as printed, except that all hosts are this one. Returns the first that fails.
-    static std::string followRepairs(const test::Json& steps)
-    {
-        std::string failures;
-        for (const test::Json& step : steps) {
-            QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
-            if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) { // it has steps of its own
-                failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
-            } else if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
-                command.replace(u" scp "_s, u" cp "_s).remove(QRegularExpression(u"host\\d:|'"_s));
-                failures += follow({{"steps", test::Json::array({{{"command", command.toStdString()}}})}});
-            }
-        }
-        return failures;
     }
 
     /// The batches of each replica in order, whatever its segment boundaries are.
@@ -153,14 +136,13 @@ private Q_SLOTS:
     void theStepsGiveWhatARepairOfAllFilesGives_data()
     {
         QTest::addColumn<QStringList>("partitions");
-        QTest::addColumn<QString>("lost");
-        const auto add = [](const char* cluster, const char* partitions, const char* lost = "") {
-            QTest::newRow(cluster) << QString::fromLatin1(partitions).split(u' ') << QString::fromLatin1(lost);
+        const auto add = [](const char* cluster, const char* partitions) {
+            QTest::newRow(cluster) << QString::fromLatin1(partitions).split(u' ');
         };
         add("clusters/compacted-from-snapshot", "comp-0");
         add("clusters/elected-idle", "idle-0 lower-0 upper-0");
         add("clusters/foreign-page-same-offsets", "zs-0");
-        add("clusters/lossless-step-loses", "plain-0 rf2-2", "the records at offsets 300 to 319 of rf2-2.");
+        add("clusters/lossless-step-loses", "plain-0 rf2-2");
         add("clusters/marker-lost", "tx-1 tx-2");
         add("clusters/old-topic-dir-electable", "again-0");
         add("clusters/partition-from-old-backup", "orders-0");
@@ -176,12 +158,11 @@ private Q_SLOTS:
         add("drills/f2-metadata-two", "");
         add("drills/f3-metadata-salvaged", "");
         add("drills/j-segment-deleted", "orders-0");
-        add("drills/l-followers-stuck", "events-0", "the records at offsets 1020 to 1039 of events-0.");
+        add("drills/l-followers-stuck", "events-0");
     }
     void theStepsGiveWhatARepairOfAllFilesGives()
     {
         QFETCH(QStringList, partitions);
-        QFETCH(QString, lost);
         std::set<std::string> names;
         for (const QString& name : partitions) {
             names.insert(name.toStdString());
@@ -192,19 +173,12 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        std::set<std::string> losses;
-        for (const test::Json& step : report["steps"]) {
-            if (step["kind"] == "repair") {
-                QCOMPARE(test::mentions(step["command"], " --lossless"), step["loses"].is_null());
-                losses.insert(step["loses"].is_null() ? "" : step["loses"]);
-            }
-        }
-        QCOMPARE(losses.empty() ? "no repair" : *losses.rbegin(), lost.toStdString());
+        QVERIFY2(!HostBench::kindsOf(report["steps"]).contains(u"repair"), said.c_str());
 
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
         QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
-        QVERIFY(!HostBench::kindsOf(HostBench::merged()["steps"]).contains(u"repair"));
+        QVERIFY(!HostBench::kindsOf(HostBench::merged()["steps"]).contains(u"fetch"));
     }
 
     void foreignBatchesWithHigherOffsetsAreNotCopied()
@@ -217,7 +191,6 @@ private Q_SLOTS:
         std::copy_n(foreign.begin() + 8192, 4096, bytes.begin() + 8192);
         test::writeFile(log, bytes);
         const test::Json report = HostBench::merged();
-        QCOMPARE(HostBench::kindsOf(report["steps"]), u"stop fetch fetch repair check"_s);
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
     }
@@ -242,8 +215,7 @@ private Q_SLOTS:
         };
         const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
         const test::Json steps = HostBench::merged()["steps"];
-        QCOMPARE(HostBench::kindsOf(steps).remove(u"fetch "_s),
-                 u"stop repair start stop repair start stop repair check"_s);
+        QCOMPARE(HostBench::kindsOf(steps).remove(u"fetch "_s), u"stop hold start stop hold start stop hold check"_s);
         QVERIFY2(test::mentions(steps.dump(), "Stop the broker on host2."), steps.dump().c_str());
     }
 
@@ -261,25 +233,39 @@ private Q_SLOTS:
     {
         const std::vector results{altered(1, R"({"damage":{"holes":[100,120,500,0]}})"),
                                   altered(2, R"({"damage":{"holes":[100,140,900,0]}})")};
-        QCOMPARE(HostBench::kindsOf(merged(results).json()["steps"]), u"stop fetch repair check"_s);
-        QCOMPARE(HostBench::kindsOf(merged({results[0], results[1], ""}).json()["steps"]), u"hold"_s);
+        QVERIFY(!test::mentions(merged(results).out, "Accept no loss"));
+        QVERIFY(
+            test::mentions(merged({results[0], results[1], ""}).out, "Accept no loss before you have a result of c"));
     }
 
     void resultsOfTheLastVersionStillGiveSteps()
     {
         const std::string stored = test::fixture("stored/results-0.2.0");
         const test::Json own = merged({}, {"--json", stored + "/demo.jsonl"}).json()["causes"][0]["steps"];
-        QCOMPARE(HostBench::kindsOf(own), u"stop repair check"_s);
-        QVERIFY(test::mentions(own[1]["text"], "did not rehearse") && !test::mentions(own.dump(), "Nothing is lost"));
+        QCOMPARE(HostBench::kindsOf(own), u"stop hold check"_s);
+        QVERIFY(!test::mentions(own.dump(), "Nothing is lost"));
 
         const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});
-        QString report = QString::fromStdString(
-            merged({}, {"--json", stored + "/host1.jsonl", stored + "/host2.jsonl", stored + "/host3.jsonl"}).out);
-        QVERIFY(report.contains(u"will say whether this changes the outcome of a transaction"));
+        for (const std::string name : {"host1.jsonl", "host2.jsonl", "host3.jsonl"}) {
+            std::filesystem::copy(std::filesystem::path(stored) / name, name);
+        }
+        QString report =
+            QString::fromStdString(HostBench::run("report --json --from host1.jsonl host2.jsonl host3.jsonl").out);
         report.replace(u"/tmp/seglens-0.2"_s, u"hosts"_s);
         QCOMPARE(HostBench::followRepairs(test::Json::parse(report.toStdString())["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(HostBench::run("check --json files").json()["steps"]), std::string());
         QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
+    }
+
+    void theCheckOnAHostGetsWhatItsResultWasMadeWith()
+    {
+        const HostBench bench("drills/a-leader-flip", {"orders-0"});
+        test::writeFile("server.properties", test::ofText("node.id=1\nlog.index.interval.bytes=4096\n"));
+        test::writeFile(
+            "host1.jsonl",
+            test::ofText(HostBench::run("check --jsonl hosts/kafka-1 server.properties --release 4.1").out));
+        const std::string steps = HostBench::run("report --json --from host1.jsonl").json()["steps"].dump();
+        QVERIFY2(test::mentions(steps, "/server.properties --release 4.1"), steps.c_str());
     }
 
     void oldLeaderDivergesWhereTheNewEpochStarts()

@@ -9,7 +9,7 @@
 #include <random>
 
 #include "core/io/lock.h"
-#include "tests/cli/scratch_copy.h"
+#include "tests/cli/case_steps.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/paths.h"
 #include "tests/support/repair_bench.h"
@@ -114,26 +114,11 @@ struct DrillCopy {
 class TestReplicas : public QObject {
     Q_OBJECT
 
-    /// Runs the commands of the worst cause in the merged results.
     static void followHostSteps(const DrillCopy& copy)
     {
         const Json report = mergedResultsOf(copy);
-        for (const Json& step : report.at("causes").at(0).at("steps")) {
-            QString command = QString::fromStdString(step.at("command").is_string() ? step.at("command") : "");
-            command.replace(QStringLiteral(" from-"), QString::fromStdString(' ' + copy.beside("from-")));
-            if (command.startsWith(u"mkdir")) { // all hosts are this one
-                command.replace(QStringLiteral("scp"), QStringLiteral("cp"))
-                    .remove(QRegularExpression(QStringLiteral("host\\d:")));
-                QCOMPARE(std::system(qPrintable(command)), 0);
-            } else if (!command.isEmpty()) {
-                std::vector<std::string> args;
-                for (const QString& word : command.split(u' ').mid(1)) {
-                    args.push_back(word.toStdString());
-                }
-                const CliRun run = copy.change(args);
-                QVERIFY2(run.exitCode == 0, run.err.c_str());
-            }
-        }
+        const test::StepBench bench;
+        QCOMPARE(test::StepBench::followRepairs(report.at("steps")), std::string());
     }
 
     static Json mergedResultsOf(const DrillCopy& copy)
@@ -294,7 +279,7 @@ private Q_SLOTS:
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             fs::remove(copy.node(2) + "/orders-0/00000000000000000000" + suffix);
         }
-        QVERIFY(mentions(mergedResultsOf(copy).at("causes").dump(), "kafka-2/orders-0 --replica"));
+        QVERIFY(mentions(mergedResultsOf(copy).at("causes").dump(), "kafka-2/orders-0 from-host1-"));
     }
 
     void mergedStepsCoverEveryPartition()
@@ -304,7 +289,7 @@ private Q_SLOTS:
             flipByte(segmentsIn(copy.node(2) + dir).front(), 100);
         }
         const std::string steps = mergedResultsOf(copy).at("causes").at(0).at("steps").dump();
-        QVERIFY2(mentions(steps, "kafka-2/orders-0 --replica") && mentions(steps, "kafka-2/orders-1 --replica"),
+        QVERIFY2(mentions(steps, "check " + copy.node(2) + "/orders-0 " + copy.node(2) + "/orders-1 from-host1-"),
                  steps.c_str());
     }
 
@@ -536,9 +521,11 @@ private Q_SLOTS:
         const DrillCopy copy("b2-moved-aside-cold", {"orders-0"});
         removeSegment(segmentsIn(copy.node(3) + "/orders-0").front());
         mergedResultsOf(copy);
-        const CliRun run = runCli({"report", "--from", copy.beside("host2.jsonl"), copy.beside("host3.jsonl")});
-        QVERIFY2(mentions(run.out, "broker 1, so add that log dir") && !mentions(run.out, "--replica"),
-                 run.out.c_str());
+        const Json report =
+            runCli({"report", "--json", "--from", copy.beside("host2.jsonl"), copy.beside("host3.jsonl")}).json();
+        const test::StepBench bench;
+        QCOMPARE(test::StepBench::followRepairs(report.at("steps")), std::string());
+        QVERIFY(!fs::exists(copy.node(2) + "/orders-0"));
     }
 
     void hostsKeepWhatFollowsALossOnAllOfThem()

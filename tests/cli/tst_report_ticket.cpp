@@ -88,7 +88,7 @@ private Q_SLOTS:
         const QString text = QString::fromStdString(damaged.report("r.md"));
         const QString segments = text.section(QStringLiteral("File sizes in bytes"), 1);
         const auto rowOf = [&segments](int base) { return segments.indexOf(QStringLiteral("\n| %1 |").arg(base)); };
-        QVERIFY(rowOf(500) > 0 && rowOf(500) < rowOf(300) && rowOf(300) < rowOf(0));
+        QVERIFY(rowOf(0) > 0 && rowOf(0) < rowOf(300) && rowOf(300) < rowOf(500));
         QVERIFY(text.contains(u"| Truncate | 00000000000000000500.log |"));
         QCOMPARE(text.count(QStringLiteral("CRC mismatch in the batch at position 0")), 1);
         QCOMPARE(text.count(QStringLiteral("so all later segments are deleted")), 1);
@@ -108,10 +108,10 @@ private Q_SLOTS:
         const test::Json incident = test::runCli({"check", corrupt.logs, "--json"}).json().at("incidents").at(0);
         std::size_t at = 0;
         for (const std::string& part :
-             {incident.value("title", "?"), std::string("What happened"), std::string("<svg class=\"timeline"),
+             {incident.value("title", "?"), std::string("<svg class=\"timeline"), std::string("What happened"),
               std::string("What is at risk"), std::string("-0, 49 to 180"), std::string("What to do"),
-              std::string("seglens check logs"), std::string("What was checked"), std::string("What was not checked"),
-              std::string("<nav>"), std::string("batch-crc-mismatch")}) {
+              std::string("seglens check logs"), std::string("<nav>"), std::string("batch-crc-mismatch"),
+              std::string("What was checked"), std::string("What was not checked")}) {
             at = page.find(part, at);
             QVERIFY2(at != std::string::npos, part.c_str());
         }
@@ -136,9 +136,11 @@ private Q_SLOTS:
         test::runCli({"report", drill, "--depth", "walk", "--length", "short", "-o", root + "files.html"});
         for (const char* const name : {"files.html", "results.html"}) {
             const std::string page = test::asText(test::readFile(root + name));
+            const bool merged = name == std::string_view("results.html"); // they leave the repair to a check
             std::size_t at = 0;
-            for (const char* const part : {">300 missing<", ">100 missing<", ">200 at risk<", ">300 at risk<",
-                                           "orders-0, 8500 to 8799", "The repair fixes this", "seglens repair "}) {
+            for (const char* const part :
+                 {">300 missing<", ">100 missing<", ">200 at risk<", ">300 at risk<", "orders-0, 8500 to 8799",
+                  merged ? "scp -pr" : "The repair fixes this", merged ? "seglens check " : "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
@@ -264,6 +266,59 @@ private Q_SLOTS:
         const test::Json after = demo.json("short");
         QVERIFY(after["incidents"].dump().find("batch-crc-mismatch") == std::string::npos);
         QCOMPARE(after["beforeRepair"].dump(), before["verdict"]["sentence"].dump());
+    }
+
+    /// The segment of offsets 7812 to 9377 is gone, and zeros cover 11710 to 11810. The replica has the timestamps.
+    void pageOneLeadsWithTheLoss()
+    {
+        const TicketCase copy(test::fixture("account/pictured") + "/data");
+        const std::vector<std::string> rows = {"| 1,566 | 7812 to 9377 | 2026-12-28 between 12:13 and 13:35 UTC |",
+                                               "| 101 | 11710 to 11810 | 2026-12-28 between 15:25 and 15:31 UTC |"};
+        const auto verifySays = [&](const std::string& page, std::vector<std::string> parts) {
+            parts.insert(parts.begin() + 1, rows.begin(), rows.end());
+            std::size_t at = 0;
+            for (const std::string& part : parts) {
+                at = page.find(part, at);
+                QVERIFY2(at != std::string::npos, (part + page).c_str());
+            }
+        };
+        verifySays(copy.report("r.md"),
+                   {"1,667 records cannot be restored", "batchLength: is 5169, and should be 1073"});
+        QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
+        verifySays(copy.report("r.md", {"--length", "short"}),
+                   {"**Partition orders-0 is repaired. 1,667 records are lost for good.**", "The other 9,934 records",
+                    "Missing segment.", "A correction recovered 17 records.", "Start broker 1."});
+        const std::string html = copy.report("r.html");
+        QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 recovered<"));
+
+        // Once retention has passed the gaps, only the journal knows of them.
+        for (const auto& entry : std::filesystem::directory_iterator(copy.logs + "/orders-0")) {
+            if (entry.path().filename() < "00000000000000012497") {
+                std::filesystem::remove(entry.path());
+            }
+        }
+        test::writeFile(copy.logs + "/orders-0/leader-epoch-checkpoint", test::ofText("0\n1\n0 12497\n"));
+        verifySays(copy.report("r.md", {"--length", "short"}), {"1,667 records are lost for good."});
+    }
+
+    void aRestoreIsNoLoss()
+    {
+        const std::string pictured = test::fixture("account/pictured");
+        const TicketCase copy(pictured + "/data");
+        QCOMPARE(copy.execute("seglens repair " + copy.logs + " --replica " + pictured + "/replica/orders-0").exitCode,
+                 0);
+        const std::string page = copy.report("r.md", {"--length", "short"});
+        QVERIFY2(test::mentions(page, "The repair gave up no record.") &&
+                     test::mentions(page, "A copy from another replica restored 1,6") && !test::mentions(page, "lost"),
+                 page.c_str());
+    }
+
+    void anIndexEntryHasItsRightValue()
+    {
+        const std::string page = TicketCase().report("r.md");
+        QVERIFY2(test::mentions(page, "position: is 31228, and should be 14844") &&
+                     test::mentions(page, "A fetch of offsets ") && !test::mentions(page, "the coordinator aborts"),
+                 page.c_str());
     }
 
     void theCommandsWork_data()

@@ -1,9 +1,11 @@
 #!/usr/bin/python3
-"""playbook.py SEGLENS: runs check-cluster.yml against three sshd on loopback and kills one during its check."""
+"""playbook.py SEGLENS: runs check-cluster.yml against three sshd on loopback and kills one during its check. Then it
+follows the steps of merged results, which fetch a replica through one of the others."""
 
 import contextlib
 import json
 import os
+import shlex
 import shutil
 import signal
 import socket
@@ -123,6 +125,41 @@ def start_playbook(work, hosts, cleanup):
     return ansible
 
 
+def follow_merged_steps(work, hosts):
+    """Corrupts a batch on broker1. The commands run as printed, with the real scp."""
+    names = ("broker1", "broker3")
+    (work / "ssh_config").write_text("".join(f"Host {name}\nPort {hosts[name]['ansible_port']}\n" for name in names))
+    programs = work / "bin"
+    programs.mkdir()
+    (programs / "seglens").symlink_to(SEGLENS)
+    (programs / "scp").write_text(
+        f"#!/bin/sh\nexec /usr/bin/scp -F {work}/ssh_config -i {work}/key -o HostName=127.0.0.1 -o User=kafka "
+        f'-o IdentitiesOnly=yes -o HostKeyAlias=test -o UserKnownHostsFile={work}/known_hosts "$@"\n'
+    )
+    (programs / "scp").chmod(0o755)
+    environment = {"PATH": f"{programs}:/usr/bin:/bin", "XDG_STATE_HOME": work / "state"}
+
+    def run(command):
+        done = subprocess.run(command, shell=True, cwd=work, env=environment, stdout=subprocess.PIPE)
+        assert done.returncode == 0 or (done.returncode == 1 and command.startswith("seglens ")), command
+        return done.stdout
+
+    def follow(command):
+        for step in json.loads(run(command + " --json"))["steps"]:
+            if step["kind"] in ("fetch", "repair"):
+                run(step["command"] + (" --yes" if step["kind"] == "repair" else ""))
+            elif step["kind"] == "hold" and step["command"]:
+                follow(step["command"])
+
+    log = Path(hosts["broker1"]["seglens_log_dirs"], "orders-0/00000000000000000000.log")
+    intact = log.read_bytes()
+    log.write_bytes(intact[:100] + b"corrupt!" + intact[108:])
+    for name in names:
+        (work / f"{name}.jsonl").write_bytes(run(f"seglens check --jsonl {shlex.quote(hosts[name]['seglens_log_dirs'])}"))
+    follow("seglens report --from broker1.jsonl broker3.jsonl")
+    assert log.read_bytes() == intact
+
+
 def main(work, cleanup):
     servers, hosts = start_hosts(work, cleanup)
     hosts["misconfigured"] = hosts["broker1"] | {"seglens_options": ["--depth", "bottomless"]}
@@ -157,6 +194,7 @@ def main(work, cleanup):
     hosts_of = {cause["id"]: [host["host"] for host in cause["hosts"]] for cause in report["causes"]}
     assert hosts_of["replica-diverged"] == ["broker3"]
     assert "The playbook found this line" in (results / "broker1.jsonl").read_text()
+    follow_merged_steps(work, hosts)
 
 
 with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:

@@ -20,6 +20,11 @@ bool isOnlyCandidate(const ClusterPartition& state, std::int32_t node)
 
 } // namespace
 
+bool hasDynamicQuorum(const ClusterState& cluster)
+{
+    return std::ranges::any_of(cluster.quorum.voters, [](const auto& each) { return !each.second.empty(); });
+}
+
 Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* cluster)
 {
     if (cluster == nullptr || !finding.evidence.find("clusterId")) {
@@ -35,7 +40,7 @@ Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* c
     }
     FindingDraft draft(std::move(finding));
     draft.phrase("broker", nodesPhrase({node}));
-    if (std::ranges::any_of(cluster->quorum.voters, [](const auto& each) { return !each.second.empty(); })) {
+    if (hasDynamicQuorum(*cluster)) {
         draft.variant("dynamic-quorum");
     }
     if (!erased.empty()) {
