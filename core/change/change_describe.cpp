@@ -35,6 +35,7 @@ public:
         journal.startedMs = nowMs;
         journal.group = plan_.group;
         journal.gaps = gapsOf(plan_);
+        journal.formerLogs = plan_.formerLogs;
         for (const PlanStep& step : plan_.steps) {
             Result<JournalStep> described = describe(step);
             if (!described) {

@@ -28,7 +28,9 @@
 //     group               optional: the changes of one backup folder that have the same are one change
 //     groupSize           optional: how many those are. Before 0.3.0 each got its journal only when its turn came
 //     gaps                optional: array of {"dir", "from", "to"}, the offsets that the change gave up; "to" is
-//     exclusive
+//                         exclusive
+//     formerLogs          optional: array of {"dir", "byRetention", "ranges"}, see former_log.h. It is only for
+//                         reports, so a journal stays usable if this member is not understood
 //
 // Version 3 is written only if a step of kind write has "pos": it overwrites the bytes from there on in place, and its
 // before, after and backup describe only those.
@@ -95,6 +97,7 @@ struct Journal {
     std::string group = {};
     std::int64_t groupSize = 0; // 0: unknown
     std::vector<LostRange> gaps = {};
+    std::vector<FormerLog> formerLogs = {};
     friend bool operator==(const Journal&, const Journal&) = default;
 };
 

@@ -104,6 +104,28 @@ json stepJson(const JournalStep& step)
     return object;
 }
 
+json formerLogJson(const FormerLog& log)
+{
+    json ranges = json::array();
+    for (const FormerRange& range : log.ranges) {
+        json object = {{"from", range.from.value}, {"to", range.to.value}, {"state", range.state}};
+        const auto add = [&object](bool known, const char* name, const json& value) {
+            if (known) {
+                object[name] = value;
+            }
+        };
+        add(!range.unless.empty(), "unless", range.unless);
+        add(range.holes > 0, "holes", range.holes);
+        add(!range.holeState.empty(), "holeState", range.holeState);
+        add(range.writtenAfter.has_value(), "writtenAfter", valueOf(range.writtenAfter).value_or(0));
+        add(range.writtenBefore.has_value(), "writtenBefore", valueOf(range.writtenBefore).value_or(0));
+        add(!range.finding.empty(), "finding", range.finding);
+        add(!range.remedy.empty(), "remedy", range.remedy);
+        ranges.push_back(std::move(object));
+    }
+    return {{"dir", nameJson(log.dir)}, {"byRetention", log.byRetention}, {"ranges", std::move(ranges)}};
+}
+
 /// The compact text of the elements of an array. As a tree, the steps of a large change take ten times the memory.
 class ArrayText {
 public:
@@ -306,6 +328,7 @@ public:
                                         .dir = text(member(gap, "dir"))});
             }
         }
+        journal.formerLogs = Reader().formerLogs(change);
         if (change.contains("otherLogs")) {
             journal.otherLogs.emplace();
             for (const json& dir : array(change, "otherLogs")) {
@@ -373,6 +396,26 @@ private:
         const json& value = member(object, name);
         failed_ = failed_ || !value.is_array();
         return failed_ ? kNone : value;
+    }
+
+    /// None if any of them is malformed.
+    std::vector<FormerLog> formerLogs(const json& change)
+    {
+        std::vector<FormerLog> logs;
+        for (const json& log : array(change, "formerLogs")) {
+            logs.push_back({text(member(log, "dir")), member(log, "byRetention") == true});
+            for (const json& range : array(log, "ranges")) {
+                const auto name = [&](const char* key) { return range.contains(key) ? text(range[key]) : ""; };
+                const auto timeAt = [&](const char* key) {
+                    return range.contains(key) ? std::optional(TimestampMs{number(range, key)}) : std::nullopt;
+                };
+                logs.back().ranges.push_back({Offset{number(range, "from")}, Offset{number(range, "to")}, name("state"),
+                                              name("unless"), range.contains("holes") ? number(range, "holes") : 0,
+                                              name("holeState"), timeAt("writtenAfter"), timeAt("writtenBefore"),
+                                              name("finding"), name("remedy")});
+            }
+        }
+        return failed_ ? std::vector<FormerLog>() : logs;
     }
 
     // Version 1: whole files of one partition dir.
@@ -463,6 +506,9 @@ std::string journalText(const Journal& journal)
     }
     for (const LostRange& gap : journal.gaps) {
         change["gaps"].push_back({{"dir", nameJson(gap.dir)}, {"from", gap.from.value}, {"to", gap.to.value}});
+    }
+    for (const FormerLog& log : journal.formerLogs) {
+        change["formerLogs"].push_back(formerLogJson(log));
     }
     if (journal.otherLogs) {
         change["otherLogs"] = json::array();

@@ -12,6 +12,7 @@
 #include "core/base/id.h"
 #include "core/base/run_context.h"
 #include "core/base/text.h"
+#include "core/change/former_log.h"
 #include "core/io/atomic_file.h"
 #include "core/io/path.h"
 #include "core/segment/partition.h"
@@ -124,6 +125,7 @@ struct RepairPlan {
 
     /// Offsets that were corrupt before and are absent afterwards. The plan loses nothing by that, but leaves a gap.
     std::vector<LostRange> givenUp = {};
+    std::vector<FormerLog> formerLogs = {}; // for the journal
 
     std::uint64_t backupBytes() const;
     std::uint64_t newBytes() const; // written beside the files until they take their places

@@ -16,6 +16,7 @@ Result<PlanOutcome> outcomeOf(const Case& before, Case after, std::span<const Re
         return *result.error;
     }
     PlanOutcome outcome{std::move(result.verdict)};
+    outcome.accounts = std::move(result.accounts);
     for (const Finding& finding : result.findings) {
         if (isProblem(finding)) {
             ++outcome.problems[finding.partition()];

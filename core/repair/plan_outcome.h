@@ -15,6 +15,7 @@ struct PlanOutcome {
     std::map<std::string, std::int64_t> problems = {}; // by partition dir; "" for the root files
     std::optional<Offset> offset = {};                 // of the worst problem
     std::vector<Finding> remaining = {};               // the problems, worst first
+    std::vector<ReplicaAccount> accounts = {};
 
     Rating rating() const { return std::min(verdict.problem.rating, verdict.startup.rating); }
 };

@@ -15,6 +15,7 @@
 
 namespace core {
 
+struct Assessment;
 struct SurveyedPartition;
 
 struct RepairTarget {
@@ -36,6 +37,8 @@ struct RepairEvents {
     std::function<void(const PartitionDir&)> partitionRead = {};
     /// The plan for a case restores this replica from the others.
     std::function<void(const SurveyedPartition&, std::size_t replica)> restored = {};
+    /// The check before the repair, unless the caller has supplied one.
+    std::function<void(const Assessment&)> assessed = {};
 };
 
 struct RequestedPlan {

@@ -4,6 +4,8 @@
 #include <strings.h>
 #include <utility>
 
+#include "app/cli/commands/cli_plan_text.h"
+#include "core/advice/plan_stages.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
@@ -98,6 +100,40 @@ bool PlanRun::begin()
 
 void PlanRun::add(core::RepairPlan plan, const std::string& dir)
 {
+    if (document_.isText()) {
+        printLosses(session_, core::summarize({&plan, 1}));
+    }
+    show(std::move(plan), dir, {});
+}
+
+void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, core::PlanNotes notes)
+{
+    const bool repairs = !plans.empty() && plans.front().verb == "repair";
+    const bool journaled = outputDir_.empty() && !session_.arguments().dryRun && core::changesRecords(plans);
+    core::Result<core::PlanSummary> checked = core::Error{};
+    if (journaled || (repairs && document_.isText())) {
+        checked = core::checkAndSummarize(plans, subject, std::move(notes), session_.context().withoutProgress());
+    }
+    // The planner has rehearsed the plans, so they stand even if the files could not be read once more.
+    const core::PlanSummary summary = checked ? std::move(checked).value() : core::summarize(plans);
+    std::size_t files = 0;
+    for (core::RepairPlan& plan : plans) {
+        plan.formerLogs = summary.formerLogsOf(plan);
+        files += plan.steps.size();
+    }
+    repairs ? printStages(session_, summary) : printLosses(session_, summary);
+    if (repairs && !summary.replicas.empty() && files > 0 && outputDir_.empty()) {
+        session_.print(CORE_TEXT("core", "%1 %2"), {core::arg::text(core::fileChangesSentence(files)),
+                                                    core::arg::text(core::backupSentence(files))});
+    }
+    const bool brief = repairs && !session_.arguments().verbose;
+    for (core::RepairPlan& plan : plans) {
+        show(std::move(plan), {}, brief ? summary.explainedFiles : std::set<std::string>());
+    }
+}
+
+void PlanRun::show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained)
+{
     const std::vector<core::PreflightLine> checks = outputDir_.empty() && !plan.steps.empty()
                                                         ? core::preflight(plan, backupRoot_)
                                                         : std::vector<core::PreflightLine>();
@@ -111,8 +147,9 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
     });
     if (document_.isText()) {
         document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
-        const std::optional<core::RepairPlan> copy = forCopy(plan);
-        core::writePlanLines(copy ? *copy : plan, session_.arguments().verbose,
+        core::RepairPlan shown = forCopy(plan).value_or(plan);
+        std::erase_if(shown.omissions, [&](const core::PlanOmission& each) { return explained.contains(each.file); });
+        core::writePlanLines(shown, session_.arguments().verbose,
                              [this](const core::Text& line) { document_.line(session_.say(line)); });
         for (const core::PreflightLine& line : checks) {
             if (line.ok && !line.unverified && !session_.arguments().verbose) {

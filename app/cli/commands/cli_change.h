@@ -2,6 +2,7 @@
 // What every command that changes files does the same way: the plan is shown, then asked for, then carried out, in
 // place or in a copy (--output).
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,11 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/change/plan.h"
+
+namespace core {
+class Case;
+struct PlanNotes;
+} // namespace core
 
 namespace app {
 
@@ -50,10 +56,14 @@ public:
     bool begin();
     /// Shows a plan. `dir`: the partition dir's name, escaped, where the path is a log dir and the plan is of one.
     void add(core::RepairPlan plan, const std::string& dir = {});
+    /// Shows the plans of one request, after what they do to the records of `subject`.
+    void add(std::vector<core::RepairPlan> plans, const core::Case& subject, core::PlanNotes notes);
     /// Asks, and carries out. Without steps only a copy is written, and that only if nothing has failed.
     void end();
 
 private:
+    /// Without the omissions of `explained` files.
+    void show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained);
     /// Nothing if the plan itself is carried out.
     std::optional<core::RepairPlan> forCopy(const core::RepairPlan& plan) const;
     std::size_t steps() const;

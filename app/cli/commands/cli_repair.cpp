@@ -5,6 +5,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/advice/plan_summary.h"
 #include "core/base/escape.h"
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
@@ -83,7 +84,9 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
         target.dirs = {opened.partitionDir};
     }
     std::optional<std::string> reported; // planRepair returns the last failure again if nothing else succeeded
-    const core::RepairEvents events = eventsFor(session, reported);
+    core::RepairEvents events = eventsFor(session, reported);
+    core::PlanNotes notes;
+    notes.listenTo(events, request, session.context());
     core::Result<core::RequestedPlan> planned = core::planRepair(subject, target, request, session.context(), events);
     if (!planned) {
         if (planned.error().detail != reported) {
@@ -95,7 +98,7 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     if (!request.ids.empty() && plan.steps.empty() && !plan.omissions.empty() && !session.failed()) {
         session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
     }
-    plans.add(std::move(plan));
+    plans.add({std::move(plan)}, subject, std::move(notes));
 }
 
 bool mayDowngrade(Session& session, const core::StartOptions& start)
@@ -201,14 +204,15 @@ void repairCase(Session& session)
         return;
     }
     std::optional<std::string> reported;
+    core::RepairEvents events = eventsFor(session, reported);
+    core::PlanNotes notes;
+    notes.listenTo(events, request, session.context());
     core::Result<std::vector<core::RepairPlan>> planned =
-        core::planCaseRepair(*subject, request, session.context(), eventsFor(session, reported));
+        core::planCaseRepair(*subject, request, session.context(), events);
     if (!planned) {
         session.fail(planned.error());
     } else if (plans.begin()) {
-        for (core::RepairPlan& plan : planned.value()) {
-            plans.add(std::move(plan));
-        }
+        plans.add(std::move(planned).value(), *subject, std::move(notes));
         plans.end();
     }
 }

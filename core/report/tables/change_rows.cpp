@@ -4,7 +4,6 @@
 #include <map>
 
 #include "core/base/escape.h"
-#include "core/insight/record_range.h"
 
 namespace core {
 
@@ -80,44 +79,29 @@ std::string nameIn(const RepairPlan& plan, const PlanStep& step)
     return escapeName(inside ? step.file : step.path());
 }
 
-constexpr std::ptrdiff_t kMostTimedLosses = 20; // each reads two batches
-
-/// From the intact records on both sides. Empty without both, and if their timestamps are out of order.
-Text writtenBetween(const RepairPlan& plan, const LostRange& lost)
-{
-    if (lost.from >= lost.to || lost.records > 0 || lost.from <= Offset{0}) {
-        return {};
-    }
-    const auto partition =
-        glancePartition(diskDirectory(plan.rootPath, false), lost.dir, std::make_shared<const RootState>());
-    if (!partition || lost.dir.empty()) {
-        return {};
-    }
-    std::optional<TimestampMs> before;
-    readRecordRange(partition.value(), {.from = lost.from + -1}, {}, [&](const BatchHeader&, const Record& record) {
-        before = record.offset < lost.from ? std::optional(record.timestamp) : before;
-        return record.offset < lost.from + -1;
-    });
-    const std::optional<TimestampMs> after = timestampAt(partition.value(), lost.to, {});
-    return before > TimestampMs{0} && before <= after ? sentence(CORE_TEXT("core", "written between %1 and %2"),
-                                                                 {arg::time(before->value), arg::time(after->value)})
-                                                      : Text();
-}
-
 void writeFileChanges(const RepairPlan& plan, bool verbose, const std::function<void(const Text&)>& line)
 {
     constexpr std::int64_t kMostOfOneKind = 5;
-    // Logs say which offsets they concern, so they are always listed, and first.
+    constexpr std::int64_t kMostLogs = 20;
+    // Logs say which offsets they concern, so they are listed one by one, and first.
     const auto isLog = [](const PlanStep& step) { return step.file.empty() || step.file.ends_with(".log"); };
     std::map<std::string, std::int64_t> alike;
     for (const PlanStep& step : plan.steps) {
         alike[english(step.what)] += verbose || isLog(step) ? 0 : 1;
     }
+    const std::int64_t allLogs = std::ranges::count_if(plan.steps, isLog);
+    std::int64_t listedLogs = 0;
     for (const bool logs : {true, false}) {
         for (const PlanStep& step : plan.steps) {
             std::int64_t& count = alike[english(step.what)];
             if (isLog(step) != logs || (!logs && count < 0)) {
                 continue;
+            }
+            if (logs && !verbose && ++listedLogs > kMostLogs) {
+                line(sentence("  %1",
+                              {arg::text(sentence(CORE_TEXT("core", "and %1 more segments, which --verbose lists"),
+                                                  {arg::count(allLogs - kMostLogs)}))}));
+                break;
             }
             const bool summed = !logs && count > kMostOfOneKind;
             const Text name = summed ? sentence(CORE_TEXT("core", "%1 and %2 more"),
@@ -205,37 +189,6 @@ void writePlanLines(const RepairPlan& plan, bool verbose, const std::function<vo
     const auto indented = [&](const char* indent, const char* english, TextArgs args) {
         line(sentence(indent, {arg::text(sentence(english, std::move(args)))}));
     };
-    for (const LostRange& lost : plan.lost) {
-        const TextArg from = arg::offset(lost.from.value);
-        const TextArg bytes = arg::count(static_cast<std::int64_t>(lost.bytes));
-        const TextArg last = arg::offset(lost.to.value - 1);
-        Text text =
-            lost.records > 0 && lost.bytes > 0
-                ? Text{{CORE_TEXT_N("core", "lost: %n records in batches that repeat offsets before %1 (%2 bytes)"),
-                        "lost: %n record in a batch that repeats offsets before %1 (%2 bytes)"},
-                       {from, bytes},
-                       static_cast<std::int64_t>(lost.records)}
-            : lost.records > 0
-                ? Text{{CORE_TEXT_N("core", "lost: %n records that only this replica has, from offset %1 on"),
-                        "lost: %n record that only this replica has, at offset %1"},
-                       {from},
-                       static_cast<std::int64_t>(lost.records)}
-            : lost.to > lost.from
-                ? sentence(CORE_TEXT("core", "lost: offsets %1 to %2 (%3 bytes)"), {from, last, bytes})
-                : sentence(CORE_TEXT("core", "lost: %2 bytes from offset %1 on, which hold no complete batch"),
-                           {from, bytes});
-        if (!lost.dir.empty() && joinPath(plan.rootPath, lost.dir) != plan.partitionPath) {
-            text = sentence(CORE_TEXT("core", "%1 (in %2)"), {arg::text(text), arg::path(lost.dir)});
-        }
-        line(sentence("  %1", {arg::text(text)}));
-        if (const Text times = &lost - plan.lost.data() < kMostTimedLosses ? writtenBetween(plan, lost) : Text();
-            !times.empty()) {
-            line(sentence("    %1", {arg::text(times)}));
-        }
-    }
-    for (const ChangedTransaction& transaction : plan.transactions) {
-        indented("  %1", CORE_TEXT("core", "transaction: %1"), {arg::text(transaction.consequence)});
-    }
     writeFileChanges(plan, verbose, line);
     for (const PlanOmission& omission : plan.omissions) {
         if (omission.file.empty() && !omission.segment) {

@@ -17,7 +17,7 @@ void writePreflight(JsonWriter& json, const std::vector<PreflightLine>& lines);
 /// Members of an object: verb, state, journal, path, time, files, bytes of the backup.
 void writeChange(JsonWriter& json, const ChangeRecord& change);
 
-/// What is lost comes first. Unless `verbose`, many changes of one kind are summed up.
+/// The file changes and what is left out. Unless `verbose`, many changes of one kind are summed up.
 void writePlanLines(const RepairPlan& plan, bool verbose, const std::function<void(const Text&)>& line);
 Text changeLine(const ChangeRecord& change);
 

@@ -1,0 +1,93 @@
+// How `repair` prints its plan, for a partition with a flipped length, a deleted segment and a page of zeros.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "core/advice/damaged_records.h"
+#include "core/change/journal.h"
+#include "tests/cli/cli_run.h"
+#include "tests/cli/scratch_copy.h"
+#include "tests/support/bytes.h"
+#include "tests/support/fixtures.h"
+
+namespace {
+
+void verifyInOrder(const std::string& out, const std::vector<std::string>& parts)
+{
+    std::size_t at = 0;
+    for (const std::string& part : parts) {
+        at = out.find(part, at);
+        QVERIFY2(at != std::string::npos, (part + " in\n" + out).c_str());
+    }
+}
+
+std::string planOfPictured(std::vector<std::string> options)
+{
+    options.insert(options.begin(), {"repair", test::fixture("account/pictured") + "/pictured/data", "--dry-run"});
+    return test::runCli(options).out;
+}
+
+} // namespace
+
+class TestPlanText : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theStagesComeBeforeTheFiles()
+    {
+        const std::string out = planOfPictured({});
+        verifyInOrder(out, {"9,917 readable, 118 corrupt, 1,566 missing", "9,934 readable, 101 corrupt, 1,566 missing",
+                            "1. Correct", "Recovers 17 records", "batchLength is 5169 and becomes 1073", "2. Copy",
+                            "May recover the other 1,667", "3. Give up the rest: 1,667 records. Not in this plan.",
+                            "1,566 missing: offsets 7812 to 9377, written 2026-12-28 between 12:13 and 13:35 UTC",
+                            "consumers still stop at offset 11710", "1 file changes.", "00000000000000004684.log"});
+        QVERIFY(!test::mentions(out, "ok: ") && test::mentions(planOfPictured({"--verbose"}), "ok: "));
+    }
+
+    void aLossHasItsTimeSpan()
+    {
+        verifyInOrder(planOfPictured({"--accept-loss"}),
+                      {"1,667 given up", "Recovers 17 records",
+                       "lost: offsets 11710 to 11810 (101 corrupt), written 2026-12-28 between 15:25 and 15:31 UTC"});
+    }
+
+    void aCopyLeavesNothingToGiveUp()
+    {
+        verifyInOrder(planOfPictured({"--replica", test::fixture("account/pictured") + "/pictured/replica/orders-0"}),
+                      {"11,601 readable\n", "2. Copy from another replica. Recovers 1,6",
+                       "Offsets 7812 to 9377: ", "3. Give up the rest. Not needed."});
+    }
+
+    void timeSpansAreRoundedOutward()
+    {
+        const auto phrase = [](std::int64_t from, std::int64_t to) {
+            return core::english(core::timeSpanPhrase(
+                {.writtenAfter = core::TimestampMs{from}, .writtenBefore = core::TimestampMs{to}}));
+        };
+        constexpr std::int64_t kDayMs = 86'400'000;
+        QCOMPARE(phrase(119'999, 120'000), "1970-01-01 between 00:01 and 00:02 UTC");
+        QCOMPARE(phrase(120'000, kDayMs - 1), "between 1970-01-01 00:02 and 1970-01-02 00:00 UTC");
+        QCOMPARE(phrase(120'000, INT64_MAX), "after 1970-01-01 00:02 UTC");
+    }
+
+    void theJournalKeepsTheAccount()
+    {
+        const QTemporaryDir folder;
+        const std::string root = folder.path().toStdString();
+        test::copyTree(test::fixture("account/pictured") + "/pictured/data", root + "/data");
+        const test::CliRun run =
+            test::runCli({"repair", root + "/data", "--accept-loss", "--yes", "--json", "--backup", root + "/backup"});
+        const core::Journal journal = core::loadJournal(run.json()["changes"][0]["journal"]).value();
+        std::string damage;
+        for (const core::FormerRange& range : journal.formerLogs.at(0).ranges) {
+            if (!range.finding.empty() && range.writtenAfter && range.writtenAfter <= range.writtenBefore) {
+                damage += std::to_string(range.from.value) + " " + range.state + " " + range.remedy + ";";
+            }
+        }
+        QCOMPARE(damage, "5366 corrupt corrected;7812 missing ;11710 corrupt ;");
+        QVERIFY(core::parseJournal(test::ofText(core::journalText(journal))) == journal);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPlanText)
+#include "tst_plan_text.moc"
