@@ -139,7 +139,8 @@ private Q_SLOTS:
             const bool merged = name == std::string_view("results.html"); // they leave the repair to a check
             std::size_t at = 0;
             for (const char* const part :
-                 {">300 missing<", ">100 missing<", ">200 at risk<", ">300 at risk<", "orders-0, 8500 to 8799",
+                 {merged ? ">300 missing<" : ">300 corrupt<", merged ? ">100 missing<" : ">100 corrupt<",
+                  ">200 at risk<", ">300 at risk<", "orders-0, 8500 to 8799",
                   merged ? "scp -pr" : "The repair fixes this", merged ? "seglens check " : "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
@@ -271,7 +272,7 @@ private Q_SLOTS:
     /// The segment of offsets 7812 to 9377 is gone, and zeros cover 11710 to 11810. The replica has the timestamps.
     void pageOneLeadsWithTheLoss()
     {
-        const TicketCase copy(test::fixture("account/pictured") + "/data");
+        const TicketCase copy(test::fixture("account/pictured") + "/pictured/data");
         const std::vector<std::string> rows = {"| 1,566 | 7812 to 9377 | 2026-12-28 between 12:13 and 13:35 UTC |",
                                                "| 101 | 11710 to 11810 | 2026-12-28 between 15:25 and 15:31 UTC |"};
         const auto verifySays = [&](const std::string& page, std::vector<std::string> parts) {
@@ -303,7 +304,7 @@ private Q_SLOTS:
 
     void aRestoreIsNoLoss()
     {
-        const std::string pictured = test::fixture("account/pictured");
+        const std::string pictured = test::fixture("account/pictured") + "/pictured";
         const TicketCase copy(pictured + "/data");
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --replica " + pictured + "/replica/orders-0").exitCode,
                  0);

@@ -269,6 +269,8 @@ private:
                 headings_.push_back(across(badged(block, {14, true}), 9));
             }
             return place(across({{core::sentencesOf(block)}}, 2));
+        case Kind::Event:
+            return addEvent(block);
         case Kind::Risk:
             return addRisk(block, followsItsKind);
         case Kind::Step:
@@ -339,17 +341,60 @@ private:
     void addVerdict(const ReportBlock& block)
     {
         const core::SeverityColours colours = coloursOfStyle(block.style);
-        const TextBox headline(26, width_ - 48, {{block.text, {block.text.size() > 140 ? 20.5 : 23, true}}});
-        const TextBox below(26, width_ - 48, {{core::sentencesOf(block), {14.5}}});
-        const qreal rest = block.rows.empty() ? 0 : below.height() + 6;
-        const auto backdrop = [=](QPainter& painter, const QRectF& area) {
+        const qreal size = block.text.size() > 140 ? 20.5 : 23;
+        const std::vector<Run> headline = {
+            {block.text, {size, true}},
+            {block.loss.empty() ? "" : "\n" + block.loss, {size, true, colours.foreground.light}}};
+        const Row top{{{26, width_ - 48, headline}}};
+        std::vector<std::pair<TextBox, qreal>> boxes; // with their tops
+        qreal height = top.height() + 6;
+        const qreal rule = height + kHeaderType.lineHeight() + 7;
+        for (const Cells& cells : block.records) {
+            const bool header = &cells == &block.records.front();
+            const qreal narrow = cells.size() > 3 ? 165 : 200;
+            qreal rowHeight = 0;
+            for (std::size_t i = 0; i < cells.size(); ++i) {
+                const qreal left = i == 0 ? 26 : 160 + static_cast<qreal>(i - 1) * narrow;
+                const qreal width = i == 0 ? 104 : i + 1 < cells.size() ? narrow - 12 : width_ - left - 12;
+                const Type type = header ? kHeaderType : Type{cells.size() > 3 ? 13 : 14.5, i == 0};
+                boxes.emplace_back(TextBox(left, width, {{cells[i], type}}, i == 0 ? Qt::AlignRight : Qt::AlignLeft),
+                                   height + 4);
+                rowHeight = std::max(rowHeight, boxes.back().first.height());
+            }
+            height += rowHeight + (header ? 8 : &cells == &block.records.back() ? 16 : 3);
+        }
+        if (!block.rows.empty()) {
+            boxes.emplace_back(TextBox(26, width_ - 48, {{core::sentencesOf(block), {14.5}}}), height);
+            height += boxes.back().first.height() + 6;
+        }
+        const auto backdrop = [=, ruled = !block.records.empty()](QPainter& painter, const QRectF& area) {
             painter.fillRect(area, QColor(colours.background.light));
             painter.fillRect(QRectF(0, area.top(), 5, area.height()), QColor(colours.foreground.light));
-            for (int line = 0; line < below.layout->lineCount(); ++line) {
-                below.drawLine(painter, line, area.top() + 19 + headline.height() + line * below.type.lineHeight());
+            if (ruled) {
+                painter.fillRect(QRectF(26, area.top() + 13 + rule, area.width() - 48, 0.6), QColor(kPageQuiet));
             }
+            drawBoxes(painter, boxes, area.top() + 13);
         };
-        place({{headline}, 17, 13, backdrop, std::min(headline.height() + rest, height_ / 2)});
+        place({top.boxes, 17, 13, backdrop, std::min(height - 6, height_ / 2)});
+    }
+
+    static void drawBoxes(QPainter& painter, const std::vector<std::pair<TextBox, qreal>>& boxes, qreal origin)
+    {
+        for (const auto& [box, top] : boxes) {
+            for (int line = 0; line < box.layout->lineCount(); ++line) {
+                box.drawLine(painter, line, origin + top + line * box.type.lineHeight());
+            }
+        }
+    }
+
+    void addEvent(const ReportBlock& block)
+    {
+        const Cells& cells = block.rows.front();
+        Row row = across({{cells.at(0), {14, true}}, {" " + cells.at(1)}}, 9, 34);
+        row.backdrop = [svg = block.text](QPainter& painter, const QRectF& area) {
+            drawSvg(painter, svg, {0, area.top() + 2, 22, 17});
+        };
+        place(row);
     }
 
     void addRisk(const ReportBlock& block, bool followsItsKind)
@@ -431,13 +476,7 @@ private:
             }
             height = std::max(height, top);
         }
-        const auto backdrop = [boxes](QPainter& painter, const QRectF& area) {
-            for (const auto& [box, top] : boxes) {
-                for (int line = 0; line < box.layout->lineCount(); ++line) {
-                    box.drawLine(painter, line, area.top() + top + line * box.type.lineHeight());
-                }
-            }
-        };
+        const auto backdrop = [boxes](QPainter& painter, const QRectF& area) { drawBoxes(painter, boxes, area.top()); };
         place({{}, 20, 0, backdrop, std::min(height, height_ - 100)});
     }
 
@@ -503,7 +542,7 @@ ReportPages::ReportPages(std::span<const ReportBlock> blocks, core::ReportLangua
     , title_(QString::fromStdString(core::titleOf(blocks)))
 {
     const auto evidence = std::ranges::find(blocks, 1, &ReportBlock::level);
-    for (const qreal scale : {1.0, 0.94, 0.88, 0.82, 0.76, 1.0}) {
+    for (const qreal scale : {1.0, 0.94, 0.88, 0.82, 0.76, 0.7, 1.0}) {
         if (pages_.size() != 1) {
             pages_ = PageSetter(scale).set({blocks.begin(), evidence}, context);
         }

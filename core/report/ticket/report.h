@@ -13,6 +13,7 @@
 #include "core/change/journal.h"
 #include "core/health/assessment.h"
 #include "core/insight/index_density.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/text/payload_text.h"
 #include "core/report/ticket/local_paths.h"
 #include "core/report/ticket/report_language.h"
@@ -72,6 +73,7 @@ struct ReportIncident {
     const Finding& fix; // the finding whose fix comes first
     std::vector<const Finding*> related = {};
     std::vector<const Finding*> repeats = {}; // the findings of incidents that differ only in location and numbers
+    std::vector<SheetFact> marked = {};       // what the cause's field is and should be; only for pages
 
     bool isProblem() const { return told.first.kind == Incident::Kind::Problem; }
 };

@@ -15,8 +15,9 @@ struct ReportBlock {
     enum class Kind : std::uint8_t {
         Title,    // the first block. Its row has the subject, what was read, the footer, and the name of the contents
         Heading,  // the one of level 1 begins the evidence
-        Verdict,  // `text`, and a sentence per row
+        Verdict,  // `text`, `loss` and `records`, and a sentence per row
         Incident, // `text` may be empty; a sentence per row; `id` is that of its evidence
+        Event,    // `text` is the SVG of its mark. Its row has a sentence in bold, and the rest
         Risk,     // `text` is the SVG of its pattern. Rows: the header, then records, outlook and result
         Step,     // `badge` is its number. Its row has the command, what it loses and its subject; each may be empty
         Coverage, // two rows, each a heading and its items: what was checked, and what was not
@@ -37,6 +38,8 @@ struct ReportBlock {
     std::string badge = {}; // in front of the text
     std::string id = {};    // a heading with one is in the contents, and its section can be folded
     bool folded = false;
+    std::string loss = {};                              // a second headline
+    std::vector<std::vector<std::string>> records = {}; // a table with a header; its first column has numbers
 };
 
 /// The first sentence of a step, which is set in bold, and the rest.

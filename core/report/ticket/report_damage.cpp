@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "core/advice/damaged_records.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
 #include "core/report/sheets/sheet.h"
 
@@ -154,13 +156,16 @@ const SurveyedPartition* surveyOf(const Report& report, const std::string& name)
 /// What these findings say about each replica of the partition. The comparison of replicas knows more about corrupt and
 /// missing batches.
 std::vector<TimelineRow> paintedRows(const Report& report, const std::string& name,
-                                     const std::vector<const Finding*>& findings)
+                                     const std::vector<const Finding*>& findings,
+                                     std::vector<std::size_t>* logDirs = nullptr)
 {
     const auto compares = [](const Finding* finding) { return finding->has(Trait::Replicas) && isProblem(*finding); };
     const SurveyedPartition* const survey = std::ranges::any_of(findings, compares) ? surveyOf(report, name) : nullptr;
     std::vector<TimelineRow> rows =
         survey != nullptr ? comparedRows(survey->partition, survey->comparison) : std::vector<TimelineRow>();
+    std::vector<std::size_t> places;
     for (std::size_t i = 0; survey != nullptr && i < rows.size(); ++i) {
+        places.push_back(survey->partition.replicas[i].place);
         const std::string& shown = survey->files.at(i).shown;
         rows[i].name = rows[i].name.empty() ? cell::asText(arg::path(shown)) : rows[i].name;
     }
@@ -178,7 +183,11 @@ std::vector<TimelineRow> paintedRows(const Report& report, const std::string& na
         const std::optional<std::int32_t> node = report.logDirs.at(replica.logDir).broker.nodeId;
         TimelineRow& row = compared ? rows[at] : rows.emplace_back(intactRow(replica));
         row.name = compared || !node ? row.name : brokerName(*node);
+        places.resize(rows.size(), place);
         paintFindings(row, replica, findings, compared);
+    }
+    if (logDirs != nullptr) {
+        *logDirs = std::move(places);
     }
     return rows;
 }
@@ -244,7 +253,24 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
     return rows;
 }
 
-std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir)
+void paintAccount(TimelineRow& row, const Account& account)
+{
+    const OffsetSet damaged = damagedOffsets(account);
+    if (damaged.empty()) {
+        return;
+    }
+    std::erase_if(row.ranges, [](const HarmedRange& range) { return range.harm >= Harm::Missing && range.endKnown; });
+    for (const auto& [harm, state] :
+         {std::pair(Harm::Missing, OffsetState::Missing), std::pair(Harm::Corrupt, OffsetState::Corrupt)}) {
+        for (const OffsetSet own = commonOffsets(damaged, offsetsIn(account, state)); const auto& span : own.spans()) {
+            row.ranges.push_back({harm, saneOffset(span.from.value), saneOffset(span.to.value)});
+        }
+    }
+    row.ranges = joinedRanges(std::move(row.ranges));
+}
+
+std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir,
+                                      std::vector<RowAccount>* accounts)
 {
     std::vector<const Finding*> findings;
     for (const Finding& finding : report.assessment->findings) {
@@ -252,7 +278,17 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
             findings.push_back(&finding);
         }
     }
-    return paintedRows(report, localDir, findings);
+    std::vector<std::size_t> logDirs;
+    std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, &logDirs);
+    const std::vector<ReplicaAccount>& all = report.assessment->accounts;
+    for (std::size_t i = 0; accounts != nullptr && i < rows.size(); ++i) {
+        const auto own = std::ranges::find_if(all, [&](const ReplicaAccount& each) {
+            return each.logDir == logDirs[i] && lastName(each.name) == localDir;
+        });
+        accounts->push_back({own != all.end() ? own->account : Account()});
+        paintAccount(rows[i], accounts->back().account);
+    }
+    return rows;
 }
 
 std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,

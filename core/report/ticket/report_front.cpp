@@ -21,20 +21,42 @@ public:
     std::vector<ReportBlock> write() &&
     {
         addTitle();
-        blocks_.push_back({Kind::Verdict, said(page_.headline), linesOf(page_.outlook), page_.style});
+        blocks_.push_back({.kind = Kind::Verdict,
+                           .text = said(page_.headline),
+                           .rows = linesOf(page_.outlook),
+                           .style = page_.style,
+                           .loss = said(page_.loss),
+                           .records = recordRows(page_.records, FrontPage::kMaxRecords, language_)});
         if (!page_.note.empty()) {
             blocks_.push_back({Kind::Quote, page_.note});
         }
-        addIncidents();
-        if (std::string svg = timelineSvg(page_.pictured, page_.replicas, page_.groups, language_); !svg.empty()) {
+        if (std::string svg = timelineSvg(page_.pictured, page_.replicas, page_.groups, language_, page_.accounts);
+            !svg.empty()) {
             blocks_.push_back({Kind::Picture, std::move(svg)});
+        }
+        addIncidents();
+        if (told_.empty() && !page_.story.empty()) {
+            section(CORE_TEXT("core", "What happened"));
+            blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({page_.story})});
+            addEvents(page_.happened);
+        }
+        if (!page_.done.empty()) {
+            section(CORE_TEXT("core", "What was done"));
+            addEvents(page_.done);
         }
         addRisks();
         addSteps();
-        blocks_.push_back({.kind = Kind::Coverage,
-                           .rows = {column(CORE_TEXT("core", "What was checked"), page_.checked),
-                                    column(CORE_TEXT("core", "What was not checked"), page_.notChecked)}});
+        if (!leavesCoverageOut(page_)) {
+            blocks_.push_back(coverage());
+        }
         return std::move(blocks_);
+    }
+
+    ReportBlock coverage() const
+    {
+        return {.kind = Kind::Coverage,
+                .rows = {column(CORE_TEXT("core", "What was checked"), page_.checked),
+                         column(CORE_TEXT("core", "What was not checked"), page_.notChecked)}};
     }
 
 private:
@@ -53,7 +75,7 @@ private:
 
     std::vector<std::string> column(const char* title, const std::vector<Text>& items) const
     {
-        constexpr std::size_t kMaxItems = 6;
+        constexpr std::size_t kMaxItems = FrontPage::kMaxCoverageItems;
         std::vector<std::string> cells = {said(title)};
         for (const Text& item : std::span(items).first(items.size() > kMaxItems ? kMaxItems - 1 : items.size())) {
             cells.push_back(said(item));
@@ -73,8 +95,8 @@ private:
             page_.hasPayloads ? CORE_TEXT("core", "Made with Seglens. This report can contain record keys and values.")
                               : CORE_TEXT("core", "Made with Seglens. This report contains no record keys or values.");
         blocks_.push_back({Kind::Title,
-                           said(told_.empty() ? CORE_TEXT("core", "Kafka health report")
-                                              : CORE_TEXT("core", "Kafka incident report")),
+                           said(told_.empty() && page_.done.empty() ? CORE_TEXT("core", "Kafka health report")
+                                                                    : CORE_TEXT("core", "Kafka incident report")),
                            {{ticket + said("%1", {arg::name(page_.subject)}), scope, said(footer),
                              said(CORE_TEXT("core", "Contents"))}}});
     }
@@ -100,6 +122,13 @@ private:
         if (const std::size_t rest = page_.incidents.size() - told_.size(); rest > 0) {
             blocks_.push_back({Kind::Aside, said(CORE_TEXT("core", "Incidents that did not fit on this page: %1."),
                                                  {cell::count(rest)})});
+        }
+    }
+
+    void addEvents(const std::vector<FrontPage::Event>& events)
+    {
+        for (const FrontPage::Event& event : events) {
+            blocks_.push_back({Kind::Event, swatchSvg(event.mark), {{said(event.lead), said(event.rest)}}});
         }
     }
 
@@ -138,7 +167,7 @@ private:
     void addStep(const Step& step, const Text& place)
     {
         if (steps_++ == 0) {
-            section(CORE_TEXT("core", "What to do"));
+            section(page_.done.empty() ? CORE_TEXT("core", "What to do") : CORE_TEXT("core", "What remains to do"));
         }
         const std::string text = said(step.text);
         const std::string where = said(place);
@@ -167,6 +196,53 @@ private:
 std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language)
 {
     return FrontWriter(page, language).write();
+}
+
+std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
+                                                 const ReportLanguage& language)
+{
+    if (records.empty()) {
+        return {};
+    }
+    const bool several = std::ranges::any_of(
+        records, [&records](const DamagedRecords& each) { return each.partition != records.front().partition; });
+    std::vector<std::vector<std::string>> rows;
+    const auto add = [&](const Text& count, const Text& partition, const Text& offsets, const Text& written) {
+        std::vector<std::string>& row = rows.emplace_back();
+        for (const Text* const cell : {&count, &partition, &offsets, &written}) {
+            if (several || cell != &partition) {
+                row.push_back(cell->empty() ? "" : language.text(*cell));
+            }
+        }
+    };
+    const auto counted = [](RecordCount count) {
+        return sentence(count.onlyRecords ? "%1" : CORE_TEXT("core", "up to %1"), {arg::count(count.offsets)});
+    };
+    add(sentence(CORE_TEXT("core", "Records")), sentence(CORE_TEXT("core", "Partition")),
+        sentence(CORE_TEXT("core", "Offsets")), sentence(CORE_TEXT("core", "Written")));
+    const std::size_t listed = records.size() > most ? most - 1 : records.size();
+    for (const DamagedRecords& range : records.first(listed)) {
+        const Text time = timeSpanPhrase(range);
+        add(counted(countOf({&range, 1})), cell::asText(arg::path(range.partition)),
+            sentence(range.offsets.size() == 1 ? "%1" : CORE_TEXT("core", "%1 to %2"),
+                     {arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1)}),
+            time.empty() ? sentence(CORE_TEXT("core", "unknown")) : time);
+    }
+    if (listed < records.size()) {
+        add(counted(countOf(records.subspan(listed))), {},
+            sentence(CORE_TEXT("core", "in %1 more ranges"), {cell::count(records.size() - listed)}), {});
+    }
+    return rows;
+}
+
+ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language)
+{
+    return FrontWriter(page, language).coverage();
+}
+
+bool leavesCoverageOut(const FrontPage& page)
+{
+    return page.hasEvidence && (!page.records.empty() || !page.done.empty());
 }
 
 std::string incidentAnchor(std::size_t index)

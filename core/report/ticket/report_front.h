@@ -1,6 +1,8 @@
 #pragma once
-// Page 1 of every report: what happened, the picture, what is at risk, the steps, and what was and was not checked.
+// Page 1 of every report: what is lost, the picture, what happened and what was done, what is at risk, the steps, and
+// what was and was not checked.
 
+#include "core/advice/damaged_records.h"
 #include "core/health/step.h"
 #include "core/report/ticket/report_blocks.h"
 #include "core/report/ticket/report_timeline.h"
@@ -10,12 +12,20 @@ namespace core {
 struct FrontPage {
     static constexpr std::size_t kMaxIncidents = 4;
     static constexpr std::size_t kMaxRisks = 5;
+    static constexpr std::size_t kMaxRecords = 5;
+    static constexpr std::size_t kMaxCoverageItems = 6;
 
     struct Incident {
         Severity severity = Severity::Info;
         Text title = {};
         std::vector<Text> why = {};
         bool inferred = false;
+    };
+    /// A line of the story of a repair.
+    struct Event {
+        OffsetState mark = OffsetState::Readable;
+        Text lead = {};
+        Text rest = {};
     };
     struct Risk {
         Harm harm = Harm::Corrupt;
@@ -46,10 +56,24 @@ struct FrontPage {
     Text whereToRun = {};
     std::vector<Text> checked = {};
     std::vector<Text> notChecked = {};
+
+    Text loss = {};                           // the second headline
+    std::vector<DamagedRecords> records = {}; // that are lost, or else those that are damaged
+    std::vector<RowAccount> accounts = {};    // of `replicas`
+    Text story = {};                          // what a repair found
+    std::vector<Event> happened = {};
+    std::vector<Event> done = {};
+    bool hasEvidence = false; // further pages follow
 };
 
 /// Each incident links to a heading with the id incidentAnchor().
 std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language);
+/// With a header, and at most `most` rows.
+std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
+                                                 const ReportLanguage& language);
+/// Page 1 leaves it to the evidence if it lists records or repairs.
+ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language);
+bool leavesCoverageOut(const FrontPage& page);
 std::string incidentAnchor(std::size_t index);
 
 } // namespace core

@@ -5,6 +5,7 @@
 #include "core/base/version.h"
 #include "core/report/text/severity_colours.h"
 #include "core/report/ticket/markup.h"
+#include "core/report/ticket/printed_scale.h"
 #include "core/report/ticket/report_blocks.h"
 #include "core/report/ticket/report_timeline.h"
 
@@ -20,6 +21,8 @@ h1{font-size:17px;margin:0}h1 span{font-weight:400;color:var(--quiet);margin-lef
 h2.part{font-size:24px;margin-top:48px;padding-top:20px;border-top:2px solid var(--ink)}
 p{margin:4px 0}a{color:var(--accent)}.place,header p,footer,caption{color:var(--quiet);font-size:13px}footer{margin-top:36px;border-top:1px solid var(--rule);padding-top:8px}
 .verdict{border-left:6px solid var(--fg);background:var(--bg);padding:14px 20px;margin:18px 0}.verdict strong{font-size:23px;line-height:1.3;display:block;margin-bottom:6px}
+.verdict strong+strong{color:var(--fg);margin-top:-4px}.verdict table{font-size:15px;margin:10px 0}.verdict th{border-color:var(--quiet);border-width:.5px}.verdict td{border:0;padding:3px 28px 0 0}.verdict tr>:first-child{text-align:right;font-weight:700;width:1%;white-space:nowrap;padding-left:24px;padding-right:32px}
+.event{padding-left:34px;margin:9px 0}.event .swatch{width:22px;margin:0 12px -3px -34px}
 .badge{color:var(--fg);background:var(--bg);border-radius:4px;padding:1px 7px;font-size:12px;font-weight:700;white-space:nowrap;vertical-align:1px}
 .incident a{font-size:13px;white-space:nowrap}.quote{white-space:pre-wrap;padding-left:12px;border-left:3px solid var(--rule)}ul{margin:4px 0;padding-left:20px}
 .scroll{overflow-x:auto}table{border-collapse:collapse;width:100%;margin:8px 0;font-size:13px}caption{text-align:left}
@@ -34,7 +37,7 @@ pre{background:var(--shade);border-radius:4px;padding:7px 12px;font:13px/1.5 "De
 details{border-top:1px solid var(--rule)}summary{cursor:pointer;padding:9px 0}summary>*{display:inline;font-size:16px}details>div{padding:0 0 16px 16px;scroll-margin-top:72px}details:has(>:target)>summary{color:var(--accent)}
 nav{font-size:14px;margin-bottom:20px}nav ul{padding:0;list-style:none}nav li{white-space:nowrap;overflow:hidden;text-overflow:ellipsis;padding:2px 0}nav a{text-decoration:none}
 @media screen and (min-width:1400px){nav{position:fixed;top:36px;left:calc(50% - 680px);width:210px;max-height:90vh;overflow-y:auto;font-size:13px}}
-@page{size:A4;margin:14mm}@media print{body{padding:0;max-width:none;zoom:.78;print-color-adjust:exact}h2.part{break-before:page;border:0;margin:0}h2,h3,summary{break-after:avoid}tr,.step,.coverage{break-inside:avoid}nav,.incident a{display:none}::details-content{content-visibility:visible}}
+@page{size:A4;margin:14mm}@media print{body{padding:0;max-width:none;zoom:.78;print-color-adjust:exact}.front{zoom:var(--fit)}h2.part{break-before:page;border:0;margin:0}h2,h3,summary{break-after:avoid}tr,.step,.coverage{break-inside:avoid}nav,.incident a{display:none}::details-content{content-visibility:visible}}
 )css";
 
 constexpr const char* kDarkStyle =
@@ -119,16 +122,22 @@ public:
 
     std::string body() &&
     {
+        const auto front =
+            static_cast<std::size_t>(std::ranges::find(blocks_, 1, &ReportBlock::level) - blocks_.begin());
+        out_ = fmt::format(R"(<div class="front" style="--fit:{:.2f}">)", printedScale(blocks_.first(front)));
         for (const ReportBlock& block : blocks_) {
-            out_ += markupOf(block) + '\n';
+            out_ += (block.level == 1 ? endOfSection() + "</div>" : "") + markupOf(block) + '\n';
         }
-        return std::move(out_) + (inSection_ ? "</div></details>" : "") + htmlElement("footer", titleCells().at(2));
+        out_ += endOfSection() + (front == blocks_.size() ? "</div>" : "");
+        return std::move(out_) + htmlElement("footer", titleCells().at(2));
     }
 
 private:
     using Kind = ReportBlock::Kind;
 
     const std::vector<std::string>& titleCells() const { return blocks_.front().rows.front(); }
+
+    std::string endOfSection() { return std::exchange(inSection_, false) ? "</div></details>" : ""; }
 
     std::string markupOf(const ReportBlock& block)
     {
@@ -142,7 +151,12 @@ private:
             return heading(block);
         case Kind::Verdict:
             return htmlAround("section class=\"verdict " + block.style + "\"",
-                              htmlElement("strong", block.text) + htmlElement("p", sentencesOf(block)));
+                              htmlElement("strong", block.text) + htmlElement("strong", block.loss) +
+                                  (block.records.empty() ? "" : htmlTable({.rows = block.records})) +
+                                  htmlElement("p", sentencesOf(block)));
+        case Kind::Event:
+            return htmlAround("p class=\"event\"", block.text + htmlElement("b", block.rows.front().at(0)) + " " +
+                                                       htmlEscaped(block.rows.front().at(1)));
         case Kind::Incident:
             return incident(block);
         case Kind::Risk:
@@ -208,8 +222,9 @@ private:
     std::string incident(const ReportBlock& block) const
     {
         const auto evidence = std::ranges::find(blocks_, 1, &ReportBlock::level);
-        const std::string link =
-            evidence == blocks_.end() ? "" : " " + htmlElement("a href=\"#" + block.id + "\"", evidence->text);
+        const std::string link = evidence == blocks_.end() || block.id.empty()
+                                     ? ""
+                                     : " " + htmlElement("a href=\"#" + block.id + "\"", evidence->text);
         return htmlAround("section class=\"incident\"",
                           (block.text.empty() ? "" : htmlAround("h3", htmlBadged(block))) +
                               htmlAround("p", htmlEscaped(sentencesOf(block)) + link));

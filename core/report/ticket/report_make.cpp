@@ -271,6 +271,11 @@ private:
         for (ReportPartition* const partition : detailed) {
             addFiles(*partition);
         }
+        for (ReportIncident& incident : report_.incidents) {
+            if (options_.forPages && incident.isProblem() && incident.told.index < kDetailedPartitions) {
+                incident.marked = markedFacts(report_, incident.cause.finding, context_);
+            }
+        }
         if (readsLogs) {
             addFileChecksums(report_, input_);
         }

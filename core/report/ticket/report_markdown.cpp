@@ -73,6 +73,16 @@ std::string markdownCoverage(const ReportBlock& block)
     return out;
 }
 
+std::string markdownVerdict(const ReportBlock& block)
+{
+    const std::string headline =
+        "**" + markdownEscaped(block.text + (block.loss.empty() ? "" : " " + block.loss)) + "**";
+    const std::string rest = markdownEscaped(sentencesOf(block)) + "\n";
+    return block.records.empty()
+               ? headline + " " + rest
+               : headline + "\n\n" + markdownTable({.rows = block.records}) + (block.rows.empty() ? "" : "\n" + rest);
+}
+
 std::string markdownBlock(const ReportBlock& block)
 {
     using Kind = ReportBlock::Kind;
@@ -96,7 +106,10 @@ std::string markdownBlock(const ReportBlock& block)
         return std::string(static_cast<std::size_t>(block.level), '#') + " " +
                (block.badge.empty() ? "" : markdownEscaped(block.badge) + " · ") + text + "\n";
     case Kind::Verdict:
-        return "**" + text + "** " + markdownEscaped(sentencesOf(block)) + "\n";
+        return markdownVerdict(block);
+    case Kind::Event:
+        return "- **" + markdownEscaped(block.rows.front().at(0)) + "** " + markdownEscaped(block.rows.front().at(1)) +
+               "\n";
     case Kind::Quote:
         return markdownLines(block.text, [](std::string_view line) { return "> " + markdownEscaped(line) + "  "; });
     case Kind::Code:

@@ -16,6 +16,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kListedItems = 20;
+constexpr std::size_t kListedRanges = 200;
 
 class PageBuilder {
 public:
@@ -41,6 +42,10 @@ public:
         }
         heading(1, sentence(CORE_TEXT("core", "Evidence")));
         addIncidents();
+        if (front.records.size() > FrontPage::kMaxRecords) {
+            section(CORE_TEXT("core", "Records that cannot be read"), false);
+            add(Kind::Table).rows = recordRows(front.records, full_ ? SIZE_MAX : kListedRanges, language_);
+        }
         addRepairs();
         addBookmarks();
         addPartitions(front.pictured);
@@ -51,7 +56,12 @@ public:
         section(CORE_TEXT("core", "About this report"));
         pairs(identityLines(report_));
         pairs(makingOf(report_));
-        addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
+        if (leavesCoverageOut(front)) {
+            blocks_.push_back(coverageBlock(front, language_));
+        }
+        if (!leavesCoverageOut(front) || front.notChecked.size() > FrontPage::kMaxCoverageItems) {
+            addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
+        }
         addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
         if (!report_.partitions.empty()) {
             addSettings();
@@ -150,7 +160,13 @@ private:
         heading(4, sentence(label));
         ReportBlock& list = add(Kind::List);
         for (const Finding* const finding : findings.first(listed(findings.size()))) {
-            list.rows.push_back({translated(finding->sentence), location(*finding)});
+            const std::string said = translated(finding->sentence);
+            const auto same = std::ranges::find(list.rows, said, [](const Cells& item) { return item.front(); });
+            if (same == list.rows.end()) {
+                list.rows.push_back({said, location(*finding)});
+            } else {
+                same->back() += "; " + location(*finding);
+            }
         }
         noteUnlisted(findings.size());
     }
@@ -257,6 +273,7 @@ private:
 
     void addEvidence(const ReportIncident& incident)
     {
+        pairs(incident.marked);
         pairs(evidenceOf(incident.cause.finding));
         if (incident.cause.excerpt) {
             code(excerptText(*incident.cause.excerpt, report_.payload));
@@ -365,7 +382,9 @@ private:
             if (partition.detailed && (report_.partitions.size() == 1 || !isEmptyAndHealthy(partition))) {
                 section(cell::asText(arg::path(partition.dir)), true);
                 if (const std::string name = escapeName(partition.localDir); pictured.insert(name).second) {
-                    picture(timelineSvg(name, timelineRows(report_, partition.localDir), partition.groups, language_));
+                    std::vector<RowAccount> accounts;
+                    const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, &accounts);
+                    picture(timelineSvg(name, rows, partition.groups, language_, accounts));
                 }
                 addPartition(partition);
             }
@@ -391,7 +410,7 @@ private:
             picture(indexChartSvg(*partition.indexes, language_));
             table(indexTable(*partition.indexes));
         }
-        table(damagedFirst(segmentTable(info), partition));
+        table(withWorstFindings(segmentTable(info), partition, listed(SIZE_MAX)));
         if (partition.start != nullptr) {
             subsection(CORE_TEXT("core", "Next startup"));
             const Sheet sheet = startupAnswer(*partition.start);

@@ -1,7 +1,10 @@
 // What a report does not keep of its partitions.
 
 #include "core/health/incident_text.h"
+#include "core/report/indexes/index_entries.h"
+#include "core/report/sheets/marked_place.h"
 #include "core/report/tables/info_rows.h"
+#include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/segment/lookup.h"
 
@@ -67,6 +70,32 @@ std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool 
     excerpt.pos = FilePos{static_cast<std::int64_t>(from)};
     excerpt.bytes.assign(shown.begin(), shown.end());
     return excerpt;
+}
+
+std::vector<SheetFact> markedFacts(const Report& report, const Finding& finding, const RunContext& context)
+{
+    std::vector<SheetFact> facts;
+    if (finding.places.empty()) {
+        return facts;
+    }
+    const Result<MarkedPlace> place = readMarkedPlace(*report.input, finding, 0, context);
+    if (const Mark mark = place ? place.value().mark : Mark(); mark.field != nullptr && mark.stored && mark.right) {
+        facts.push_back({cell::asText(arg::name(std::string(mark.field->name))),
+                         sentence(CORE_TEXT("core", "is %1, and should be %2"),
+                                  {arg::number(*mark.stored), arg::number(*mark.right)})});
+    }
+    const std::optional<IndexFile> file = indexFileOf(finding.file);
+    const auto partition = std::ranges::find(report.partitions, finding.dir, &ReportPartition::dir);
+    if (!file || !finding.segment || partition == report.partitions.end() || partition->indexes == nullptr) {
+        return facts;
+    }
+    const IndexHealth& health = partition->indexes->health;
+    const auto rows = readIndexRows(partition->files->partition, health.segments[health.rowOf(*finding.segment)], *file,
+                                    finding.places.front().filePos / entryBytesOf(*file), 1, context);
+    if (rows && !rows.value().empty() && !rows.value().front().effect.empty()) {
+        facts.push_back({sentence(CORE_TEXT("core", "Effect")), rows.value().front().effect});
+    }
+    return facts;
 }
 
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,

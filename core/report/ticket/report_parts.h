@@ -43,6 +43,9 @@ std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const S
 /// around a flipped bit instead, if they may be shown.
 std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool hidesRecords, bool followsFlip);
 
+/// What the marked field of a finding is and should be, and which fetches a wrong index entry affects. May be empty.
+std::vector<SheetFact> markedFacts(const Report& report, const Finding& finding, const RunContext& context);
+
 void addRepairHistory(Report& report, const ReportInput& input);
 void addVersionOutcomes(Report& report, const ReportInput& input);
 void addFileChecksums(Report& report, const ReportInput& input);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "core/health/first_minutes.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_page.h"
+#include "core/report/ticket/report_story.h"
 #include "core/report/ticket/report_words.h"
 
 namespace core {
@@ -92,7 +94,11 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
         page.risks.size() < FrontPage::kMaxRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
     }
-    page.outlook.insert(page.outlook.end(), startup.notes.begin(), startup.notes.end());
+    if (!startup.notes.empty()) {
+        StartOutlook unusual = outlook;
+        unusual.timedOutTransactions = 0; // the coordinator aborts those after every restart
+        std::ranges::copy(firstMinutesNotes(unusual), std::back_inserter(page.outlook));
+    }
 }
 
 } // namespace
@@ -114,18 +120,21 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
             addIncident(page, report, incident);
         }
     }
-    if (!page.risks.empty() || report.partitions.size() == 1) {
-        const std::string& pictured =
-            page.risks.empty() ? report.partitions.front().localDir : page.risks.front().partition;
+    std::string pictured = report.partitions.size() == 1 ? report.partitions.front().localDir : "";
+    pictured = page.risks.empty() ? pictured : page.risks.front().partition;
+    page.headline = page.incidents.empty() ? page.headline : page.incidents.front().title;
+    page.hasEvidence = report.length != ReportLength::Short;
+    addOutlook(page, verdict.startup, *report.assessment);
+    addStory(page, report, translate);
+    pictured = pictured.empty() && !page.records.empty() ? page.records.front().partition : pictured;
+    if (!pictured.empty() && page.replicas.empty()) {
         page.pictured = english(arg::path(pictured));
-        page.replicas = timelineRows(report, pictured);
+        page.replicas = timelineRows(report, pictured, &page.accounts);
         for (const ReportPartition& replica : report.partitions) {
             page.groups = replica.localDir == pictured && page.groups.empty() ? replica.groups : page.groups;
         }
     }
-    addOutlook(page, verdict.startup, *report.assessment);
-    page.further = report.assessment->further;
-    page.headline = page.incidents.empty() ? page.headline : page.incidents.front().title;
+    page.further = page.done.empty() ? report.assessment->further : std::nullopt;
     if (!report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData) {
         page.whereToRun =
             sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),

@@ -164,28 +164,35 @@ SheetTable logDirTable(const Report& report)
     return table;
 }
 
-SheetTable damagedFirst(SheetTable segments, const ReportPartition& partition)
+SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition, std::size_t listed)
 {
     const PartitionDir& files = partition.files->partition;
-    std::vector<SheetRow> rows;
-    const auto take = [&rows](SheetRow& row, const SheetCell& problem) {
-        if (!row.cells.empty()) {
-            row.cells.insert(row.cells.begin() + 1, problem);
-            rows.push_back(std::exchange(row, {}));
-        }
-    };
+    std::map<std::size_t, Text> problems; // by row
+    std::set<std::size_t> first;
     for (const ReportFinding& each : partition.findings) {
         const Segment* const segment = each.finding.segment ? files.segment(*each.finding.segment) : nullptr;
         if (segment != nullptr && isProblem(each.finding)) {
-            take(segments.rows.at(static_cast<std::size_t>(segment - files.segments.data())),
-                 findingTitle(each.finding));
+            const auto row = static_cast<std::size_t>(segment - files.segments.data());
+            problems.try_emplace(row, findingTitle(each.finding));
+            if (first.size() < listed) {
+                first.insert(row);
+            }
         }
     }
-    if (!rows.empty()) {
-        std::ranges::for_each(segments.rows, [&take](SheetRow& row) { take(row, {}); });
-        segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
-        segments.rows = std::move(rows);
+    if (problems.empty()) {
+        return segments;
     }
+    segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
+    std::vector<SheetRow> rest;
+    std::vector<SheetRow> rows = std::exchange(segments.rows, {});
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        rows[i].cells.insert(rows[i].cells.begin() + 1, problems.contains(i) ? SheetCell(problems[i]) : SheetCell());
+        if (first.size() < listed) {
+            first.insert(i);
+        }
+        (first.contains(i) ? segments.rows : rest).push_back(std::move(rows[i]));
+    }
+    std::ranges::move(rest, std::back_inserter(segments.rows));
     return segments;
 }
 

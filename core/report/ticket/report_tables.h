@@ -24,9 +24,10 @@ SheetTable repairTable(std::span<const JournalStep> steps);
 SheetTable versionTable(const ReportLogDir& logDir);
 SheetTable logDirTable(const Report& report);
 bool isEmptyAndHealthy(const ReportPartition& partition);
+/// `segments` has a row a segment, and gets a column for its problem. The first `listed` rows are in order, and include
+/// those with a problem.
+SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition, std::size_t listed);
 /// The replicas of a partition are adjacent. Those with details come first, and empty ones are left out.
-/// `segments` has a row a segment. Those with a problem come first, the worst at the top, and a column names it.
-SheetTable damagedFirst(SheetTable segments, const ReportPartition& partition);
 SheetTable partitionTable(const Report& report);
 
 /// Escaped; nothing if meta.properties does not have it.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/health/account/account.h"
 #include "core/health/catalogue/finding.h"
 #include "core/report/ticket/report_language.h"
 
@@ -47,11 +48,21 @@ struct GroupMark {
 /// Ranges of one kind that touch become one. The result is sorted by kind and offset.
 std::vector<HarmedRange> joinedRanges(std::vector<HarmedRange> ranges);
 
-/// An <svg> element; empty if the rows have no offsets. `partition` is escaped as a name.
+/// What a row has beyond its harms.
+struct RowAccount {
+    Account account = {};
+    OffsetSet recovered = {};
+};
+
+/// An <svg> element; empty if the rows have no offsets. `partition` is escaped as a name. `accounts` has none or one a
+/// row; one without ranges is unknown.
 std::string timelineSvg(const std::string& partition, std::span<const TimelineRow> rows,
-                        std::span<const GroupMark> groups, const ReportLanguage& language);
+                        std::span<const GroupMark> groups, const ReportLanguage& language,
+                        std::span<const RowAccount> accounts = {});
 /// A sample of the pattern, for a legend.
 std::string swatchSvg(Harm harm);
+/// Readable is a tick.
+std::string swatchSvg(OffsetState state);
 /// CSS that gives these pictures the colours of the dark theme.
 std::string darkPictureRules();
 

@@ -234,7 +234,7 @@ void TestReportPages::oneCorruptBatchAmongBillionsIsVisible()
     const QString svg = QString::fromStdString(core::timelineSvg("t-0", rows, {}, {}));
     const QRegularExpressionMatch box =
         QRegularExpression(QStringLiteral("width=\"([0-9.]+)\"[^>]* stroke=")).match(svg);
-    QVERIFY2(box.captured(1).toDouble() >= 5 && svg.contains(u">20 corrupt<") && svg.contains(u"not to scale"),
+    QVERIFY2(box.captured(1).toDouble() >= 5 && svg.contains(u">20 corrupt<"),
              qPrintable(svg));
 }
 

@@ -1,0 +1,12 @@
+#pragma once
+// The scale at which page 1 of the HTML report fits a sheet of A4. The page runs no script, so its height is
+// estimated from the style in report_html.cpp, for the widest font that a browser is likely to take.
+
+#include "core/report/ticket/report_blocks.h"
+
+namespace core {
+
+/// 1 if the text would become too small to read.
+double printedScale(std::span<const ReportBlock> front);
+
+} // namespace core
