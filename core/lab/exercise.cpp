@@ -12,28 +12,56 @@ namespace core {
 
 namespace {
 
-enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
-constexpr std::array kFaultKinds = {
-    CORE_TEXT("core", "A bit has flipped in a record"),
-    CORE_TEXT("core", "A part of a log is overwritten with zeros"),
-    CORE_TEXT("core", "All files of a segment are gone"),
-    CORE_TEXT("core", "The last batch is incomplete"),
-    CORE_TEXT("core", "An offset index is corrupt"),
-    CORE_TEXT("core", "A time index is incomplete"),
-    CORE_TEXT("core", "A transaction has no marker"),
-    CORE_TEXT("core", "A file has an invalid name"),
-    CORE_TEXT("core", "A log has lost whole batches at its end"),
+struct ExerciseChoice {
+    const char* text;
+    const char* objection; // if it is the wrong one. It must not answer a later question
 };
 
+enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
+constexpr std::array<ExerciseChoice, 9> kFaultKinds = {{
+    {CORE_TEXT("core", "A bit has flipped in a record"),
+     CORE_TEXT("core", "A flipped bit would leave every batch whole, and change one byte inside it.")},
+    {CORE_TEXT("core", "A part of a log is overwritten with zeros"),
+     CORE_TEXT("core", "Then a .log file would have zeros where a batch header should be.")},
+    {CORE_TEXT("core", "All files of a segment are gone"),
+     CORE_TEXT(
+         "core",
+         "Then the offsets would jump between two segments, and no file would be named after the first missing one.")},
+    {CORE_TEXT("core", "The last batch is incomplete"),
+     CORE_TEXT(
+         "core",
+         "Then the last .log file would end in the middle of a batch, and its size would be no sum of whole batches.")},
+    {CORE_TEXT("core", "An offset index is corrupt"),
+     CORE_TEXT("core", "Then an index entry would point to another position than that of the batch with its offset.")},
+    {CORE_TEXT("core", "A time index is incomplete"),
+     CORE_TEXT("core",
+               "A time index consists of entries of 12 bytes, and the size of each one here is a multiple of that.")},
+    {CORE_TEXT("core", "A transaction has no marker"),
+     CORE_TEXT("core", "Then a transactional batch would have no COMMIT or ABORT marker of its producer after it.")},
+    {CORE_TEXT("core", "A file has an invalid name"),
+     CORE_TEXT("core", "Every segment file here is named by 20 digits and its suffix.")},
+    {CORE_TEXT("core", "A log has lost whole batches at its end"),
+     CORE_TEXT("core", "Then a log would end after a whole batch, but below its high watermark.")},
+}};
+
 enum class FaultEffect : std::uint8_t { Stops, Skips, Waits, NoStart, IfLeader, Recovered };
-constexpr std::array kFaultEffects = {
-    CORE_TEXT("core", "Consumers stop there with an error"),
-    CORE_TEXT("core", "Consumers can miss records without any error"),
-    CORE_TEXT("core", "Only read_committed consumers wait there"),
-    CORE_TEXT("core", "The broker does not start"),
-    CORE_TEXT("core", "No harm, unless another broker becomes the leader"),
-    CORE_TEXT("core", "No harm: no acknowledged record is affected"),
-};
+constexpr std::array<ExerciseChoice, 6> kFaultEffects = {{
+    {CORE_TEXT("core", "Consumers stop there with an error"),
+     CORE_TEXT("core",
+               "That happens only if the leader serves bytes that are no valid batch, which it does not do here.")},
+    {CORE_TEXT("core", "Consumers can miss records without any error"),
+     CORE_TEXT("core", "That happens if a fetch is led past records, by a wrong index or by a gap between segments.")},
+    {CORE_TEXT("core", "Only read_committed consumers wait there"),
+     CORE_TEXT("core", "They wait only at a transaction that stays open.")},
+    {CORE_TEXT("core", "The broker does not start"),
+     CORE_TEXT("core", "Startup does not fail on this fault. The broker trusts closed segments, and truncates an "
+                       "incomplete last batch.")},
+    {CORE_TEXT("core", "No harm, unless another broker becomes the leader"),
+     CORE_TEXT("core", "That holds only for a fault on a follower, and this partition has no follower.")},
+    {CORE_TEXT("core", "No harm: no acknowledged record is affected"),
+     CORE_TEXT("core", "That holds only for the last write of a broker that was killed. This fault affects records "
+                       "that were acknowledged.")},
+}};
 
 /// Which places the second question offers.
 enum class FaultPlaces : std::uint8_t { Batch, Segment, Entry, Tail, Transaction, Replica };
@@ -44,44 +72,75 @@ struct ExerciseFault {
     FaultEffect effect;
     const char* damage;   // lab commands with the named arguments of ExerciseMaker::script()
     const char* solution; // %1 is the segment, %2 the offset, %3 the broker
+    const char* repair;   // like `damage`
+    const char* repaired; // like `solution`
 };
+
+constexpr const char* kIndexRebuilt = CORE_TEXT(
+    "core",
+    "The index is derived from the log, so no record has changed. On real files, run seglens repair with --lossless.");
+constexpr const char* kReplicaRestored =
+    CORE_TEXT("core", "Broker %3 has the records of an intact replica again, and can be elected without harm. On real "
+                      "files, give seglens repair the log directories of all brokers.");
 
 constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
     {FaultKind::Flip, FaultPlaces::Batch, FaultEffect::Stops, "flip orders/{segment}.log {key}.2",
      CORE_TEXT("core", "One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so "
-                       "consumers stop there. Restore the batch from another replica.")},
+                       "consumers stop there. Restore the batch from another replica."),
+     "repair --restore-bits",
+     CORE_TEXT("core", "With the bit flipped back, the CRC matches again and nothing is lost. On real files, run "
+                       "seglens repair with --restore-bits, or with another replica.")},
     {FaultKind::Zeros, FaultPlaces::Batch, FaultEffect::Stops, "zero orders/{segment}.log {batch} 100",
      CORE_TEXT("core",
                "Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, but "
-               "the broker cannot read past the zeros. Restore the batch from another replica.")},
+               "the broker cannot read past the zeros. Restore the batch from another replica."),
+     "repair --accept-loss",
+     CORE_TEXT("core", "There is no other replica, so offset %2 is lost, and its gap stays. Without the zeros, "
+                       "consumers reach the batches after it. On real files, run seglens repair with --accept-loss.")},
     {FaultKind::Segment, FaultPlaces::Segment, FaultEffect::Skips, "remove orders/*0{segment}.*",
      CORE_TEXT("core", "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip "
-                       "its records. Restore the segment from another replica.")},
+                       "its records. Restore the segment from another replica."),
+     "start\nread orders",
+     CORE_TEXT("core", "There is no other replica, so only a backup can bring segment %1 back. The broker runs without "
+                       "it, and consumers skip the gap. Tell the owners of the topic.")},
     {FaultKind::Torn, FaultPlaces::Tail, FaultEffect::Recovered, "kill --torn 70",
      CORE_TEXT("core", "The broker was killed during its last write. That batch was never acknowledged, and log "
-                       "recovery removes it at the next startup.")},
+                       "recovery removes it at the next startup."),
+     "start",
+     CORE_TEXT("core", "Starting the broker was the whole repair. The producer sends the batch again, because it got "
+                       "no acknowledgement.")},
     {FaultKind::Index, FaultPlaces::Entry, FaultEffect::Skips, "flip orders/{segment}.index {entry}.2",
      CORE_TEXT("core", "The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for "
-                       "this offset gets the next segment instead. Rebuilding the index loses nothing.")},
+                       "this offset gets the next segment instead. Rebuilding the index loses nothing."),
+     "rebuild", kIndexRebuilt},
     {FaultKind::TimeIndex, FaultPlaces::Segment, FaultEffect::Skips, "cut orders/{segment}.timeindex -5",
      CORE_TEXT("core", "The time index of segment %1 ends in the middle of its last entry. The segment looks older "
                        "than it is, so a lookup by time can skip its last records. Rebuilding the index loses "
-                       "nothing.")},
+                       "nothing."),
+     "rebuild", kIndexRebuilt},
     {FaultKind::Open, FaultPlaces::Transaction, FaultEffect::Waits, "",
      CORE_TEXT("core", "The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last "
                        "stable offset stays at %2, and read_committed consumers wait there. Abort it with "
-                       "kafka-transactions.sh.")},
+                       "kafka-transactions.sh."),
+     "abort {txn}",
+     CORE_TEXT("core", "The ABORT marker lets the last stable offset move on. On a real cluster, seglens check prints "
+                       "the command for kafka-transactions.sh.")},
     {FaultKind::Name, FaultPlaces::Segment, FaultEffect::NoStart, "rename orders/{segment}.log {segment:020}-old.log",
      CORE_TEXT("core", "Someone renamed the .log file of segment %1. The broker reads the name of every .log file as "
-                       "a number, fails on this one and does not start. Give the file its name back.")},
+                       "a number, fails on this one and does not start. Give the file its name back."),
+     "rename orders/{segment:020}-old.log {segment:020}.log\nstart",
+     CORE_TEXT("core", "With its name, the file is segment %1 again and the broker starts. Deleting the file would "
+                       "have lost its records.")},
     {FaultKind::Flip, FaultPlaces::Replica, FaultEffect::IfLeader, "flip orders/0.log {key}.2 --broker {broker}",
      CORE_TEXT("core", "On broker %3, one bit has flipped in the key at offset %2. Replication never compares old "
                        "batches, so consumers stop there only once this broker is the leader. Restore the batch "
-                       "from another replica.")},
+                       "from another replica."),
+     "repair --broker {broker}", kReplicaRestored},
     {FaultKind::Short, FaultPlaces::Replica, FaultEffect::IfLeader, "cut orders/0.log {batch} --broker {broker}",
      CORE_TEXT("core", "Broker %3 has lost the committed records from offset %2 on. As a follower it fetches them "
                        "again. If it became the leader first, the others would truncate them too. Start broker 1 "
-                       "first.")},
+                       "first."),
+     "repair --broker {broker}", kReplicaRestored},
 }};
 
 struct FaultPlace {
@@ -119,6 +178,7 @@ public:
                                             ? CORE_TEXT("core", "On broker %3, at offset %2")
                                             : CORE_TEXT("core", "At offset %2"),
                                         argsOf(each)));
+            where.objections.push_back(say(objectionToPlace(), argsOf(each)));
         }
 
         LessonStep what = question(CORE_TEXT("core", "The fault"), CORE_TEXT("core", "What is wrong?"), kFaultKinds,
@@ -139,9 +199,12 @@ public:
         LessonStep solution{.title = say(CORE_TEXT("core", "Solution")),
                             .commands = script((damage.empty() ? "start" : "undo\n" + damage) + "\ncheck"),
                             .explanation = say(fault_.solution, argsOf(place_))};
+        LessonStep repair{.title = say(CORE_TEXT("core", "The repair")),
+                          .commands = script(std::string(fault_.repair) + "\ncheck"),
+                          .explanation = say(fault_.repaired, argsOf(place_))};
         return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
                 .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
-                .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution)},
+                .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution), std::move(repair)},
                 .next = fmt::format("{}{}", kExercisePrefix, seed_ < INT64_MAX ? seed_ + 1 : 0),
                 .isExercise = true};
     }
@@ -157,6 +220,24 @@ private:
     static TextArgs argsOf(const FaultPlace& place)
     {
         return {arg::offset(place.segment()), arg::offset(place.offset), arg::number(place.broker)};
+    }
+
+    const char* objectionToPlace() const
+    {
+        switch (fault_.places) {
+        case FaultPlaces::Segment:
+            return CORE_TEXT("core", "Segment %1 has all its files, with valid names and sizes.");
+        case FaultPlaces::Entry:
+            return CORE_TEXT("core", "The index entry for offset %2 points to the batch with that offset.");
+        case FaultPlaces::Transaction:
+            return CORE_TEXT("core", "The transaction that starts at offset %2 ends with a marker.");
+        case FaultPlaces::Replica:
+            return CORE_TEXT("core", "Broker %3 does not begin to differ from the leader at offset %2.");
+        case FaultPlaces::Batch:
+        case FaultPlaces::Tail:
+            break;
+        }
+        return CORE_TEXT("core", "The batch at offset %2 is whole, and its key has that offset.");
     }
 
     std::vector<FaultPlace> places()
@@ -180,7 +261,7 @@ private:
     }
 
     /// Offers the right answer and three others, in the order of the table.
-    LessonStep question(const char* title, const char* text, std::span<const char* const> all, std::size_t right)
+    LessonStep question(const char* title, const char* text, std::span<const ExerciseChoice> all, std::size_t right)
     {
         constexpr std::size_t kChoices = 4;
         std::set<std::size_t> offered = {right};
@@ -190,7 +271,8 @@ private:
         LessonStep step{.title = say(title), .question = say(text)};
         for (const std::size_t each : offered) {
             step.answer = each == right ? step.choices.size() : step.answer;
-            step.choices.push_back(say(all[each]));
+            step.choices.push_back(say(all[each].text));
+            step.objections.push_back(say(all[each].objection));
         }
         return step;
     }
@@ -222,10 +304,10 @@ private:
         constexpr std::int64_t kKeyPos = 66;
         const std::int64_t batch = place_.offset - place_.segment();
         // Every third batch has an index entry of eight bytes; the seventh holds 256s of the position.
-        const std::string text =
-            fmt::format(fmt::runtime(pattern), fmt::arg("segment", place_.segment()), fmt::arg("broker", place_.broker),
-                        fmt::arg("batch", batch * kBatchBytes), fmt::arg("key", batch * kBatchBytes + kKeyPos),
-                        fmt::arg("entry", (batch / 3 - 1) * 8 + 6));
+        const std::string text = fmt::format(
+            fmt::runtime(pattern), fmt::arg("segment", place_.segment()), fmt::arg("broker", place_.broker),
+            fmt::arg("batch", batch * kBatchBytes), fmt::arg("key", batch * kBatchBytes + kKeyPos),
+            fmt::arg("txn", static_cast<char>('A' + place_.offset / 3)), fmt::arg("entry", (batch / 3 - 1) * 8 + 6));
         std::vector<LessonCommand> commands;
         for (const std::string_view line : piecesOf(text, "\n")) {
             if (!line.empty()) {

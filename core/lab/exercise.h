@@ -1,5 +1,6 @@
 #pragma once
-// An exercise: a partition with one fault, which a number selects, as a lesson of three questions and a solution.
+// An exercise: a partition with one fault, which a number selects, as a lesson of three questions, the solution and the
+// repair.
 
 #include "core/lab/lesson.h"
 

@@ -164,14 +164,22 @@ bool restoreInLab(LabCall& call, const LabLog& log)
 template <bool kIndexesOnly>
 void doRepair(LabCall& call)
 {
+    const bool restoreBits = !kIndexesOnly && call.words.flag("--restore-bits");
+    const bool acceptLoss = !kIndexesOnly && call.words.flag("--accept-loss");
     for (const LabLog* const log : call.logs()) {
         if (!kIndexesOnly && restoreInLab(call, *log)) {
             continue;
         }
-        applyRepair(call, kIndexesOnly
-                              ? rebuildFiles(call.files.directory(), log->dir(), {.settings = log->settings}, call.run)
-                              : repairFindings(call.files.directory(), log->dir(), labAssessment(call, false).findings,
-                                               {.settings = log->settings, .topicId = log->topicId}, call.run));
+        if (acceptLoss) {
+            applyRepair(call, salvageLog(call.files.directory(), log->dir(), {log->settings}, call.run));
+            continue;
+        }
+        applyRepair(
+            call, kIndexesOnly
+                      ? rebuildFiles(call.files.directory(), log->dir(), {.settings = log->settings}, call.run)
+                      : repairFindings(call.files.directory(), log->dir(), labAssessment(call, false).findings,
+                                       {.settings = log->settings, .topicId = log->topicId, .restoreBits = restoreBits},
+                                       call.run));
     }
     if (call.lines.empty()) {
         call.say(CORE_TEXT("core", "No file needed a change."));
@@ -192,7 +200,7 @@ std::span<const LabCommand> labFileCommands()
         {"touch FILE", Kind::Anytime, doTouch},
         {"check", Kind::Query, doCheck},
         {"rebuild [TOPIC]", Kind::Offline, doRepair<true>},
-        {"repair [TOPIC]", Kind::Offline, doRepair<false>},
+        {"repair [TOPIC] [--restore-bits] [--accept-loss]", Kind::Offline, doRepair<false>},
     };
     return kCommands;
 }

@@ -125,6 +125,11 @@ public:
                      shown(sentence(CORE_TEXT("core", "Answer: %1"), {arg::words(step.choices[*step.answer])})) +
                      "</b></p>\n";
         }
+        for (std::size_t i = 0; i < step.objections.size(); ++i) {
+            html_ += i == step.answer
+                         ? ""
+                         : proseHtml(fmt::format("{}) {}", static_cast<char>('A' + i), step.objections[i]));
+        }
         html_ += proseHtml(step.explanation);
         if (!step.kafka.empty()) {
             html_ += fmt::format("<p>{}</p><pre>{}</pre>\n", shown(sentence(CORE_TEXT("core", "With real Kafka:"))),
@@ -295,9 +300,11 @@ Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::s
     HandoutWriter writer(language);
     writer.begin(lesson);
     Lab lab = start;
-    const bool omitsLast = answers == HandoutAnswers::Without && lesson.steps.size() > 1 &&
-                           (lesson.isExercise || lesson.steps.back().isOnlyText());
-    for (std::size_t i = 0; i < lesson.steps.size() - (omitsLast ? 1 : 0); ++i) {
+    const auto tellsAnswers = [&lesson](std::size_t i) {
+        return lesson.isExercise ? !lesson.isPuzzle(i)
+                                 : i > 0 && i + 1 == lesson.steps.size() && lesson.steps[i].isOnlyText();
+    };
+    for (std::size_t i = 0; i < lesson.steps.size() && (answers == HandoutAnswers::With || !tellsAnswers(i)); ++i) {
         const Result<PlayedStep> played = playLessonStep(lab, lesson, i, context);
         if (!played) {
             return played.error();

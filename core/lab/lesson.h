@@ -32,6 +32,7 @@ struct LessonStep {
     std::size_t prepared = 0;     // so many of the commands run before the question is asked
     std::string kafka = {};       // the same with Kafka's tools
     std::string notes = {};       // for the speaker
+    std::vector<std::string> objections = {}; // of an exercise: why each choice would be wrong
 
     bool isOnlyText() const { return commands.empty() && choices.empty(); }
 };
@@ -43,10 +44,10 @@ struct Lesson {
     std::vector<LessonStep> steps = {};
     std::string notes = {};  // for the title screen
     std::string next = {};   // the name of the lesson or exercise that follows
-    bool isExercise = false; // its last step is the solution
+    bool isExercise = false; // its questions are followed by the solution and the repair
 
     /// The step shows the files, but neither how they came about nor what is wrong with them.
-    bool isPuzzle(std::size_t step) const { return isExercise && step + 1 < steps.size(); }
+    bool isPuzzle(std::size_t step) const { return isExercise && !steps[step].choices.empty(); }
 };
 
 /// Text with a code fence, or from a file named *.md, is Markdown. Errors name the file and the line.

@@ -60,7 +60,10 @@ public:
         if (arguments_.exercise) {
             const core::Lesson exercise = core::exerciseLesson(*arguments_.exercise, arguments_.reportLanguage);
             if (arguments_.answer) {
+                const core::Lab empty = lab_;
                 play(exercise);
+                lab_ = empty; // --output is to have the fault, not its repair
+                makeFiles(exercise);
             } else if (arguments_.handout.empty() || (writeHandout(exercise) && !output.empty())) {
                 handOut(exercise);
             }
@@ -137,12 +140,17 @@ private:
         document_.line(say(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1")));
     }
 
-    /// Makes the files without telling how.
-    void handOut(const core::Lesson& exercise)
+    void makeFiles(const core::Lesson& exercise)
     {
         for (const core::LessonCommand& command : exercise.steps.front().commands) {
             succeeded(lab_.run(command.text, session_.context()));
         }
+    }
+
+    /// Makes the files without telling how.
+    void handOut(const core::Lesson& exercise)
+    {
+        makeFiles(exercise);
         print(exercise.title, core::Tone::Strong);
         print(exercise.steps.front().introduction);
         std::ranges::for_each(exercise.steps, [this](const core::LessonStep& step) { ask(step); });
@@ -362,6 +370,11 @@ private:
             }
             print(step.answer ? say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))})
                               : "");
+            for (std::size_t choice = 0; choice < step.objections.size(); ++choice) {
+                print(choice == step.answer
+                          ? ""
+                          : fmt::format("{}) {}", static_cast<char>('A' + choice), step.objections[choice]));
+            }
             print(step.explanation);
             print(step.kafka.empty() ? ""
                                      : say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");

@@ -419,8 +419,19 @@ void TestLab::exercisesHaveTheirFault()
         QVERIFY_THROWS_NO_EXCEPTION(runLab(lab, proofOf(exercise)));
         const core::LabFrame solved = core::playLessonStep(puzzle.lab, exercise, 3, {}).value().done;
         QVERIFY2(!solved.isPuzzle && solved.lab.state().results.at("finding") != "none", exercise.file.c_str());
+        const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
+        const bool isGone = exercise.steps[3].explanation.starts_with("All files");
+        const bool isGivenUp = exercise.steps[3].explanation.starts_with("Zeros");
+        const std::string left = repaired.lab.state().results.at("finding");
+        QVERIFY2(left == (isGone      ? "seg-gap"
+                          : isGivenUp ? "batch-offset-gap"
+                                      : "none"),
+                 (exercise.file + left).c_str());
+        for (const core::LessonStep& question : std::span(exercise.steps).first(3)) {
+            QCOMPARE(question.objections.size(), question.choices.size());
+        }
         if (seed < 10) {
-            faults.insert(exercise.steps.back().explanation.substr(0, 12));
+            faults.insert(exercise.steps[3].explanation.substr(0, 12));
         }
         QCOMPARE(scriptOf(core::exerciseLesson(seed, "zh_CN").steps.front()), scriptOf(exercise.steps.front()));
     }
