@@ -170,10 +170,10 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circu
     for (const AccountRange& range : account.ranges) {
         if (range.state == OffsetState::Missing && range.site != AccountRange::Site::InSegment &&
             range.unless == AccountRange::Unless::Nothing) {
-            FindingDraft finding = draftOfLogDir("offsets-unexplained", Severity::Loss, partition.dir, {});
+            FindingDraft finding = draftOfLogDir("seg-not-listed", Severity::Loss, partition.dir, {});
             addMissing(finding, range.offsets);
-            finding.phrase("sum", sumSentence(account)).variant("listed").segment = range.offsets.from;
-            sink(withoutRepair(std::move(finding).finish()));
+            finding.phrase("sum", sumSentence(account)).segment = range.offsets.from;
+            sink(std::move(finding).finish());
         }
     }
     reportNeeded(partition, known, story, sink);

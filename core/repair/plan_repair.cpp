@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/change/plan_after.h"
+#include "core/health/account/partial_copy.h"
 #include "core/io/path.h"
 #include "core/payload/cluster_state.h"
 #include "core/repair/case_repair.h"
@@ -323,6 +324,18 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
     if (!root) {
         return makeError(Errc::Unsupported,
                          CORE_TEXT("core", "a repair needs one log dir or partition directory on disk"));
+    }
+    // Of a whole log dir, `repair` leaves such partitions out. Every other plan would take their segments for lost.
+    const Result<LogDirListing> every = target.dirs.empty() && request.verb != RepairRequest::Verb::Findings
+                                            ? listLogDir(*target.logDir)
+                                            : LogDirListing{target.dirs, {}};
+    for (const std::string& dir : every ? every.value().partitionDirs : target.dirs) {
+        if (lacksSegments(subject, subject.indexOf(target.logDir.get()), dir)) {
+            return makeError(Errc::Refused,
+                             CORE_TEXT("core", "the broker's file list shows segments of %1 that are not in this copy. "
+                                               "Ask for the whole partition"),
+                             {arg::path(dir)});
+        }
     }
     if (target.dirs.size() > 1) {
         std::ranges::sort(target.dirs);

@@ -186,8 +186,11 @@ private Q_SLOTS:
     void aSegmentThatTheListLacksIsMissing()
     {
         fs::remove(demo_->path + "/" + kSegment);
-        firstArchive();
+        const std::string copy = firstArchive();
         says({"check", at("ticket")}, 1, "file list has no segment for offsets 1178 to 1699");
+        QVERIFY(!test::mentions(test::runCli({"check", at("ticket")}).out, "seglens repair"));
+        says({"repair", copy + "/orders-0", "--accept-loss", "--dry-run"}, 4, "not in this copy");
+        says({"recover", copy, "--dry-run"}, 4, "not in this copy");
     }
 
     void aSegmentWithoutTracesIsAskedAbout()

@@ -273,11 +273,22 @@ const CheckRow kOffsetRows[] = {
               .cause = CORE_TEXT("core", "Files were deleted, or left out of the copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
-              .fix = kGapRestore},
-     .variants = {{.variant = "listed",
-                   .message = {CORE_TEXT("core", "The broker's file list has no segment for offsets {firstMissing} to "
-                                                 "{lastMissing}. {sum}")},
-                   .cause = CORE_TEXT("core", "A .log file was deleted or emptied on the broker.")}}},
+              .fix = kGapRestore}},
+    {.info = {"seg-not-listed", Depth::Glance, CORE_TEXT("core", "Segment missing on the broker"),
+              CORE_TEXT("core",
+                        "Indexes or checkpoints show that these offsets were written, and the broker's own file "
+                        "list has no .log file for them."),
+              "health checks 6"},
+     .traits = Trait::OtherFiles | Trait::BeyondPrediction,
+     .facts = {kGapFirst, kGapLast, kGapSize, {"sum", FactKind::Words}},
+     .text = {.message = {CORE_TEXT("core", "The broker's file list has no segment for offsets {firstMissing} to "
+                                            "{lastMissing}. {sum}")},
+              .cause = CORE_TEXT("core", "A .log file was deleted or emptied on the broker."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .fix = {.how = CORE_TEXT("core", "Another replica or tiered storage may still have the records. Ask for "
+                                               "the whole partition from all its brokers, and check them together.")},
+              .consequence = {CORE_TEXT("core",
+                                        "This replica of {dir} lacks offsets {firstMissing} to {lastMissing}.")}}},
     {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to ask for"),
               CORE_TEXT("core", "These segments were not sent, and the files that were sent raise a question that only "
                                 "they can answer."),
