@@ -2,6 +2,16 @@
 #
 #   ansible-playbook -i INVENTORY packaging/check-cluster.yml -e seglens_log_dirs=/data/1,/data/2
 #   seglens report --from seglens-results/*.jsonl
+#
+#   seglens_log_dirs    The broker's log.dirs: absolute paths, as a list or comma-separated. Required.
+#   seglens_logs        The broker's logs or their folder, which the check reads too: absolute paths, as a list or
+#                       comma-separated.
+#   seglens_options     A list of options for check, such as ["--release", "3.9"].
+#   seglens_program     The local static program; set it per group for arm64 hosts. Default: build/static/bin/seglens
+#   seglens_hosts       The host pattern. Default: all
+#   seglens_results     The local directory for results. Files of hosts outside this run stay there.
+#                       Default: seglens-results
+#   seglens_remote_dir  A directory on the hosts that is not mounted noexec. Default: /var/tmp
 - name: Check the log directories of Kafka brokers
   hosts: "{{ seglens_hosts | default('all') }}"
   gather_facts: false

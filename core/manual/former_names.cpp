@@ -20,7 +20,7 @@ std::span<const FormerNames> formerNames()
         {"first-steps.md#5-find-the-wrong-index-entry",
          "The index chart, The index against the log, 索引图表, 索引与日志对照"},
         {"cli.md#3-checking", "glance, walk, decode"},
-        {"cli.md#json-output", "In JSON, JSON 输出"},
+        {"cli.md#json-output", "In JSON, JSON 输出, sum, holes, unless, correctable"},
         {"cli.md#5-analysing-and-reporting", "Who wrote these records?, 这些记录是谁写的？"},
         {"install.md#tested-platforms", "macOS and Windows"},
         {"lab.md#writing-a-lesson", "Lab commands, Several brokers, Expectations"},
@@ -28,6 +28,9 @@ std::span<const FormerNames> formerNames()
          "performance.md, Reading records, Compared with other tools, Many segments and partitions, Method, Limits of "
          "archives and folders, Limits of reading, Limits of checks and repairs, Limits of searches and schemas, "
          "Limits of the window, Limits of operations and the lab"},
+        {"cluster.md#with-ansible",
+         "seglens_log_dirs, seglens_logs, seglens_options, seglens_program, seglens_hosts, seglens_results, "
+         "seglens_remote_dir"},
         {"settings.md", "--config-file"},
         {"offsets.md", "What shows that offsets existed, 什么能证明偏移量存在过"},
         {"repairs.md#repair-commands",
