@@ -6,15 +6,16 @@
 #include <algorithm>
 
 #include "ui/document/actions.h"
+#include "ui/document/file_marks.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/preferences.h"
+#include "ui/document/shown_bookmarks.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/unit_path.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/icons.h"
-#include "ui/look/link_button.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -28,6 +29,13 @@ constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more
 bool isPartOfStored(const Unit& unit)
 {
     return !unit.place.decompressed && unit.batch && unit.place.length < unit.batch->size && !unit.place.record;
+}
+
+std::vector<FileMark> marksOfSource(const Document& document, const ByteSource& source)
+{
+    return source.file == nullptr || source.isStream()
+               ? std::vector<FileMark>()
+               : marksIn(document.findings(), source.file->dir, source.file->file);
 }
 
 } // namespace
@@ -46,7 +54,6 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     , noteGlyph_(new QLabel(note_))
     , noteText_(new ElidedLabel(note_))
     , noteButton_(newButton(note_, "", [this] { unit_.decompressAll(); }))
-    , plan_(new LinkButton(note_))
     , hex_(new HexView(cache_, this))
 {
     setObjectName(QStringLiteral("bytes"));
@@ -57,7 +64,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     header_->add(space_);
     header_->add(form_);
     form_->setObjectName(u"bytes.form"_s);
-    layRow(note_, {noteGlyph_, {noteText_, 1}, noteButton_, plan_}, {12, 1, 12, 1}, 6);
+    layRow(note_, {noteGlyph_, {noteText_, 1}, noteButton_}, {12, 1, 12, 1}, 6);
     note_->setMinimumHeight(scaled(24));
     note_->setAutoFillBackground(true);
     note_->hide();
@@ -82,6 +89,8 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
         }
     });
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showMarks);
+    connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showNote);
+    connect(&ShownBookmarks::of(context.document), &ShownBookmarks::changed, this, &BytesPanel::showMarks);
     connect(&context.pages, &Pages::hitsChanged, this,
             [this](const std::vector<std::int64_t>&, const HitPositions& hits) {
                 hits_ = hits;
@@ -104,8 +113,9 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     hex_->setTip([this](std::uint64_t pos) { return tipAt(pos); });
     connect(space_, &ChoiceButtons::chose, this, [this](int number) { setPrefersDecompressed(number == 1); });
     connect(form_, &ChoiceButtons::chose, this, [this](int number) { hex_->setCharacters(number == 1); });
-    connect(hex_, &HexView::arranged, this, [this] { form_->setVisible(!hex_->geometry().text); });
-    connect(plan_, &LinkButton::clicked, this, [this] { context_.actions.action(u"repair.plan"_s)->trigger(); });
+    // Queued, because the buttons can change the size that decided whether they are shown.
+    connect(
+        hex_, &HexView::arranged, this, [this] { form_->setVisible(!hex_->geometry().text); }, Qt::QueuedConnection);
     connect(batchStepper_, &Stepper::stepped, steps_, &LogSteps::stepBatch);
     connect(problemStepper_, &Stepper::stepped, this, [this](int direction) {
         context_.actions.action(QString::fromLatin1(direction > 0 ? "go.nextProblem" : "go.previousProblem"))
@@ -209,9 +219,9 @@ void BytesPanel::follow()
         hex_->resetContent();
         applyPreferences();
         findRanges();
-        showMarks();
         keepPlace_ = false;
     }
+    showMarks();
     showNote();
     layout()->activate(); // the note takes a row from what can be revealed
     showPlace();
@@ -269,13 +279,12 @@ void BytesPanel::showPlace()
         userRange_ = {};
     }
     hex_->setSelected(span, span == userRange_, parentsOf(span.from, span.length));
-    hex_->setFlipped(unit.flip && !source_.isStream() ? ByteSpan{unit.flip->byte, 1} : ByteSpan{});
     reveal();
     const core::Field* const field = unit_.fieldAt(place.pos, place.decompressed);
     hex_->setSpoken(field == nullptr ? QString() : fieldNameText(*field) + QLatin1Char(' ') + fieldValueText(*field));
 }
 
-/// Of a selection that is larger than the view, the flipped byte is what matters.
+/// Of a selection that is larger than the view, the wrong bytes are what matters.
 void BytesPanel::reveal()
 {
     const HexMarks& marks = hex_->marks();
@@ -288,9 +297,11 @@ void BytesPanel::reveal()
                 : hex_->reveal(whole);
         }
         hex_->reveal(marks.selected);
-        if (marks.flipped.length > 0 && marks.flipped.from >= marks.selected.from &&
-            marks.flipped.from < marks.selected.end()) {
-            hex_->reveal(marks.flipped);
+        const auto wrong = std::ranges::find_if(marks.wrong, [&marks](const ByteSpan& span) {
+            return span.from - marks.selected.from < marks.selected.length;
+        });
+        if (wrong != marks.wrong.end()) {
+            hex_->reveal(*wrong);
         }
     }
 }
@@ -313,8 +324,16 @@ void BytesPanel::showNote()
     } else if (source_.isStream() && cache_.size() == 0) {
         message = tr("Nothing could be decompressed.");
     }
+    const std::vector<FileMark> marks = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
+    const FileMark* const marked =
+        unit.batch ? markAt(marks, static_cast<std::uint64_t>(unit.batch->pos.value), unit.batch->size)
+                   : markAt(marks, unit.place.pos, std::max<std::uint64_t>(unit.place.length, 1));
     if (!fetchFailure_.isEmpty()) {
         words = fetchFailure_;
+    } else if (marked != nullptr && marked->mark.right) {
+        words = tr("%1 at position %2 should be %3.")
+                    .arg(QLatin1String(marked->mark.field->name), formatCount(marked->mark.pos),
+                         markValueText(*marked->mark.field, *marked->mark.right));
     } else if (unit.flip && !source_.isStream()) {
         words = tr("Flipped bit at position %1: the CRC matches if this byte is %2 instead of %3.")
                     .arg(formatCount(unit.flip->byte), byteText(unit.flippedValue ^ (1U << unit.flip->bit)),
@@ -335,7 +354,7 @@ void BytesPanel::showNote()
                                       : tr("The bytes are inside the outlined compressed payload.");
         }
     }
-    const bool corrupt = hasCrcMismatch(unit);
+    const bool corrupt = hasCrcMismatch(unit) || (marked != nullptr && marked->mark.right);
     if (corrupt && words.isEmpty()) {
         words = tr("CRC mismatch: the records of this batch are unverified.");
     }
@@ -343,10 +362,9 @@ void BytesPanel::showNote()
     colours.setColor(QPalette::Window, corrupt ? Tints::current().background(lookOf(core::Harm::Corrupt))
                                                : Tints::current().color(Tint::Window));
     note_->setPalette(colours);
-    noteGlyph_->setPixmap(glyph(lookOf(core::Harm::Corrupt), scaled(15), devicePixelRatioF()));
+    noteGlyph_->setPixmap(
+        glyph(marked != nullptr ? marked->look : lookOf(core::Harm::Corrupt), scaled(15), devicePixelRatioF()));
     noteGlyph_->setVisible(corrupt);
-    plan_->setText(tr("Plan repair…"));
-    plan_->setVisible(corrupt && context_.document.isOnDisk());
     hex_->setMessage(message);
     noteText_->setText(words);
     offerButton(noteButton_, button);
@@ -424,8 +442,15 @@ void BytesPanel::findRanges()
             }
             findingRanges_ = false;
             std::vector<NamedRange> named;
+            const std::vector<FileMark> marks = marksOfSource(context_.document, source_);
             for (const FoundRange& found : result ? result.value() : Ranges()) {
-                named.push_back({found.range, found.title()});
+                // After a wrong length, the records are intact and must not be folded away as damage.
+                const bool isIntact = std::ranges::any_of(marks, [&found](const FileMark& each) {
+                    return each.mark.stored && found.range.from - each.place.filePos < each.place.length;
+                });
+                if (!isIntact) {
+                    named.push_back({found.range, found.title()});
+                }
             }
             hex_->setRanges(std::move(named));
             showMarks();
@@ -437,24 +462,29 @@ void BytesPanel::findRanges()
 
 void BytesPanel::showMarks()
 {
+    const std::vector<FileMark> found = marksOfSource(context_.document, source_);
     std::vector<MapMark> marks;
+    std::vector<ByteSpan> wrong;
+    for (const FileMark& each : found) {
+        marks.push_back({{each.place.filePos, std::max<std::uint64_t>(each.place.length, 1)}, each.look});
+        if (const core::Mark bytes = each.mark.wrongBytes(); each.mark.isExact()) {
+            wrong.push_back({bytes.pos, bytes.length});
+        }
+    }
+    // A finding has the flipped bit of its first batch only.
+    if (const auto& flip = unit_.unit().flip;
+        flip && !source_.isStream() && !std::ranges::count(wrong, ByteSpan{flip->byte, 1})) {
+        wrong.push_back({flip->byte, 1});
+    }
+    hex_->setWrong(std::move(wrong));
     for (const HexRange& range : hex_->layout().ranges()) {
-        if (range.kind == HexRangeKind::Damaged) {
+        if (range.kind == HexRangeKind::Damaged && markAt(found, range.from, range.length) == nullptr) {
             marks.push_back({{range.from, range.length}, lookOf(core::Harm::Corrupt)});
         }
     }
     std::vector<ByteSpan> changed;
     if (source_.file != nullptr && !source_.isStream()) {
         const std::string file = source_.file->file.toStdString();
-        for (const core::Finding& finding : context_.document.findings()) {
-            const Look look = lookOf(finding.severity, finding.harmless);
-            if (look >= Look::Ok || finding.file != file) {
-                continue;
-            }
-            for (const core::FindingPlace& place : finding.places) {
-                marks.push_back({{place.filePos, std::max<std::uint64_t>(place.length, 1)}, look});
-            }
-        }
         if (source_.file->segment) {
             for (const std::uint64_t pos : hits_[source_.file->segment->value]) {
                 marks.push_back({{pos, 1}, Look::Info});
@@ -464,6 +494,15 @@ void BytesPanel::showMarks()
             changed.push_back({range.pos, range.length});
         }
     }
+    std::vector<ByteSpan> bookmarked;
+    for (const Selection& place : ShownBookmarks::of(context_.document).places()) {
+        if (source_.file != nullptr && place.file == source_.file->file && place.decompressed == source_.isStream() &&
+            (!place.decompressed || place.batch == unit_.unit().place.batch)) {
+            bookmarked.push_back({place.pos, std::max<std::uint64_t>(place.length, 1)});
+            marks.push_back({bookmarked.back(), Look::Info});
+        }
+    }
+    hex_->setBookmarked(std::move(bookmarked));
     hex_->setChanged(std::move(changed));
     hex_->setMapMarks(std::move(marks));
 }

@@ -75,13 +75,20 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     area_->setMinimumHeight(1);
     layColumn(this, {chart_, newRule(QFrame::HLine), {layRow(nullptr, {{area_, 1}, panel_}), 1}, {state_, 1}});
     state_->hide();
-    const std::array<QWidget*, 7> order = {
-        diagram_, files_->findChildren<QPushButton*>().back(), bytes_, batch_, previous_, next_, table_};
-    for (std::size_t i = 2; i < order.size(); ++i) {
-        setTabOrder(order.at(i - 1), order.at(i));
+    QWidget* before = nullptr; // the parts were not made in the order in which they stand
+    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, lookup_, diagram_, files_, bytes_, batch_,
+                                                               previous_, next_, table_, panel_}) {
+        for (QWidget* const stop :
+             QList{part} + (part == table_ ? QList<QWidget*>() : part->findChildren<QWidget*>())) {
+            if ((stop->focusPolicy() & Qt::TabFocus) != 0 && stop->focusProxy() == nullptr) {
+                before != nullptr ? setTabOrder(before, stop) : void();
+                before = stop;
+            }
+        }
     }
-    setFocusPolicy(Qt::StrongFocus);
-    setFocusProxy(table_);
+    // With the table as its focus proxy, the Tab key would skip everything above the table.
+    setFocusPolicy(Qt::ClickFocus);
+    onEvent(this, {QEvent::FocusIn}, [this] { table_->setFocus(Qt::OtherFocusReason); });
     connectParts();
 
     Document* const document = &context.document;
@@ -183,14 +190,27 @@ void IndexesView::showEvent(QShowEvent*)
     }
 }
 
+void IndexesView::showOnly(Parts parts)
+{
+    parts_ = parts;
+    layout()->findChild<QBoxLayout*>()->setDirection(QBoxLayout::TopToBottom);
+    table_->setVisible(parts == Parts::Entries);
+}
+
 void IndexesView::resizeEvent(QResizeEvent*)
 {
     chart_->setFixedHeight(std::clamp(height() * 29 / 100, scaled(height() < scaled(360) ? 104 : 124), scaled(260)));
     diagram_->setFixedHeight(std::clamp(height() * 26 / 100, scaled(156), scaled(210)));
     panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
                                      scaled(300), scaled(540)));
+    if (parts_ != Parts::All) {
+        chart_->setFixedHeight(height() * 3 / 5);
+        diagram_->setFixedHeight(scaled(parts_ == Parts::Entries ? 210 : 156));
+        panel_->setMinimumWidth(1);
+        panel_->setMaximumWidth(QWIDGETSIZE_MAX);
+    }
     table_->setMinimumHeight(scaled(72));
-    panel_->setCompact(height() < scaled(360));
+    panel_->setCompact(height() < scaled(360) || parts_ != Parts::All);
     refresh();
 }
 
@@ -226,9 +246,17 @@ void IndexesView::judge()
     }
     core::IndexHealth health = core::indexHealth(*document.partition(), document.glance().segments,
                                                  document.glance().logEnd, document.findings());
-    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, area_, panel_}) {
-        part->setVisible(!health.segments.empty());
+    const bool alone = document.partition()->segments.empty();
+    if (alone) {
+        core::listIndexesWithoutLog(health, *document.partition());
     }
+    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, area_, panel_}) {
+        const bool wanted = part == chart_  ? parts_ == Parts::All || parts_ == Parts::ChartAndFiles
+                            : part == area_ ? parts_ != Parts::ChartAndFiles
+                                            : parts_ != Parts::Entries;
+        part->setVisible(wanted && !health.segments.empty() && (part != chart_ || !alone));
+    }
+    diagram_->setVisible(!alone);
     state_->setVisible(health.segments.empty());
     state_->setState(tr("There are no segments, and therefore no indexes."), {});
     if (health.segments.empty()) {
@@ -385,7 +413,14 @@ void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
          frame = lookup_->frame()](const core::Result<core::IndexScene>& scene) {
             reading_ = false;
             const bool selects = std::exchange(then_, Then::Nothing) == Then::Select;
-            diagram_->setContent(scene ? IndexDiagram::Content{shown, scene.value(), replay, frame}
+            std::vector<core::Finding> corrupt;
+            std::ranges::copy_if(context_.document.findings(), std::back_inserter(corrupt), [&](const auto& each) {
+                return each.segment == shown->base && each.has(core::Trait::CorruptLog | core::Trait::CorruptHeader);
+            });
+            const std::vector<FileMark> marks =
+                corrupt.empty() ? std::vector<FileMark>()
+                                : marksIn(corrupt, decodedName(corrupt.front().dir), decodedName(corrupt.front().file));
+            diagram_->setContent(scene ? IndexDiagram::Content{shown, scene.value(), replay, frame, marks}
                                        : IndexDiagram::Content{});
             if (scene && health_ != nullptr) {
                 focus_.slot = scene.value().slot;

@@ -41,6 +41,9 @@ public:
 
     bool isLoaded() const override;
     std::optional<core::Offset> segment() const { return base_; }
+    /// A projector has room for two parts at most, one above the other. Files has the Rebuild button.
+    enum class Parts { All, Entries, EntriesAndFiles, ChartAndFiles };
+    void showOnly(Parts parts);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -48,6 +51,7 @@ protected:
 
 private:
     enum class Then { Nothing, Select };
+    Parts parts_ = Parts::All;
     struct Problem {
         std::size_t row = 0;
         core::IndexFile file = core::IndexFile::OffsetIndex;

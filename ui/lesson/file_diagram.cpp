@@ -122,6 +122,12 @@ void FileDiagram::setFrame(SharedFrame frame)
     arrange();
 }
 
+void FileDiagram::setLeastZoom(int tenths)
+{
+    leastTenths_ = tenths;
+    arrange();
+}
+
 QFont FileDiagram::fontOf(const Item& item)
 {
     if (item.shape == Item::Shape::Flag || item.shape == Item::Shape::Group) {
@@ -317,11 +323,11 @@ bool FileDiagram::isClipped(const Item& item) const
 void FileDiagram::arrange()
 {
     const int room = parentWidget()->height();
-    zoom_ = 1;
+    zoom_ = leastTenths_ / 10.0;
     growth_ = 0;
     QRect focused = placeItems();
-    for (int tenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)}); tenths >= 10;
-         --tenths) {
+    for (int tenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)});
+         tenths >= leastTenths_; --tenths) {
         zoom_ = tenths / 10.0;
         focused = placeItems();
         if (cursor_.y() * zoom_ <= room &&

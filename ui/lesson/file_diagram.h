@@ -18,6 +18,8 @@ public:
     void setFrame(SharedFrame frame);
     /// Fills the parent with the largest zoom at which everything is visible.
     void arrange();
+    /// Below 10 it may shrink to fit, which suits text that presenter mode has enlarged.
+    void setLeastZoom(int tenths);
 
 signals:
     void bytesRequested(const core::LabFocus& place, int node);
@@ -66,6 +68,7 @@ private:
     SharedFrame frame_;
     std::vector<Item> items_;
     double zoom_ = 1;
+    int leastTenths_ = 10;
     int growth_ = 0;   // of each strip, into room that the zoom leaves
     QPoint cursor_;    // while arranging
     int current_ = -1; // for the keyboard

@@ -4,6 +4,7 @@
 #include <QEvent>
 #include <QFile>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QTabBar>
 
@@ -15,6 +16,7 @@
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/view.h"
+#include "ui/indexes/indexes_view.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -168,6 +170,14 @@ void LessonStage::showView(const QString& id)
     buildViews();
 }
 
+void LessonStage::setPresenting(bool presenting)
+{
+    presenting_ = presenting;
+    delete views_->takeWidget(); // they were made for another size of text
+    diagram_->setLeastZoom(presenting ? 8 : 10);
+    emit restyled();
+}
+
 void LessonStage::showExcerpt(core::LabFocus place, int node)
 {
     const core::LabFiles& files = frame_->lab.brokers().at(static_cast<std::size_t>(node - 1))->files;
@@ -257,6 +267,9 @@ void LessonStage::buildViews()
         if (QWidget* const title = made->titleBar()) {
             column->addWidget(title);
         }
+        if (id == u"bytes") { // it shows more buttons when it is narrow, which must not widen it again
+            made->setSizePolicy(QSizePolicy::Ignored, made->sizePolicy().verticalPolicy());
+        }
         column->addWidget(made, 1);
         return made;
     };
@@ -264,8 +277,8 @@ void LessonStage::buildViews()
     const core::DiagramCell* const batch = view_ == u"bytes" ? focusedBatch() : nullptr;
     if (batch != nullptr) {
         add(u"timeline"_s)->setFixedHeight(scaled(kBatchTimeline));
-    } else if (view_ == u"indexes" ||
-               (labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline") && !frame_->changes.files.empty())) {
+    } else if (const bool isAnalysis = labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline");
+               !presenting_ && (view_ == u"indexes" || (isAnalysis && !frame_->changes.files.empty()))) {
         add(u"timeline"_s)->setFixedHeight(scaled(kSlimTimeline));
     }
     View* const main = add(view_);
@@ -274,6 +287,18 @@ void LessonStage::buildViews()
         add(u"bytes"_s);
     } else if (view_ == u"bytes") {
         add(u"fields"_s);
+    }
+    if (auto* const indexes = qobject_cast<IndexesView*>(main); indexes != nullptr && presenting_) {
+        using Parts = IndexesView::Parts;
+        const bool ofEntry = focus_.file.ends_with("index") && focus_.length > 0;
+        indexes->showOnly(frame_->focus.lookup ? Parts::Entries
+                          : ofEntry            ? Parts::EntriesAndFiles
+                                               : Parts::ChartAndFiles);
+    }
+    for (const QString& page : {u"disk"_s, u"advice"_s}) { // the lab has no such pages
+        if (auto* const button = main->findChild<QPushButton*>(page)) {
+            button->hide();
+        }
     }
     for (QuickRebuild* const rebuild : holder->findChildren<QuickRebuild*>()) {
         rebuild->redirect([this] { emit rebuildRequested(); });

@@ -25,6 +25,8 @@ public:
     void offerViews(const QStringList& ids);
     void setFrame(const SharedFrame& frame, const QString& id);
     void showView(const QString& id);
+    /// On a projector, a view shows only the parts that the step is about.
+    void setPresenting(bool presenting);
     QString view() const { return view_; }
     bool isLoaded() const;
 
@@ -55,6 +57,7 @@ private:
     core::LabFocus focus_;
     QStringList offered_;
     QString view_;
+    bool presenting_ = false;
     std::unique_ptr<Opened> opened_; // when a real view is first shown
 };
 

@@ -32,7 +32,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kSlideWidth = 1'280; // presenter mode enlarges the text until the window is this wide at 100 %
+constexpr int kSlideWidth = 1'024; // presenter mode enlarges the text until the window is this wide at 100 %
 constexpr int kWidthForSteps = 1'150;
 
 QString transcriptLine(const QString& text, const QColor& colour)
@@ -344,6 +344,8 @@ void LessonView::setPresenting(bool presenting)
     for (QShortcut* shortcut : presenterKeys_) {
         shortcut->setEnabled(presenting);
     }
+    stage_->setPresenting(presenting);
+    panel_->setPresenting(presenting);
     if (!presenting) {
         applyFonts(preferences_.textPercent());
     }
@@ -484,16 +486,24 @@ void LessonView::fitSizes()
         player_.isFree() || stage_->view() == u"diagram" || stage_->view() == u"timeline" || height() >= scaled(850);
     const std::unique_ptr<QTextDocument> text(transcript_->document()->clone()); // the view resets its own width
     text->setTextWidth(width() - side - (withSteps ? steps_->width() : 0) - scaled(20));
-    transcript_->setVisible(roomy && !text->isEmpty());
-    transcript_->setFixedHeight(std::min(player_.isFree() ? scaled(130) : static_cast<int>(text->size().height()) + 2,
-                                         height() / (stage_->view() == u"diagram" ? 4 : 8)));
+    const bool ofDiagram = stage_->view() == u"diagram";
+    int wanted = player_.isFree() ? scaled(130) : static_cast<int>(text->size().height()) + 2;
+    // A class watches the diagram change, so the text below it has the same room in every step.
+    const bool reserved =
+        presenting_ && ofDiagram && player_.isOpen() && !player_.isFree() && !player_.frame()->isPuzzle;
+    if (reserved) {
+        const int command = kafka_->heightForWidth(width() - side) + scene_->layout()->itemAt(0)->layout()->spacing();
+        wanted = std::max(height() / 6 - (kafka_->isHidden() ? 0 : command), scaled(20));
+    }
+    transcript_->setVisible(reserved || (roomy && !text->isEmpty()));
+    transcript_->setFixedHeight(std::min(wanted, height() / (ofDiagram ? 4 : 8)));
 }
 
 void LessonView::refresh()
 {
     title_->setFont(bold(bodyFont()));
     state_->setFont(secondaryFont());
-    transcript_->setFont(secondaryFont());
+    transcript_->setFont(presenting_ ? smallFont() : secondaryFont());
     QFont command = fixedFont();
     command.setPixelSize(scaled(11));
     kafka_->setFont(command);

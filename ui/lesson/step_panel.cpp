@@ -97,7 +97,7 @@ StepPanel::StepPanel(QWidget* parent)
 void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
 {
     QFont type = bodyFont();
-    type.setPixelSize(scaled(15));
+    type.setPixelSize(scaled(presenting_ ? 14 : 15)); // presenter mode enlarges everything, and the text must still fit
     QFont heading = headlineFont();
     heading.setPixelSize(scaled(19));
     auto* content = new QWidget;
@@ -125,6 +125,10 @@ void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
     column->addSpacing(step.choices.empty() ? 0 : scaled(8));
     const QString hint =
         step.prepared == step.commands.size() ? tr("Choose an answer.") : tr("Choose an answer, then run the step.");
+    if (const auto choice = static_cast<std::size_t>(chosen);
+        revealed && choice < step.objections.size() && choice != step.answer) {
+        addText(step.objections[choice], type, Qt::PlainText);
+    }
     addText(revealed ? step.explanation : hint.toStdString(), revealed ? type : secondaryFont(), Qt::MarkdownText);
     column->addStretch(1);
     followsEnd_ = revealed && !step.choices.empty();

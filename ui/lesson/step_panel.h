@@ -21,6 +21,8 @@ public:
     /// `chosen`: an answer, or -1.
     void setStep(const core::LessonStep& step, bool revealed, int chosen);
     void choose(int answer);
+    /// Takes effect with the next step.
+    void setPresenting(bool presenting) { presenting_ = presenting; }
 
 signals:
     void chose(int answer);
@@ -28,6 +30,7 @@ signals:
 private:
     QButtonGroup* answers_;
     bool followsEnd_ = false;
+    bool presenting_ = false;
 };
 
 } // namespace ui

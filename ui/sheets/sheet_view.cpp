@@ -392,7 +392,7 @@ void SheetView::arrangeCards()
     }
     constexpr int kGap = 8;
     const bool hasSettings = columnOf(side_)->indexOf(notes_) > 0; // they also have a dialog
-    side_->setVisible(hasSettings ? width() >= scaled(640) : !sheet_->notes.empty());
+    side_->setVisible(hasSettings ? width() >= scaled(800) : !sheet_->notes.empty());
     const QList<SheetBox*> boxes = cards_->findChildren<SheetBox*>();
     int needed = 0;
     for (const SheetBox* box : boxes) {

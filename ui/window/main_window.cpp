@@ -1,8 +1,10 @@
 #include "ui/window/main_window.h"
 
 #include <QApplication>
+#include <QClipboard>
 #include <QCloseEvent>
 #include <QDesktopServices>
+#include <QDir>
 #include <QDragEnterEvent>
 #include <QEvent>
 #include <QFileDialog>
@@ -14,12 +16,14 @@
 #include <QMimeData>
 #include <QScreen>
 #include <QStackedWidget>
+#include <QTemporaryFile>
 #include <QTimer>
 #include <QToolBar>
 #include <QToolButton>
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
+#include "core/segment/open_paste.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -36,7 +40,6 @@
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/plan_ways.h"
 #include "ui/report/report_work.h"
 #include "ui/sheets/sheet_pages.h"
 #include "ui/window/breadcrumb.h"
@@ -46,6 +49,7 @@
 #include "ui/window/start_selectors.h"
 #include "ui/window/status_line.h"
 #include "ui/window/verdict_bar.h"
+#include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
 #include "ui/window/window_repair.h"
 
@@ -118,7 +122,7 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     repairs_ = new RepairActions(*this, preferences_);
     connect(layout_, &WindowLayout::changed, commands_, &WindowActions::refreshChecks);
     connect(go_, &GoField::explainRequested, this, &MainWindow::explain);
-    connect(start_, &StartPage::openRequested, this, &MainWindow::open);
+    connect(start_, &StartPage::openRequested, this, &MainWindow::reopen);
     for (const auto& [request, id] : {std::pair{&VerdictBar::reportRequested, "file.report"},
                                       std::pair{&VerdictBar::settingsRequested, "analyse.topicSettings"}}) {
         connect(verdict_, request, actions_->action(QString::fromLatin1(id)), &QAction::trigger);
@@ -261,6 +265,22 @@ void MainWindow::open(const QString& path)
     openAll({path});
 }
 
+void MainWindow::reopen(const QString& path)
+{
+    const QPointer<Workspace> before = workspace_;
+    open(path);
+    if (before == nullptr && workspace_ != nullptr) { // the user may have kept the other one open
+        returnTo(*workspace_, recent_.whereabouts(workspace_->document().path()));
+    }
+}
+
+void MainWindow::rememberWhereabouts()
+{
+    if (workspace_ != nullptr && workspace_->document().paths().size() == 1) {
+        recent_.left(workspace_->document().path(), whereaboutsOf(*workspace_));
+    }
+}
+
 void MainWindow::openAll(const QStringList& paths)
 {
     if (paths.size() == 1 && isLessonFile(paths.front())) {
@@ -310,6 +330,30 @@ void MainWindow::compareWith(const QString& path)
 void MainWindow::openAfter(const LogDirAfter& after, const QString& title)
 {
     adoptWorkspace(new Workspace(std::make_unique<Document>(after, title), *actions_, preferences_, central_));
+}
+
+void MainWindow::openPaste()
+{
+    const auto refuse = [this](const QString& why) { banner_->show({QStringLiteral("paste"), why, {}}); };
+    // A document reads files, also when it reloads. Only the user can read this one, and it goes with the document.
+    auto file = std::make_unique<QTemporaryFile>(QDir::temp().filePath(QStringLiteral("clipboard-XXXXXX.txt")));
+    if (!file->open() || file->write(QApplication::clipboard()->text().toUtf8()) < 0 || !file->flush()) {
+        refuse(tr("The clipboard could not be saved to a temporary file: %1").arg(file->errorString()));
+        return;
+    }
+    const std::string path = QFile::encodeName(file->fileName()).toStdString();
+    const auto opened = core::openPastedFile(*core::diskDirectory(core::parentPath(path), false), core::lastName(path));
+    if (!opened) {
+        refuse(tr("The clipboard has no batch. Copy it from its first byte, as hex, base64 or the output of xxd or "
+                  "hexdump."));
+    } else if (!*opened) {
+        refuse(localized(opened->error().message()));
+    } else if (mayCloseDocument()) {
+        adoptWorkspace(new Workspace(std::make_unique<Document>(QStringList{file->fileName()}), *actions_, preferences_,
+                                     central_));
+        file.release()->setParent(workspace_);
+        showPage(QStringLiteral("log"));
+    }
 }
 
 void MainWindow::openDemo(Demo demo)
@@ -398,6 +442,7 @@ bool MainWindow::mayCloseDocument()
 
 void MainWindow::adoptWorkspace(Workspace* workspace)
 {
+    rememberWhereabouts();
     releaseWorkspace();
     workspace_ = workspace;
     banner_->clear();
@@ -485,9 +530,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
             connect(partitions, &PartitionsView::choiceChanged, this, &MainWindow::refreshVerdict,
                     Qt::UniqueConnection);
         }
-        if (auto* plan = qobject_cast<PlanView*>(workspace_->view(page))) {
-            connect(plan, &PlanView::outcomeChanged, this, &MainWindow::refreshVerdict, Qt::UniqueConnection);
-        }
     });
     connect(layout_->files(), &FilesPanel::activated, this,
             [this] { layout_->setShown(QStringLiteral("bytes"), true); });
@@ -565,9 +607,7 @@ void MainWindow::refreshVerdict()
             }
         }
     }
-    auto* const plan = qobject_cast<PlanView*>(workspace_->view(page));
-    words.withPlan = plan != nullptr ? plan->withPlan() : StartWords();
-    const bool showsPlan = plan != nullptr || page == u"replicas";
+    const bool showsPlan = page == u"plan" || page == u"replicas";
     const bool rebuilds = (page == u"indexes" || page == u"health") && result != nullptr && onlyRebuilds(*result);
     if (words.button != VerdictWords::Button::CheckAgain &&
         (showsPlan || rebuilds || (words.button == VerdictWords::Button::Plan && !document.isOnDisk()))) {
@@ -575,6 +615,11 @@ void MainWindow::refreshVerdict()
     }
     if (showsPlan || (page == u"health" && !place.title.isEmpty())) {
         words.adviceText.clear();
+    }
+    if (const auto more =
+            std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind) - 1;
+        more > 0 && document.partition() != nullptr && !showsPlan && result != nullptr && !document.isLive()) {
+        words.adviceText = tr("%Ln more problem(s).", nullptr, static_cast<int>(more));
     }
     verdict_->setWords(words, place);
     fitBars();
@@ -837,6 +882,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         return;
     }
     closeLesson(); // it hides the tool bar, which must not be saved
+    rememberWhereabouts();
     layout_->save();
     QMainWindow::closeEvent(event);
 }

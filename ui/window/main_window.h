@@ -45,6 +45,8 @@ public:
     QMenuBar* menuBar() const { return menuBar_; } // QMainWindow's own could not share its row
 
     void open(const QString& path);
+    /// Opens it where the user left it.
+    void reopen(const QString& path);
     /// Several paths open as one overview.
     void openAll(const QStringList& paths);
     /// Shows the replica that is being opened beside another one.
@@ -53,6 +55,8 @@ public:
     void openAfter(const LogDirAfter& after, const QString& title);
     /// Opens the case again, together with these files or folders.
     void addPaths(const QStringList& paths);
+    /// The batch that the clipboard has as hex or base64.
+    void openPaste();
     void openDemo(Demo demo = Demo::Partition);
     /// While a path is open, this asks for another window.
     void openLesson(const LessonRequest& request);
@@ -99,6 +103,7 @@ private:
     QToolBar* addBar(QWidget* content, const QString& name);
     void adoptWorkspace(Workspace* workspace);
     void releaseWorkspace();
+    void rememberWhereabouts();
     void focusPage();
     void refreshVerdict();
     void refreshState(); // everything that hangs on what is open

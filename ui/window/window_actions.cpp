@@ -29,6 +29,7 @@
 #include "ui/report/report_dialog.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/go_field.h"
+#include "ui/window/page_picture.h"
 #include "ui/window/settings_dialog.h"
 #include "ui/window/shortcuts_dialog.h"
 #include "ui/window/start_page.h"
@@ -90,6 +91,7 @@ WindowActions::WindowActions(MainWindow& window, Menus& menus, Preferences& pref
     connectAnalyseActions();
     connectHelpActions();
     on(u"edit.copy"_s, [this] { copyFocused(); });
+    onOpen(u"edit.copyPicture"_s, copyPagePicture);
     on(u"edit.selectAll"_s, [] {
         if (auto* line = qobject_cast<QLineEdit*>(QApplication::focusWidget())) {
             line->selectAll();
@@ -157,6 +159,7 @@ void WindowActions::connectFileActions()
     on(u"file.openFile"_s, [=, this] {
         openIfChosen(QFileDialog::getOpenFileName(&window_, MainWindow::tr("Open a Kafka file or an archive")));
     });
+    on(u"file.openPaste"_s, [this] { window_.openPaste(); });
     for (const auto& [id, demo] :
          {std::pair{u"file.demo"_s, Demo::Partition}, {u"file.demoCluster"_s, Demo::Cluster}}) {
         actions_.handle(
@@ -222,7 +225,7 @@ void WindowActions::fillRecentMenu()
     for (const RecentEntry& entry : entries) {
         QString shown = shownName(entry.path);
         shown.replace(QLatin1Char('&'), QLatin1String("&&"));
-        menu->addAction(shown, this, [this, path = entry.path] { window_.open(path); });
+        menu->addAction(shown, this, [this, path = entry.path] { window_.reopen(path); });
     }
     if (entries.isEmpty()) {
         menu->addAction(MainWindow::tr("No recent items"))->setEnabled(false);

@@ -6,8 +6,10 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSaveFile>
+#include <QScrollBar>
 #include <QTabBar>
 
+#include "tests/support/paths.h"
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/window/clipped_text.h"
@@ -334,10 +336,72 @@ private Q_SLOTS:
             QVERIFY(!buttonNamed(room.window, u"Try it yourself"_s)->isVisible());
             room.press(Qt::Key_PageDown);
         }
-        QVERIFY(room.player().isAtEnd() && room.child<QTabBar>()->isVisible());
+        QVERIFY(room.child<QTabBar>()->isVisible());
+        room.press(Qt::Key_PageDown);
+        QVERIFY(room.player().isAtEnd() && room.stepText().contains(u"The repair"));
         buttonNamed(room.window, u"Next exercise"_s)->click();
         room.settle();
         QCOMPARE(room.player().lesson().title, "Exercise 2");
+    }
+
+    void anExerciseSaysWhyAnAnswerIsWrong()
+    {
+        const Classroom room({u"exercise:1"_s});
+        const core::LessonStep step = room.player().step();
+        const std::size_t wrong = step.answer == 0U ? 1 : 0;
+        room.press(static_cast<Qt::Key>(Qt::Key_A + wrong));
+        const QString objection = QString::fromStdString(step.objections.at(wrong));
+        QVERIFY(!room.stepText().contains(objection));
+        room.press(Qt::Key_PageDown);
+        QVERIFY(room.stepText().contains(objection));
+    }
+
+    void aProjectorGetsLargerViewsAndASteadyDiagram()
+    {
+        Classroom room({.name = u"11"_s, .step = 1, .presenting = true});
+        room.window.setWindowState(Qt::WindowNoState);
+        room.window.resize(1280, 720);
+        room.settle();
+        QTRY_COMPARE(ui::scaled(100), 125);
+        QSet<int> heights;
+        for (int step = 0; step < 4; ++step) {
+            room.player().goTo(step);
+            room.settle();
+            room.showView(u"diagram"_s);
+            heights << room.child<ui::LessonStage>()->height();
+        }
+        QCOMPARE(heights.size(), 1);
+    }
+
+    void theViewsOfALessonFitAProjector()
+    {
+        for (const auto& [lesson, step] : {std::pair(2, 5), {3, 7}, {6, 5}, {8, 3}, {12, 7}}) {
+            Classroom room({.name = QString::number(lesson), .step = step, .presenting = true});
+            room.window.setWindowState(Qt::WindowNoState);
+            room.window.resize(1280, 720);
+            room.settle();
+            for (int presses = 0; presses < 2; ++presses) { // also the step's question
+                for (const QScrollArea* const area : room.child<ui::LessonStage>()->findChildren<QScrollArea*>()) {
+                    QTRY_VERIFY2(!area->isVisible() || area->horizontalScrollBar()->maximum() == 0,
+                                 qPrintable(QString::number(lesson)));
+                }
+                room.press(Qt::Key_PageUp);
+            }
+        }
+    }
+
+    void theClipboardOpensAsASegment()
+    {
+        const Classroom room({u"list"_s});
+        QApplication::clipboard()->setText(u"see the attachment"_s);
+        room.press(Qt::Key_V, Qt::ControlModifier | Qt::ShiftModifier);
+        QVERIFY(room.window.workspace() == nullptr);
+        QFile log(QString::fromStdString(test::sourceDir() + "/resources/demo/orders-0/00000000000000000000.log"));
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        QApplication::clipboard()->setText(QString::fromLatin1(log.read(1'697).toBase64()));
+        room.press(Qt::Key_V, Qt::ControlModifier | Qt::ShiftModifier);
+        QVERIFY(room.window.workspace() != nullptr);
+        QCOMPARE(room.window.workspace()->document().partition()->logBytes(), 1'697U);
     }
 
     void compressedSizesAreWhole()
