@@ -104,6 +104,15 @@ OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
     return a - (a - b);
 }
 
+Account withLostEnd(Account account, const OffsetSet& lost)
+{
+    if (const OffsetSet behind = lost.from(account.end()); !behind.empty() && behind.first() == account.end()) {
+        account.ranges.push_back(
+            {.offsets = behind.spans().front(), .state = OffsetState::GivenUp, .site = AccountRange::Site::End});
+    }
+    return account;
+}
+
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets, Prospect prospect)
 {
     DamagedRecords range{std::move(partition), offsets, OffsetState::Present, prospect, account.onlyRecords};

@@ -29,6 +29,8 @@ OffsetSet offsetsIn(const Account& account, OffsetState state);
 /// Corrupt, or missing without a doubt.
 OffsetSet damagedOffsets(const Account& account);
 OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b);
+/// An account ends with its log. This one goes on with those of the `lost` offsets that lay behind it.
+Account withLostEnd(Account account, const OffsetSet& lost);
 
 /// With the state of its first offset, and the times that the account has at both ends.
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets,

@@ -180,7 +180,7 @@ private:
             return;
         }
         stage.remark = sentence(alone && !options_.hasCopies ? CORE_TEXT("core", "None was given.")
-                                                             : CORE_TEXT("core", "The given ones lack records too."));
+                                                             : CORE_TEXT("core", "The given ones do not supply all records."));
         const auto home = std::ranges::find(summary_.replicas, partition,
                                             [](const PlanSummary::Replica& each) { return each.former.dir; });
         if (home != summary_.replicas.end()) {

@@ -55,11 +55,14 @@ Text lossWithoutOffsets(const LostRange& lost)
                       records};
 }
 
-/// For records that are readable now, the account has no times. Those of the records on both sides then count.
-void readTimes(DamagedRecords& range, const RepairPlan& plan)
+/// The account has no times for records that are readable now, or of an absent replica. Those of the records on both
+/// sides then count.
+void readTimes(DamagedRecords& range, const std::shared_ptr<const Directory>& logDir)
 {
-    const auto partition =
-        glancePartition(diskDirectory(plan.rootPath, false), range.partition, std::make_shared<const RootState>());
+    if (range.writtenAfter || range.writtenBefore) {
+        return;
+    }
+    const auto partition = glancePartition(logDir, range.partition, std::make_shared<const RootState>());
     if (!partition || range.offsets.from <= Offset{0}) {
         return;
     }
@@ -119,6 +122,7 @@ public:
             const OffsetSet own(std::move(spans));
             const OffsetSet unlisted = own - lost_[dir];
             lost_[dir] = lost_[dir] | own;
+            lostBy_[{logDir, dir}] = own;
             const auto known = before_.find({logDir, dir});
             for (const OffsetSpan& span : unlisted.spans()) {
                 addLoss(plan, dir, span, known != before_.end() ? known->second->account : Account());
@@ -131,6 +135,8 @@ public:
 
     void compare(const Case& subject, const PlanNotes& before, const PlanOutcome* after)
     {
+        logDirs_ = subject.logDirs();
+        summary_.hasSeveralBrokers = subject.brokers().size() > 1;
         summary_.copies = before.copies;
         std::ranges::stable_sort(summary_.copies, {},
                                  [](const CopiedBatches& each) { return std::tie(each.partition, each.logDir); });
@@ -150,12 +156,12 @@ public:
         std::vector<ReplicaAccount> left;
         for (const auto& [key, replica] : before_) {
             const auto& [logDir, dir] = key;
-            if (damagedOffsets(replica->account).empty() && !lost_.contains(dir) && copiedTo(*replica).empty()) {
+            if (damagedOffsets(replica->account).empty() && !lostBy_.contains(key) && copiedTo(*replica).empty()) {
                 continue;
             }
             const auto now = later.find({logDir, planOf.contains(logDir) ? dirAfter(*planOf[logDir], dir) : dir});
             left.push_back(now != later.end() ? *now->second : *replica);
-            addReplica(*replica, left.back().account, before.problems,
+            addReplica(*replica, withLostEnd(left.back().account, lostBy_[key]), before.problems,
                        joinPath(subject.logDirs()[logDir].directory->diskPath().value_or(""), dir));
         }
         std::ranges::stable_sort(summary_.replicas, {},
@@ -192,8 +198,11 @@ private:
             }
             end = std::min(end, span.to);
             DamagedRecords range = rangeIn(account, dir, {span.from, end}, DamagedRecords::Prospect::GivenUp);
-            if (range.state < OffsetState::Corrupt && summary_.lost.size() < kMostTimedLosses) {
-                readTimes(range, plan);
+            const bool absent = range.state >= OffsetState::Corrupt && account.count(OffsetState::Readable) == 0;
+            if (summary_.lost.size() < kMostTimedLosses && range.state < OffsetState::Corrupt) {
+                readTimes(range, diskDirectory(plan.rootPath, false));
+            } else if (summary_.lost.size() < kMostTimedLosses && absent) {
+                std::ranges::for_each(logDirs_, [&range](const CaseLogDir& each) { readTimes(range, each.directory); });
             }
             summary_.lost.push_back(std::move(range));
             span.from = end;
@@ -237,8 +246,10 @@ private:
         listed = listed | recovered;
 
         ReplicaAccount timed = replica;
-        for (const DamagedRecords& lost : summary_.lost) {
-            if (lost.partition == dir && lost.state < OffsetState::Corrupt && lost.offsets.to <= timed.account.end()) {
+        for (DamagedRecords& lost : summary_.lost) {
+            if (lost.partition == dir && lost.offsets.to <= timed.account.end()) {
+                lost.onlyRecords = lost.onlyRecords || (after.onlyRecords && lost.state >= OffsetState::Corrupt &&
+                                                        replica.account.count(OffsetState::Readable) == 0);
                 for (AccountRange* const range : timed.account.cutOut(lost.offsets)) {
                     std::tie(range->writtenAfter, range->writtenBefore) =
                         std::tie(lost.writtenAfter, lost.writtenBefore);
@@ -279,7 +290,7 @@ private:
     void explainRemaining(const Case& subject, std::span<const Finding> findings)
     {
         constexpr std::size_t kMostExplained = 100; // each searches the findings
-        const std::span<const DamagedRecords> all = summary_.remaining;
+        const std::span<const DamagedRecords> all = summary_.remaining.empty() ? summary_.lost : summary_.remaining;
         for (const DamagedRecords& range : all.first(std::min(all.size(), kMostExplained))) {
             for (const PlanSummary::Replica& replica : summary_.replicas) {
                 const Finding* const cause =
@@ -297,7 +308,9 @@ private:
 
     std::span<const RepairPlan> plans_;
     PlanSummary summary_;
+    std::span<const CaseLogDir> logDirs_;
     Replicas before_;
+    std::map<Replicas::key_type, OffsetSet> lostBy_;
     std::map<std::string, OffsetSet> lost_; // by partition, as far as they are listed
     std::map<std::string, OffsetSet> recovered_;
 };

@@ -59,6 +59,7 @@ struct PlanSummary {
     std::set<std::string> explainedFiles = {};  // "dir/file" of the findings behind `remaining`
     /// The brokers outside the case that have a partition of `remaining`. Nothing: unknown.
     std::optional<std::vector<std::int32_t>> unseenBrokers = {};
+    bool hasSeveralBrokers = false;
 
     std::vector<DamagedRecords> recovered() const;
     /// As a journal keeps them for this plan.

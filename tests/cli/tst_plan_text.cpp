@@ -58,6 +58,16 @@ private Q_SLOTS:
                        "Offsets 7812 to 9377: ", "3. Give up the rest. Not needed."});
     }
 
+    /// The leader's directory is gone, and its followers had only the first half of its 2,040 records.
+    void aLostEndIsInTheSum()
+    {
+        const std::string cluster = test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted";
+        const std::string out = test::runCli({"repair", cluster, "--accept-loss", "--dry-run"}).out;
+        verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 given up",
+                            "Recovers 1,020 records", "lost: offsets 1020 to 2039 (1,020 missing), written after "});
+        QVERIFY2(!test::mentions(out, "kafka-3/events-0\n"), out.c_str());
+    }
+
     void timeSpansAreRoundedOutward()
     {
         const auto phrase = [](std::int64_t from, std::int64_t to) {

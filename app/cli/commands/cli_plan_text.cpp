@@ -90,7 +90,11 @@ void printStages(Session& session, const core::PlanSummary& summary)
         }
     };
     print(stages.correct, nullptr);
-    print(stages.copy, stages.copy.command.empty() ? nullptr : CORE_TEXT("core", "Then add --replica and its path."));
+    const char* const howToCopy =
+        summary.hasSeveralBrokers
+            ? CORE_TEXT("core", "Then repair one replica's directory with --replica and its path.")
+            : CORE_TEXT("core", "Then add --replica and its path.");
+    print(stages.copy, stages.copy.command.empty() ? nullptr : howToCopy);
     print(stages.giveUp, stages.giveUp.standing == Standing::Open && !session.arguments().acceptLoss
                              ? CORE_TEXT("core", "--accept-loss gives them up.")
                              : nullptr);

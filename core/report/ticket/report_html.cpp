@@ -21,7 +21,7 @@ h1{font-size:17px;margin:0}h1 span{font-weight:400;color:var(--quiet);margin-lef
 h2.part{font-size:24px;margin-top:48px;padding-top:20px;border-top:2px solid var(--ink)}
 p{margin:4px 0}a{color:var(--accent)}.place,header p,footer,caption{color:var(--quiet);font-size:13px}footer{margin-top:36px;border-top:1px solid var(--rule);padding-top:8px}
 .verdict{border-left:6px solid var(--fg);background:var(--bg);padding:14px 20px;margin:18px 0}.verdict strong{font-size:23px;line-height:1.3;display:block;margin-bottom:6px}
-.verdict strong+strong{color:var(--fg);margin-top:-4px}.verdict table{font-size:15px;margin:10px 0}.verdict th{border-color:var(--quiet);border-width:.5px}.verdict td{border:0;padding:3px 28px 0 0}.verdict tr>:first-child{text-align:right;font-weight:700;width:1%;white-space:nowrap;padding-left:24px;padding-right:32px}
+.verdict strong+strong{color:var(--fg);margin-top:-4px}.verdict table{font-size:15px;margin:10px 0}.verdict th{border-color:#8886}.verdict th:nth-last-child(2){width:24%}.verdict td{border:0;padding:3px 28px 0 0}.verdict tr>:first-child{text-align:right;font-weight:700;width:1%;white-space:nowrap;padding-left:24px;padding-right:32px}
 .event{padding-left:34px;margin:9px 0}.event .swatch{width:22px;margin:0 12px -3px -34px}
 .badge{color:var(--fg);background:var(--bg);border-radius:4px;padding:1px 7px;font-size:12px;font-weight:700;white-space:nowrap;vertical-align:1px}
 .incident a{font-size:13px;white-space:nowrap}.quote{white-space:pre-wrap;padding-left:12px;border-left:3px solid var(--rule)}ul{margin:4px 0;padding-left:20px}

@@ -265,9 +265,14 @@ private:
         std::size_t places = 0;
         for (const auto& [key, replica] : replicas_) {
             for (std::size_t i = 0; replica.before && i < replica.first->ranges.size(); ++i) {
-                const AccountRange& range = replica.before->ranges[i];
+                AccountRange range = replica.before->ranges[i];
+                const std::vector<FormerRange>& all = replica.first->ranges;
+                const std::string& finding = all[i].finding;
+                for (; i + 1 < all.size() && all[i + 1].state == all[i].state && all[i + 1].finding == finding; ++i) {
+                    range.offsets.to = all[i + 1].to; // only the remedy differs
+                }
                 if (range.state >= OffsetState::Corrupt && places++ < kMostEvents) {
-                    page_.happened.push_back(eventOf(replica, range, replica.first->ranges[i].finding));
+                    page_.happened.push_back(eventOf(replica, range, finding));
                 }
             }
         }
@@ -359,7 +364,8 @@ private:
         }
         const RepairedReplica& replica = worst->second;
         page_.pictured = english(arg::path(replica.now->name));
-        page_.accounts = {{*replica.before}, {replica.now->account, replica.corrected | replica.copied}};
+        page_.accounts = {{*replica.before},
+                          {withLostEnd(replica.now->account, replica.lostEnds), replica.corrected | replica.copied}};
         for (const char* const name : {CORE_TEXT("core", "Before"), CORE_TEXT("core", "After")}) {
             const Account& account = page_.accounts[page_.replicas.size()].account;
             page_.replicas.push_back({sentence(name), account.logStart().value, account.end().value});
